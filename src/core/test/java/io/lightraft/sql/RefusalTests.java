@@ -86,6 +86,7 @@ class RefusalTests {
         SELECT * FROM '_lightraft_registry'                      | -10 _lightraft_registry is reserved
         CREATE VIRTUAL TABLE x USING fts5(value, content='_LightRaft_registry') | -10 _lightraft_registry is reserved
         DELETE FROM f_data                                       | -10 "f_data" can't be written to: a virtual table keeps its own data in it; write to the virtual table itself
+        WITH replace AS (SELECT 1 FROM f) DELETE FROM f_data     | -10 "f_data" can't be written to: a virtual table keeps its own data in it; write to the virtual table itself
         UPDATE main."F_CONTENT" SET c0 = 1                       | -10 "F_CONTENT" can't be written to: a virtual table keeps its own data in it; write to the virtual table itself
         INSERT OR IGNORE INTO 'g_segdir' DEFAULT VALUES          | -10 "g_segdir" can't be written to: a virtual table keeps its own data in it; write to the virtual table itself
         DROP TABLE r_node                                        | -10 "r_node" can't be written to: a virtual table keeps its own data in it; write to the virtual table itself

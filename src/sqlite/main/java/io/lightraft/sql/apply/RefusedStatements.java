@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.RunningHash;
@@ -86,7 +87,7 @@ public final class RefusedStatements {
     /** Refuses a command's statements from now on. Call this in the transaction that applies its entry as failed. */
     static void add(WriteConnection writer, long index, Command command) throws SQLException {
         Map<String, Set<String>> texts = new LinkedHashMap<>();
-        for (Statement statement : culprits(command)) {
+        for (Statement statement : culprits(command, writer.cache())) {
             if (texts.size() < MAX_TEXTS || texts.containsKey(statement.sql())) {
                 texts.computeIfAbsent(statement.sql(), text -> new LinkedHashSet<>())
                         .add(values(statement));
@@ -102,12 +103,12 @@ public final class RefusedStatements {
     }
 
     /** Returns the statements to blame: those that write, or all of them if none writes. */
-    private static List<Statement> culprits(Command command) {
+    private static List<Statement> culprits(Command command, StatementCache cache) {
         List<Statement> all = new ArrayList<>();
         command.forEachStatement(all::add);
         List<Statement> writing = all.stream()
                 .filter(statement -> {
-                    SqlHead head = SqlHead.of(statement.sql());
+                    SqlHead head = cache.get(statement.sql()).head();
                     return head.countsRows() || head.changesSchema();
                 })
                 .toList();

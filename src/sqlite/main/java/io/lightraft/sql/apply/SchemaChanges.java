@@ -66,7 +66,11 @@ final class SchemaChanges {
             return row == null ? null : complaint(row);
         }
         // A write to rows was checked before it became an entry, but on a node that may have lagged.
-        return refusal(ShadowTables.complaint(writer.connection(), sql, head, traits.ordinaryTables()));
+        if (!ShadowTables.needsCheck(head, traits.ordinaryTables())) {
+            return null;
+        }
+        SqlHead own = writer.cache().get(sql).head(); // this may be only a step of the client's statement
+        return refusal(ShadowTables.complaint(writer.connection(), sql, own, traits.ordinaryTables()));
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.lightraft.sql.apply;
 
-import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
@@ -20,6 +19,7 @@ import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.LargestRowid;
 import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.guard.OlderRowidCheck;
+import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
@@ -62,7 +62,7 @@ final class StatementRunner implements AutoCloseable {
 
     private final Rules rules;
     private final CurrentSchema current;
-private final SchemaTraits traits;
+    private final SchemaTraits traits;
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
     private boolean ran;
@@ -81,9 +81,10 @@ private final SchemaTraits traits;
         limits = writer.limits();
         this.counts = counts;
         this.rules = rules;
+        writer.cache().readHeadsWith(rules.tellNamesFromKeywords() ? SqlHead::of : SqlHead::ofOlderRules);
         schema = new SchemaChanges(writer, rules);
         current = new CurrentSchema(writer.connection());
-traits = new SchemaTraits(current);
+        traits = new SchemaTraits(current);
         errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
@@ -120,8 +121,8 @@ traits = new SchemaTraits(current);
     }
 
     private void forgetSchema() {
-current.invalidate();
-writer.cache().clear();
+        current.invalidate();
+        writer.cache().clear();
     }
 
     /** Whether a statement is a plain write; see {@link SchemaTraits#keepsPlain}. */

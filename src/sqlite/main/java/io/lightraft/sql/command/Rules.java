@@ -193,4 +193,9 @@ public record Rules(int version) {
     public boolean codeConsumerFailures() {
         return areAtLeast(6);
     }
+
+    /** Whether the checks of a statement find its table behind {@code WITH replace AS}, and one named {@code if}. */
+    public boolean tellNamesFromKeywords() {
+        return areAtLeast(6);
+    }
 }

@@ -2,6 +2,7 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.sqlite.SQLiteConnection;
@@ -14,12 +15,14 @@ public final class CachedStatement {
 
     private final SQLiteConnection connection;
     private final String sql;
+    private final Function<String, SqlHead> heads;
     private boolean stored;
     private @Nullable SqlHead head;
     private @Nullable Prepared idle;
     private @Nullable Object attachment;
 
-    CachedStatement(SQLiteConnection connection, String sql, boolean stored) {
+    CachedStatement(SQLiteConnection connection, String sql, boolean stored, Function<String, SqlHead> heads) {
+        this.heads = heads;
         this.connection = connection;
         this.sql = sql;
         this.stored = stored;
@@ -31,7 +34,7 @@ public final class CachedStatement {
 
     public SqlHead head() {
         if (head == null) {
-            head = SqlHead.of(sql);
+            head = heads.apply(sql);
         }
         return head;
     }

@@ -1,6 +1,7 @@
 package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ public final class Prepared extends JDBC4PreparedStatement {
 
     /** Prepares a statement that belongs to no cache. */
     public static Prepared once(SQLiteConnection connection, String sql) throws SQLException {
-        return new CachedStatement(connection, sql, false).prepare();
+        return new CachedStatement(connection, sql, false, SqlHead::of).prepare();
     }
 
     boolean hasColumns() {

@@ -1,9 +1,11 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
@@ -26,9 +28,16 @@ public final class StatementCache {
 
     private final SQLiteConnection connection;
     private int capacity = MAX_STATEMENTS;
+    private Function<String, SqlHead> heads = SqlHead::of;
 
     public StatementCache(SQLiteConnection connection) {
         this.connection = connection;
+    }
+
+    /** Sets how heads are read, which on a writer depends on the rules. */
+    public void readHeadsWith(Function<String, SqlHead> reader) {
+        heads = reader;
+        clear();
     }
 
     public static boolean accepts(String sql) {
@@ -37,13 +46,13 @@ public final class StatementCache {
 
     /** Returns the entry for a user's statement. That of a long text is not stored. */
     public CachedStatement get(String sql) {
-        return accepts(sql) ? stored(sql) : new CachedStatement(connection, sql, false);
+        return accepts(sql) ? stored(sql) : new CachedStatement(connection, sql, false, heads);
     }
 
     private CachedStatement stored(String sql) {
         CachedStatement statement = statements.get(sql);
         if (statement == null) {
-            statement = new CachedStatement(connection, sql, true);
+            statement = new CachedStatement(connection, sql, true, heads);
             statements.put(sql, statement);
             evictExcess();
         }

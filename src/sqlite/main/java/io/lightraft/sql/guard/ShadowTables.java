@@ -52,7 +52,7 @@ public final class ShadowTables {
         if (!needsCheck(head, ordinary)) {
             return null;
         }
-        String complaint = complaint(connection, sql);
+        String complaint = complaint(connection, sql, head);
         if (complaint == null && !head.changesSchema()) {
             ordinary.add(head.table());
         }
@@ -68,7 +68,10 @@ public final class ShadowTables {
      * Checks a statement that is about to write. Returns an error message if it touches a shadow table, or else null.
      */
     public static @Nullable String complaint(Connection connection, String sql) throws SQLException {
-        SqlHead head = SqlHead.of(sql);
+        return complaint(connection, sql, SqlHead.of(sql));
+    }
+
+    private static @Nullable String complaint(Connection connection, String sql, SqlHead head) throws SQLException {
         if (!isSuspect(head)) {
             return null;
         }

@@ -22,8 +22,20 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
     private static final Set<String> BEFORE_NAME = Set.of("INTO", "FROM", "TABLE", "INDEX", "VIEW", "TRIGGER");
 
     public static SqlHead of(String sql) {
+        return read(sql, false);
+    }
+
+    /**
+     * Reads a head as older rules do, by which some names are taken for keywords: a common table expression named
+     * {@code replace}, and a table named {@code if}.
+     */
+    public static SqlHead ofOlderRules(String sql) {
+        return read(sql, true);
+    }
+
+    private static SqlHead read(String sql, boolean mistakesNames) {
         SqlLexer lexer = new SqlLexer(sql);
-        Token first = verb(lexer);
+        Token first = verb(lexer, mistakesNames);
         if (first == null || first.kind() != Token.Kind.WORD) {
             return new SqlHead("", "", null, false);
         }
@@ -50,7 +62,8 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
             name = lexer.next();
         }
         Token next = lexer.next();
-        if (name != null && name.isWord("IF") && next != null && next.kind() == Token.Kind.WORD) {
+        boolean mayHaveCondition = mistakesNames || verb.equals("CREATE") || verb.equals("DROP");
+        if (mayHaveCondition && name != null && name.isWord("IF") && next != null && next.kind() == Token.Kind.WORD) {
             if (next.isWord("NOT")) {
                 lexer.next(); // EXISTS
             }
@@ -65,17 +78,27 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
         return new SqlHead(verb, word, table, temporary);
     }
 
-    private static @Nullable Token verb(SqlLexer lexer) {
-        Token token = lexer.next();
-        if (token != null && token.isWord("WITH")) {
-            int depth = 0;
-            do {
-                token = lexer.next();
-                depth += token == null ? 0 : token.isOther('(') ? 1 : token.isOther(')') ? -1 : 0;
-            } while (token != null
-                    && (depth > 0 || token.kind() != Token.Kind.WORD || !AFTER_WITH.contains(upperCase(token))));
+    /** Returns the first word. After WITH, that is the one that follows the last table's closing parenthesis. */
+    private static @Nullable Token verb(SqlLexer lexer, boolean mistakesNames) {
+        Token first = lexer.next();
+        if (first == null || !first.isWord("WITH")) {
+            return first;
         }
-        return token;
+        int depth = 0;
+        boolean afterParenthesis = false;
+        for (Token token = lexer.next(); token != null; token = lexer.next()) {
+            boolean mayBeVerb = depth <= 0 && (afterParenthesis || mistakesNames) && token.kind() == Token.Kind.WORD;
+            if (mayBeVerb && AFTER_WITH.contains(upperCase(token))) {
+                return token;
+            }
+            afterParenthesis = token.isOther(')');
+            if (afterParenthesis) {
+                depth--;
+            } else if (token.isOther('(')) {
+                depth++;
+            }
+        }
+        return null;
     }
 
     private static String upperCase(Token token) {
