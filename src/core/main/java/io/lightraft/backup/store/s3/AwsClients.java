@@ -37,7 +37,7 @@ final class AwsClients {
 
     /**
      * @param firstPause the longest pause before the first retry; it doubles with each retry
-     * @param silence how long the store may take to answer. It assembles a large object first
+     * @param silence how long the store may take to read more of a request, or to answer. It assembles a large object first
      * @param request the limit for a request with its retries, against a store that sends or reads a byte now and then
      */
     record Timeouts(Duration firstPause, Duration silence, Duration request) {
@@ -48,7 +48,7 @@ final class AwsClients {
     private AwsClients() {}
 
     static SdkHttpClient http(Timeouts timeouts) {
-        return Apache5HttpClient.builder()
+        SdkHttpClient apache = Apache5HttpClient.builder()
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .socketTimeout(timeouts.silence())
                 .expectContinueEnabled(false) // costs a round trip, and some proxies never answer it
@@ -59,6 +59,7 @@ final class AwsClients {
                         .build())
                 .httpRoutePlanner(new SystemDefaultRoutePlanner(ProxySelector.getDefault()))
                 .build();
+        return new WriteTimeoutClient(apache, timeouts.silence());
     }
 
     static S3Client s3(S3Address address, AwsCredentialsProvider credentials, SdkHttpClient http, Timeouts timeouts) {

@@ -45,6 +45,7 @@ import okhttp3.tls.HandshakeCertificates;
 import okhttp3.tls.HeldCertificate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -337,6 +338,16 @@ class S3FaultsTests {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 Place place = open("http://127.0.0.1:" + silent.getLocalPort(), timeouts)) {
             assertTimesOut(() -> place.list(""));
+            assertTimesOut(() -> place.write("copy", out -> out.write(new byte[S3Upload.MIN_PART])));
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void givesUpOnAStalledUploadLongBeforeTheLimitOfItsRequest() throws IOException {
+        var timeouts = new AwsClients.Timeouts(Duration.ofMillis(1), Duration.ofMillis(100), Duration.ofHours(1));
+        try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                Place place = open("http://127.0.0.1:" + silent.getLocalPort(), timeouts)) {
             assertTimesOut(() -> place.write("copy", out -> out.write(new byte[S3Upload.MIN_PART])));
         }
     }
