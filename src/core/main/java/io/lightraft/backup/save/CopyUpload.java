@@ -7,6 +7,7 @@ import io.lightraft.backup.archive.Copy;
 import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.restore.RestoreTrial;
 import io.lightraft.backup.store.api.Place;
+import io.lightraft.common.Backoff;
 import io.lightraft.common.Disks;
 import io.lightraft.sql.apply.DetachedState;
 import io.lightraft.sql.table.AppliedState;
@@ -18,14 +19,27 @@ import java.util.concurrent.TimeUnit;
 /**
  * Stores a copy of the database in the backup: hashes, compresses and uploads it, then runs a trial restore. This takes
  * a lot of CPU, so it runs in a child process where possible, see {@link CopyProcess}.
- *
- * @param origin the cluster and release that the copy comes from
- * @param folder the backup folder that gets the copy
  */
-public record CopyUpload(Place place, BackupOrigin origin, String folder) {
+public final class CopyUpload {
 
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long MAX_WAIT_MILLIS = 120_000;
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 120_000);
+
+    /** The pauses add up to about three minutes. */
+    private static final int MAX_PAUSES = 11;
+
+    private final Place place;
+    private final BackupOrigin origin;
+    private final String folder;
+
+    /**
+     * @param origin the cluster and release that the copy comes from
+     * @param folder the backup folder that gets the copy
+     */
+    public CopyUpload(Place place, BackupOrigin origin, String folder) {
+        this.place = place;
+        this.origin = origin;
+        this.folder = folder;
+    }
 
     /**
      * Hashes the copy and stores it at the place.
@@ -56,9 +70,9 @@ public record CopyUpload(Place place, BackupOrigin origin, String folder) {
      * but that takes a while. If the log is still missing then, the trial fails and says so.
      */
     public void awaitLog(CopyName copy) throws IOException {
-        for (long pause = FIRST_PAUSE_MILLIS; pause < MAX_WAIT_MILLIS && !isLogThere(copy); pause *= 2) {
+        for (int pauses = 1; pauses <= MAX_PAUSES && !isLogThere(copy); pauses++) {
             try {
-                TimeUnit.MILLISECONDS.sleep(pause);
+                TimeUnit.MILLISECONDS.sleep(BACKOFF.pauseAfter(pauses).toMillis());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IOException("interrupted", e);
