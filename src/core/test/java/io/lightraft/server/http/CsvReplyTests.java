@@ -51,6 +51,7 @@ class CsvReplyTests extends HttpApiTestBase {
             RawHttp.Reply reply =
                     http.send("POST /db/query?excel HTTP/1.1", "Accept: text/csv\r\n", "[\"" + sql + "\"]");
             assertThat(reply.status()).as(sql).isEqualTo(400);
+            assertThat(reply.header("Lightraft-Error-Code")).isIn("SQLITE_ERROR", "HTTP_400", "SQLITE_READONLY");
             assertThat(reply.header("Content-Type")).startsWith("text/plain");
             assertThat(reply.body()).containsAnyOf("no such column", "one query", "attempt to change");
         }
