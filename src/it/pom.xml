@@ -122,6 +122,17 @@
       <artifactId>hibernate-community-dialects</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Read the real servers that the import from a database is tested with. -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Tests the console in Chromium, if it is installed. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>

@@ -340,6 +340,7 @@ class ArchitectureTests {
                         ROOT + "backup.dump..",
                         ROOT + "backup.undo..",
                         ROOT + "load..",
+                        ROOT + "cli.source",
                         ROOT + "node.storage..",
                         ROOT + "jdbc..",
                         ROOT + "embedded..")

@@ -22,6 +22,7 @@ import picocli.CommandLine.Option;
 public abstract class Subcommand {
 
     private static final Pattern PASSWORD_IN_URL = Pattern.compile(":(?!/).*@", Pattern.DOTALL);
+    private static final Pattern PASSWORD_PROPERTY = Pattern.compile("(?i)(?<=password=)[^&;\\s]+");
 
     protected PrintStream out = System.out;
     protected PrintStream errors = System.err;
@@ -104,7 +105,7 @@ public abstract class Subcommand {
                 shown = shown.replace(password.group(), ":***@").replace(inPath, ":***@");
             }
         }
-        return shown;
+        return PASSWORD_PROPERTY.matcher(shown).replaceAll("***");
     }
 
     protected static void removeShutdownHook(Thread hook) {

@@ -18,15 +18,19 @@ abstract class FileCommand extends RemoteCommand {
 
     abstract void run(Transfers node, Path file) throws IOException;
 
+    /** Runs the command with its last argument, which is usually a file's name. */
+    void run(Transfers node, String argument) throws IOException {
+        run(node, path(argument));
+    }
+
     @Override
     protected final int run() throws IOException {
         if (words.isEmpty() || words.size() > 2) {
             throw usageError("Expected one file name, optionally after a URL.");
         }
-        Path file = path(words.get(words.size() - 1));
         String url = words.size() == 2 ? words.get(0) : null;
         try (Transfers node = connect(url).current().transfers()) {
-            run(node, file);
+            run(node, words.get(words.size() - 1));
         }
         return ExitCode.DONE;
     }

@@ -14,9 +14,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -26,7 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
         name = "import",
         description = {
             "Create or fill a table from CSV, TSV, JSON or NDJSON, or add the tables of a SQLite file.",
-            "All rows are imported, or none. FILE may be compressed with gzip; - is standard input."
+            "All rows are imported, or none. FILE may be compressed with gzip; - is standard input.",
+            "In place of FILE, a JDBC URL copies a PostgreSQL, MariaDB or H2 database: see --driver."
         })
 public final class ImportCommand extends FileCommand {
 
@@ -35,9 +39,18 @@ public final class ImportCommand extends FileCommand {
 
     private final Map<String, String> parameters = new LinkedHashMap<>();
 
-    @Option(names = "--table", paramLabel = "NAME", description = "The table. Default: the name of the file.")
+    private final List<String> tables = new ArrayList<>();
+
+    @Mixin
+    private DatabaseImport database = new DatabaseImport();
+
+    @Option(
+            names = "--table",
+            paramLabel = "NAME",
+            description = "The table. Default: the name of the file. From a database: a,b. Default: all.")
     void table(String name) {
         parameters.put("table", name);
+        tables.add(name);
     }
 
     @Option(
@@ -149,6 +162,23 @@ public final class ImportCommand extends FileCommand {
         return parameters;
     }
 
+    /** Whether an option was given that only a JDBC URL takes. */
+    public boolean hasDatabaseOptions() {
+        return database.hasOptions();
+    }
+
+    @Override
+    void run(Transfers node, String argument) throws IOException {
+        if (argument.startsWith("jdbc:")) {
+            parameters.computeIfPresent("table", (option, last) -> String.join(",", tables));
+            database.run(node, argument, parameters(), out, errors);
+        } else if (hasDatabaseOptions()) {
+            throw usageError("Expected a URL that begins with jdbc:, because the options are for a database.");
+        } else {
+            super.run(node, argument);
+        }
+    }
+
     @Override
     void run(Transfers node, Path file) throws IOException {
         JsonNode result = send(node, file, parameters(), errors);
@@ -187,7 +217,7 @@ public final class ImportCommand extends FileCommand {
         return "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 
-    private static JsonNode upload(Transfers node, CharSequence url, InputStream in, long bytes, PrintStream progress)
+    static JsonNode upload(Transfers node, CharSequence url, InputStream in, long bytes, PrintStream progress)
             throws IOException {
         TransferProgress content = new TransferProgress(in, bytes, progress);
         JsonNode answer;
@@ -240,21 +270,13 @@ public final class ImportCommand extends FileCommand {
     /** Shows the lines of progress, each over the one before, and returns the line after them. */
     private static JsonNode lastLine(NodeResponse response, PrintStream progress) throws IOException {
         InputStream lines = new BufferedInputStream(response.body());
-        int shown = 0;
-        try {
+        try (ProgressLine shown = new ProgressLine(progress)) {
             while (true) {
                 JsonNode line = readLine(lines);
                 if (!line.has("progress")) {
                     return line;
                 }
-                String text = line.path("progress").asString();
-                progress.print("\r" + text + " ".repeat(Math.max(0, shown - text.length())));
-                progress.flush();
-                shown = text.length();
-            }
-        } finally {
-            if (shown > 0) {
-                progress.println();
+                shown.show(line.path("progress").asString());
             }
         }
     }

@@ -140,6 +140,9 @@ final class FileCommands {
         if (operands.size() != 2) {
             throw new IOException("expected a file and a table. " + IMPORT_USAGE);
         }
+        if (options.hasDatabaseOptions()) {
+            throw new IOException("options for a database, such as --schema, need lightraft import. " + IMPORT_USAGE);
+        }
         Map<String, String> parameters = new HashMap<>(options.parameters());
         parameters.put("table", operands.get(1));
         parameters.putIfAbsent("header", "match");

@@ -1,0 +1,146 @@
+package io.lightraft.cli.remote;
+
+import io.lightraft.cli.source.CopyOptions;
+import io.lightraft.cli.source.DatabaseCopy;
+import io.lightraft.cli.source.Report;
+import io.lightraft.cli.source.Source;
+import io.lightraft.jdbc.hrana.NodeResponse;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The part of {@code import} that takes a JDBC URL: copies that database to a temporary SQLite file, and sends it. */
+final class DatabaseImport {
+
+    /** The options for files that apply to a database too. */
+    private static final Set<String> SHARED_OPTIONS = Set.of("table", "text", "dry-run");
+
+    @Option(names = "--driver", paramLabel = "JAR", description = "The source's JDBC driver.")
+    private List<Path> driverJars = new ArrayList<>();
+
+    @Option(names = "--source-user", paramLabel = "NAME", description = "The user in the source.")
+    private @Nullable String user;
+
+    @Option(names = "--source-password-file", paramLabel = "FILE", description = "Read that user's password from FILE.")
+    private @Nullable Path passwordFile;
+
+    @Option(names = "--schema", paramLabel = "NAME", description = "The schema to copy. Default: the current one.")
+    private @Nullable String schema;
+
+    @Option(
+            names = "--approximate",
+            paramLabel = "COLUMNS",
+            split = ",",
+            hideParamSyntax = true,
+            description = "Store the nearest value, or NULL, for what SQLite can't store exactly: t.a,t.b.")
+    private List<String> approximate = new ArrayList<>();
+
+    @Option(names = "--zone", paramLabel = "ZONE", description = "The zone in the application's URL. Default: UTC.")
+    private @Nullable ZoneId zone;
+
+    /**
+     * Imports a database, and prints the report.
+     *
+     * @param options the options that the command shares with files
+     */
+    void run(Transfers node, String url, Map<String, String> options, PrintStream out, PrintStream errors)
+            throws IOException {
+        CopyOptions copyOptions = copyOptions(options);
+        Source source = new Source(url, login(), driverJars);
+        List<String> takenNames = namesInCluster(node);
+        Path file = Files.createTempFile("lightraft-import-", ".db"); // only this user can read it
+        file.toFile().deleteOnExit(); // in case the process is interrupted
+        try {
+            Report report;
+            try (ProgressLine progress = new ProgressLine(errors)) {
+                report = new DatabaseCopy(source, copyOptions, progress::show).writeTo(file, takenNames);
+            }
+            if (options.containsKey("dry-run")) {
+                report.lines(Map.of()).forEach(out::println);
+                errors.println("note: this was a dry run. Nothing was imported.");
+            } else {
+                send(node, file, report, out, errors);
+            }
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private CopyOptions copyOptions(Map<String, String> options) throws IOException {
+        for (String name : options.keySet()) {
+            if (!SHARED_OPTIONS.contains(name)) {
+                throw new IOException("--" + name + " is an option for files, not for a JDBC URL");
+            }
+        }
+        return new CopyOptions(
+                schema,
+                split(options.get("table")),
+                split(options.get("text")),
+                approximate,
+                Objects.requireNonNullElse(zone, ZoneOffset.UTC));
+    }
+
+    private static List<String> split(@Nullable String names) {
+        return names == null ? List.of() : List.of(names.split("\\s*,\\s*", -1));
+    }
+
+    private Properties login() throws IOException {
+        Properties login = new Properties();
+        if (user != null) {
+            login.setProperty("user", user);
+        }
+        if (passwordFile != null) {
+            login.setProperty("password", Files.readString(passwordFile).replaceFirst("\\R\\z", ""));
+        }
+        return login;
+    }
+
+    /** Asked first, so that a wrong login or a name that is taken shows before the long part. */
+    private static List<String> namesInCluster(Transfers node) throws IOException {
+        byte[] query = JsonMapper.shared()
+                .writeValueAsBytes(List.of("SELECT name FROM sqlite_schema WHERE type <> 'trigger'"));
+        try (NodeResponse response = node.upload("/db/query", query)) {
+            return JsonMapper.shared()
+                    .readTree(Transfers.body(response))
+                    .at("/results/0/values")
+                    .valueStream()
+                    .map(row -> row.path(0).asString())
+                    .toList();
+        }
+    }
+
+    private static void send(Transfers node, Path file, Report report, PrintStream out, PrintStream errors)
+            throws IOException {
+        JsonNode result =
+                ImportCommand.upload(node, "/db/import?progress", Files.newInputStream(file), Files.size(file), errors);
+        Map<String, Long> imported = new HashMap<>();
+        for (JsonNode table : result.path("tables")) {
+            imported.put(table.path("name").asString(), table.path("rows").asLong());
+        }
+        report.lines(imported).forEach(out::println);
+        result.path("notes").forEach(note -> errors.println("note: " + note.asString()));
+        if (!imported.entrySet().containsAll(report.sourceRows().entrySet())) {
+            throw new IOException("the imported tables don't have as many rows as the source's. Don't use them");
+        }
+    }
+
+    /** Whether any of these options was given. */
+    boolean hasOptions() {
+        boolean hasLogin = user != null || passwordFile != null;
+        return hasLogin || !driverJars.isEmpty() || schema != null || !approximate.isEmpty() || zone != null;
+    }
+}

@@ -1,0 +1,80 @@
+package io.lightraft.cli.source;
+
+import io.lightraft.cli.source.ValueReader.InexactValue;
+import io.lightraft.sql.text.Token;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Translates a column's default: a constant, the current time, or a random UUID. */
+final class DefaultTranslator {
+
+    private static final String CASTS = "(?:\\)|::[\\w .\"\\[\\]]+(?:\\([\\d,]+\\))?)*+";
+
+    /** A string may have a prefix, such as DATE or X. */
+    private static final String LITERAL =
+            "(?:-?[\\d.]+(?:e[-+]?\\d+)?|0x\\w+|true|false|null|(?!'now')[\\w &]*'(?:[^']++|'')*+'|ARRAY ?\\[])";
+
+    private static final Pattern CONSTANT =
+            Pattern.compile("(?i)\\(*" + LITERAL + CASTS + "|CAST\\(" + LITERAL + " AS [\\w ]+(?:\\([\\d, ]+\\))?\\)");
+
+    private static final Pattern NOW = Pattern.compile("(?i)\\(*(?:timezone\\('utc'::text, )?"
+            + "(?:current_(?:timestamp|date|time)|local(?:timestamp|time)|now|curdate|curtime|utc_timestamp"
+            + "|(?:transaction|statement|clock)_timestamp)(?:\\(\\d?\\))?(?: AT TIME ZONE 'utc'::text)?" + CASTS);
+
+    private static final Pattern RANDOM_UUID =
+            Pattern.compile("(?i)\\(*(?:\\w+\\.)?(?:gen_random_uuid|uuid_generate_v4|random_uuid|uuid)\\(\\)" + CASTS);
+
+    private final Connection source;
+    private final ValueReader values;
+    private final boolean isUtc;
+
+    DefaultTranslator(Connection source, ZoneId zone) {
+        this.source = source;
+        values = new ValueReader(zone);
+        isUtc = zone.normalized().equals(ZoneOffset.UTC);
+    }
+
+    /** Returns what follows DEFAULT in SQLite, if SQLite has an equivalent. */
+    Optional<String> translate(String expression, ColumnType type) throws SQLException {
+        if (CONSTANT.matcher(expression).matches()) {
+            return evaluate(expression, type);
+        } else if (NOW.matcher(expression).matches() && isUtc) {
+            return switch (type.kind()) {
+                case DATE -> Optional.of("CURRENT_DATE");
+                case TIME -> Optional.of("(strftime('%H:%M:%f', 'now'))");
+                case DATE_TIME, INSTANT -> Optional.of("(strftime('%Y-%m-%d %H:%M:%f', 'now'))");
+                default -> Optional.empty();
+            };
+        }
+        boolean holdsUuids = type.kind() == ValueKind.UUID || type.kind() == ValueKind.TEXT;
+        return holdsUuids && RANDOM_UUID.matcher(expression).matches() ? Optional.of("(uuid4())") : Optional.empty();
+    }
+
+    /** Lets the source read its own literal, which then takes the same path as the column's values. */
+    private Optional<String> evaluate(String constant, ColumnType type) throws SQLException {
+        try (Statement select = source.createStatement();
+                ResultSet row = select.executeQuery("SELECT " + type.select(constant))) {
+            row.next();
+            return Optional.of(literal(values.read(row, 1, type)));
+        } catch (InexactValue e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String literal(@Nullable Object value) {
+        if (value instanceof String text) {
+            return Token.literal(text);
+        } else if (value instanceof byte[] bytes) {
+            return "X'" + HexFormat.of().formatHex(bytes) + "'";
+        }
+        return value == null ? "NULL" : value.toString().replace("Infinity", "9e999");
+    }
+}

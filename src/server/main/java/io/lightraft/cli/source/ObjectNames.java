@@ -1,0 +1,52 @@
+package io.lightraft.cli.source;
+
+import io.lightraft.sql.text.AsciiCase;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The names of tables and indexes. In SQLite they share one namespace, which ignores case. */
+final class ObjectNames {
+
+    /** For each name in lower case, who has it. */
+    private final Map<String, String> owners = new HashMap<>();
+
+    private final Report report;
+
+    ObjectNames(Collection<String> inCluster, Report report) {
+        inCluster.forEach(name -> owners.put(AsciiCase.lower(name), "the cluster already has " + name));
+        this.report = report;
+    }
+
+    /** Takes the name of a table, which the application knows and so can't be changed. */
+    void reserve(String table) throws CopyException {
+        if (isReserved(table)) {
+            throw new CopyException("the name " + table + " is reserved. Rename the table in the source, or list the"
+                    + " other tables with --table");
+        }
+        String owner =
+                owners.putIfAbsent(AsciiCase.lower(table), "SQLite ignores case, and the source also has " + table);
+        if (owner != null) {
+            throw new CopyException(table + " can't be created: " + owner
+                    + ". Drop or rename one of them, or list the other tables with --table");
+        }
+    }
+
+    /** Returns the index's own name if that is free. In MariaDB, it only has to be unique within its table. */
+    String forIndex(String table, String index) {
+        String name = index;
+        for (int attempt = 1; isReserved(name) || owners.containsKey(AsciiCase.lower(name)); attempt++) {
+            name = "index_" + table + "_" + index + (attempt > 1 ? "_" + attempt : "");
+        }
+        owners.put(AsciiCase.lower(name), name);
+        if (!name.equals(index)) {
+            report.remark(name, "indexes whose names were taken are renamed");
+        }
+        return name;
+    }
+
+    private static boolean isReserved(String name) {
+        String lower = AsciiCase.lower(name);
+        return lower.startsWith("sqlite_") || lower.startsWith("_lightraft_");
+    }
+}

@@ -1,0 +1,70 @@
+package io.lightraft.cli.source;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** What was copied, what is different now, and what was left out. */
+public final class Report {
+
+    private final Map<String, Long> sourceRows = new LinkedHashMap<>();
+    private final List<String> sequences = new ArrayList<>();
+    private final Map<String, List<String>> differences = new LinkedHashMap<>();
+    private final List<String> leftOut = new ArrayList<>();
+
+    void addTable(String name, long rows) {
+        sourceRows.put(name, rows);
+    }
+
+    void addSequence(String name, long next) {
+        sequences.add(name + ": next_val is " + next);
+    }
+
+    /** Notes how a column or key differs from the source's. Those with the same remark share a line. */
+    void remark(String subject, String remark) {
+        differences.computeIfAbsent(remark, key -> new ArrayList<>()).add(subject);
+    }
+
+    void leaveOut(String description) {
+        leftOut.add(description);
+    }
+
+    void leaveOut(String table, String description) {
+        leaveOut("in " + table + ": " + description);
+    }
+
+    /** Returns the number of rows of each table, as the source counted them. */
+    public Map<String, Long> sourceRows() {
+        return sourceRows;
+    }
+
+    /** Returns the report's text, given the number of rows that the node has imported into each table. */
+    public List<String> lines(Map<String, Long> importedRows) {
+        int width = sourceRows.keySet().stream().mapToInt(String::length).reduce("table".length(), Math::max);
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format("%-" + width + "s %14s %14s", "table", "source rows", "imported"));
+        sourceRows.forEach((table, rows) -> lines.add(String.format(
+                Locale.ROOT, "%-" + width + "s %,14d %,14d", table, rows, importedRows.getOrDefault(table, 0L))));
+        addSection(lines, "Sequences, now tables from which Hibernate draws ids:", sequences);
+        addSection(
+                lines,
+                "Different from the source:",
+                differences.entrySet().stream()
+                        .map(entry -> entry.getKey() + ": " + String.join(", ", entry.getValue()))
+                        .toList());
+        List<String> omitted = new ArrayList<>(leftOut);
+        omitted.add("users, privileges and comments, and the enforcement of types and lengths");
+        addSection(lines, "Left out:", omitted);
+        return lines.stream().map(line -> line.replaceAll("\\p{Cc}", " ")).toList();
+    }
+
+    private static void addSection(List<String> lines, String heading, List<String> items) {
+        if (!items.isEmpty()) {
+            lines.add("");
+            lines.add(heading);
+            items.forEach(item -> lines.add("  " + item));
+        }
+    }
+}

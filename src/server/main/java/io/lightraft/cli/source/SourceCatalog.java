@@ -1,0 +1,234 @@
+package io.lightraft.cli.source;
+
+import io.lightraft.cli.source.SourceTable.Check;
+import io.lightraft.cli.source.SourceTable.Column;
+import io.lightraft.cli.source.SourceTable.ForeignKey;
+import io.lightraft.cli.source.SourceTable.Index;
+import io.lightraft.cli.source.SourceTable.Part;
+import io.lightraft.sql.connection.Queries;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowCallbackHandler;
+
+/** Reads the definitions of the chosen tables from one schema of the source, and reports the rest as left out. */
+final class SourceCatalog {
+
+    private final Connection connection;
+    private final Dialect dialect;
+    private final CopyOptions options;
+    private final Report report;
+    private final String schema;
+
+    private final Map<String, SourceTable> tables = new LinkedHashMap<>();
+    private final Map<String, String> sequences = new LinkedHashMap<>();
+    private final Set<String> chosen = new HashSet<>();
+
+    private interface TableRowHandler {
+        void accept(SourceTable table, ResultSet row) throws SQLException;
+    }
+
+    SourceCatalog(Connection connection, Dialect dialect, CopyOptions options, Report report) throws SQLException {
+        this.connection = connection;
+        this.dialect = dialect;
+        this.options = options;
+        this.report = report;
+        schema = options.schema() != null ? options.schema() : currentSchema();
+    }
+
+    private String currentSchema() throws SQLException {
+        String current = Queries.list(connection, dialect.currentSchema(), row -> row.getString(1))
+                .get(0);
+        if (current == null) {
+            throw new CopyException("the connection has no current schema. Name one with --schema NAME");
+        }
+        return current;
+    }
+
+    void read() throws SQLException {
+        forEach(dialect.tables(), row -> {
+            String name = row.getString("name");
+            tables.put(name, new SourceTable(name, row.getString("source")));
+        });
+        forEach(dialect.sequences(), row -> sequences.put(row.getString("name"), row.getString("query")));
+        choose();
+        for (SourceTable table : tables.values()) {
+            dialect.protect(connection, table.source());
+        }
+        forEachOfTables(dialect.columns(), this::addColumn);
+        checkNamedColumns();
+        forEachOfTables(dialect.indexes(), SourceCatalog::addIndexPart);
+        forEachOfTables(dialect.foreignKeys(), this::addForeignKeyColumn);
+        forEachOfTables(
+                dialect.checks(),
+                (table, row) -> table.checks().add(new Check(row.getString("name"), row.getString("expression"))));
+        forEach(dialect.leftOut(), row -> {
+            String table = row.getString("table_name");
+            if (table == null) {
+                report.leaveOut(row.getString("description"));
+            } else if (tables.containsKey(table)) {
+                report.leaveOut(table, row.getString("description"));
+            }
+        });
+    }
+
+    /** Returns the chosen tables by name. */
+    Map<String, SourceTable> tables() {
+        return tables;
+    }
+
+    /** A node that checks foreign keys would scan the children for each row of a parent that comes after them. */
+    List<SourceTable> parentsFirst() {
+        List<SourceTable> ordered = new ArrayList<>();
+        Set<String> visited = new HashSet<>();
+        tables.keySet().forEach(name -> addAfterParents(name, visited, ordered));
+        return ordered;
+    }
+
+    private void addAfterParents(String name, Set<String> visited, List<SourceTable> ordered) {
+        SourceTable table = tables.get(name);
+        if (table != null && visited.add(name)) {
+            table.foreignKeys().forEach(key -> addAfterParents(key.parent(), visited, ordered));
+            ordered.add(table);
+        }
+    }
+
+    /** Returns, for all sequences of the schema, the query for the next value and the increment. */
+    Map<String, String> sequences() {
+        return sequences;
+    }
+
+    /** Whether the user asked for this table or sequence, or for all. */
+    boolean isChosen(String name) {
+        return options.tables().isEmpty() || chosen.contains(name);
+    }
+
+    private void choose() throws CopyException {
+        if (tables.isEmpty()) {
+            throw new CopyException("the schema " + schema + " has no tables that this user can see. Check the URL,"
+                    + " or name another schema with --schema NAME, in the case that the source stores");
+        }
+        List<String> names = new ArrayList<>(tables.keySet());
+        names.addAll(sequences.keySet());
+        for (String wanted : options.tables()) {
+            String name = find(wanted, names);
+            if (name == null) {
+                throw new CopyException("the schema " + schema + " has no table " + wanted + ". Its tables are: "
+                        + String.join(", ", tables.keySet()));
+            }
+            chosen.add(name);
+        }
+        for (String name : List.copyOf(tables.keySet())) {
+            if (!isChosen(name)) {
+                tables.remove(name);
+                report.leaveOut("table " + name + " (not in --table)");
+            }
+        }
+    }
+
+    /** Finds a name as it is written, or else in another case. */
+    private static @Nullable String find(String wanted, Collection<String> names) {
+        if (names.contains(wanted)) {
+            return wanted;
+        }
+        return names.stream().filter(wanted::equalsIgnoreCase).findFirst().orElse(null);
+    }
+
+    private void addColumn(SourceTable table, ResultSet row) throws SQLException {
+        String name = row.getString("name");
+        ColumnType type = dialect.type(connection, row);
+        if (find(table.name() + "." + name, options.text()) != null) {
+            if (type.kind() == ValueKind.BYTES) {
+                throw new CopyException(table.name() + "." + name + " holds bytes, which --text would damage");
+            }
+            type = type.asText();
+        }
+        Column column = new Column(
+                name,
+                type,
+                type.select(dialect.quote(name)),
+                row.getBoolean("nullable"),
+                row.getString("default_value"),
+                row.getString("generated_as"),
+                row.getString("next_id"));
+        table.columns().add(column);
+    }
+
+    private void checkNamedColumns() throws CopyException {
+        List<String> all = tables.values().stream()
+                .flatMap(table -> table.columns().stream().map(table::nameOf))
+                .toList();
+        for (List<String> option : List.of(options.text(), options.approximate())) {
+            for (String wanted : option) {
+                if (find(wanted, all) == null) {
+                    throw new CopyException("there is no column " + wanted + ". Name columns as TABLE.COLUMN");
+                }
+            }
+        }
+    }
+
+    private static void addIndexPart(SourceTable table, ResultSet row) throws SQLException {
+        String column = row.getString("column_name");
+        if (row.getBoolean("is_primary")) {
+            table.primaryKey().add(column);
+            return;
+        }
+        String name = row.getString("name");
+        List<Index> indexes = table.indexes();
+        if (indexes.isEmpty() || !last(indexes).name().equals(name)) {
+            indexes.add(new Index(name, row.getBoolean("is_unique"), row.getString("predicate"), new ArrayList<>()));
+        }
+        String text = column == null ? row.getString("expression") : column;
+        last(indexes).parts().add(new Part(text, column != null, row.getBoolean("descending")));
+    }
+
+    private void addForeignKeyColumn(SourceTable table, ResultSet row) throws SQLException {
+        String name = row.getString("name");
+        List<ForeignKey> keys = table.foreignKeys();
+        if (keys.isEmpty() || !last(keys).name().equals(name)) {
+            String parentSchema = row.getString("parent_schema");
+            String parent = (parentSchema.equals(schema) ? "" : parentSchema + ".") + row.getString("parent_table");
+            String actions = withoutDefaults(dialect.actions(connection, table, row));
+            keys.add(new ForeignKey(name, parent, actions, new ArrayList<>(), new ArrayList<>()));
+        }
+        last(keys).columns().add(row.getString("column_name"));
+        last(keys).parentColumns().add(row.getString("parent_column"));
+    }
+
+    /** H2 calls its default RESTRICT. SQLite's would refuse to delete a row together with its children. */
+    private static String withoutDefaults(String actions) {
+        String defaults = actions.contains("DEFERRED") ? "NO ACTION" : "NO ACTION|RESTRICT";
+        return actions.replaceAll(" ON (UPDATE|DELETE) (" + defaults + ")", "");
+    }
+
+    private static <T> T last(List<T> list) {
+        return list.get(list.size() - 1);
+    }
+
+    private void forEachOfTables(String query, TableRowHandler handler) throws SQLException {
+        forEach(query, row -> {
+            SourceTable table = tables.get(row.getString("table_name"));
+            if (table != null) {
+                handler.accept(table, row);
+            }
+        });
+    }
+
+    private void forEach(String query, RowCallbackHandler handler) throws SQLException {
+        int parameters = (int) query.chars().filter(c -> c == '?').count();
+        Queries.forEach(
+                connection,
+                query,
+                handler,
+                Collections.nCopies(parameters, schema).toArray());
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * Copies a PostgreSQL, MariaDB or H2 database to a SQLite file, which {@code import} then sends like any other. Begin
+ * with {@link io.lightraft.cli.source.DatabaseCopy}.
+ *
+ * <ul>
+ * <li><b>Only a {@code Dialect} knows a product.</b> It describes the catalog in common terms, and maps the types.
+ * <li><b>Values are written by the driver's own rules</b>, so that the application's parameters match them. A value
+ *     that can't be stored exactly fails the copy, unless the user has chosen what to do with its column.
+ * <li><b>Whatever isn't copied goes into the {@code Report}.</b> Expressions are translated only where SQLite gives
+ *     them the same meaning.
+ * </ul>
+ */
+@NullMarked
+package io.lightraft.cli.source;
+
+import org.jspecify.annotations.NullMarked;
