@@ -4,6 +4,7 @@ import java.util.regex.Pattern;
 
 /** What a field looks like. This tells a header from data, and never decides how a value is stored. */
 enum CellKind {
+    /** Empty, or a word for a missing value. */
     BLANK,
     /** A year or a small number, which may also name a column. */
     LABEL,
@@ -13,7 +14,9 @@ enum CellKind {
     IDENTIFIER,
     TEXT;
 
-    private static final int MAX_CHARS = 100;
+    static final int MAX_CHARS = 100;
+
+    private static final Pattern NULL_WORD = Pattern.compile("(?i)null|\\\\N|#?n/?a|nan|none|nil|-+");
 
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,4}");
 
@@ -29,7 +32,7 @@ enum CellKind {
 
     static CellKind of(String field) {
         String text = field.strip();
-        if (text.isEmpty()) {
+        if (text.isEmpty() || NULL_WORD.matcher(text).matches()) {
             return BLANK;
         } else if (text.length() > MAX_CHARS) {
             return TEXT;

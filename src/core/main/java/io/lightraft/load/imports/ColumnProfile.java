@@ -13,8 +13,6 @@ final class ColumnProfile {
     private static final long MAX_EXACT_INTEGER = 1L << 53;
     private static final int MAX_SAMPLE_CHARS = 100;
 
-    private static final Pattern ONE_DECIMAL = Pattern.compile("\\d+\\.\\d");
-    private static final Pattern PADDED_DECIMAL = Pattern.compile("\\d+\\.\\d0");
     private static final Pattern TRUTH_WORD = Pattern.compile("[tf]|(?i:true|false)");
 
     /** What SQLite's date functions read. */
@@ -240,17 +238,16 @@ final class ColumnProfile {
         if (isQuoted) {
             return;
         }
-        if (isNumber && Literals.number(text) != null) {
+        if (isNumber && Literals.isSpelledAsNumber(text)) {
             literalNumbers++;
         } else if (!has(Trait.UNUSUAL_NUMBER) && (isNumber || Literals.resemblesOne(text))) {
             mark(Trait.UNUSUAL_NUMBER, line, text);
         }
-        if (!isNumber) {
-            return;
-        }
-        if (!has(Trait.ONE_DECIMAL) && ONE_DECIMAL.matcher(text).matches()) {
+        int dot = isNumber ? text.indexOf('.') : -1;
+        int decimals = dot < 0 ? 0 : text.length() - dot - 1;
+        if (decimals == 1) {
             mark(Trait.ONE_DECIMAL, line, text);
-        } else if (!has(Trait.PADDED_DECIMAL) && PADDED_DECIMAL.matcher(text).matches()) {
+        } else if (decimals == 2 && text.endsWith("0")) {
             mark(Trait.PADDED_DECIMAL, line, text);
         }
     }

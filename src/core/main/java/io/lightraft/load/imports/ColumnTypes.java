@@ -18,8 +18,6 @@ final class ColumnTypes {
     private static final Pattern LOCAL_DATE = Pattern.compile(
             "(\\d\\d?([./-])\\d\\d?\\2(\\d\\d){1,2}|\\d{4}/\\d\\d?/\\d\\d?|\\d\\d?[ -]\\p{L}{3,9}[ -]\\d{4})( .*)?");
 
-    private static final Pattern NULL_WORD = Pattern.compile("(?i)null|\\\\N|#?n/?a|nan|none|nil|-+");
-
     private final FileColumn column;
     private final ColumnProfile profile;
     private final @Nullable NumberStyle given;
@@ -274,7 +272,7 @@ final class ColumnTypes {
     }
 
     private static String nullAdvice(@Nullable Sample other) {
-        if (other == null || !NULL_WORD.matcher(other.text()).matches()) {
+        if (other == null || CellKind.of(other.text()) != CellKind.BLANK) {
             return "";
         }
         return ". If that means NULL, use --null '" + other.text() + "'";

@@ -27,7 +27,7 @@ final class CsvHeader {
             if (options.header == Header.DETECT && !options.exact) {
                 checkForNewTable(table);
             }
-            if (!options.exact && (resemblesData(table) || !isProven(table)) && table.size() > 1) {
+            if (!options.exact && (resemblesData(table) || !isProven(table))) {
                 notes.add("line " + first.line + " was taken as the header. If it is data, use --no-header.");
             }
             return true;
@@ -156,17 +156,23 @@ final class CsvHeader {
             if (isLikeColumn && kind != CellKind.LABEL && column != CellKind.TEXT) {
                 return true;
             }
-            mayBeData |= isLikeColumn || (kind == CellKind.TEXT && recurs(table, i));
+            boolean lacksName = i > 0 && kind == CellKind.BLANK && column.isValue();
+            mayBeData |= isLikeColumn || lacksName || (kind == CellKind.TEXT && recurs(table, i));
         }
         return mayBeData && !isProven(table);
     }
 
-    /** Whether a field of the first record appears again in its column, other than in a repeated header. */
+    /** Whether a field of the first record appears again in its column, perhaps with other digits. */
     private static boolean recurs(List<CsvRecord> table, int index) {
         CsvRecord first = table.get(0);
+        String wanted = withoutDigits(first.values.get(index));
         return table.stream()
-                .filter(row -> index < row.size() && !row.values.equals(first.values))
-                .anyMatch(row -> row.values.get(index).equals(first.values.get(index)));
+                .filter(row -> index < row.size() && !row.values.equals(first.values)) // a header may be repeated
+                .anyMatch(row -> withoutDigits(row.values.get(index)).equals(wanted));
+    }
+
+    private static String withoutDigits(String text) {
+        return text.length() > CellKind.MAX_CHARS ? text : text.replaceAll("\\d+", "0");
     }
 
     /** Returns the kind that at least half of a column's values have, leaving out the first record. */

@@ -43,7 +43,9 @@ record CsvLayout(Dialect dialect, int skippedLines, List<CsvRecord> sample) {
             List<CsvRecord> records =
                     CsvSample.tryReading(text, new Dialect(delimiter, options.quoting, false), skipped);
             int title = titleRecords(records);
-            if (title > 0 && CsvHeader.mayBeHeader(records.get(title), existing)) {
+            boolean isAnotherTable =
+                    title > 0 && records.get(0).width() > 1 && CsvHeader.isProven(records.subList(0, title));
+            if (title > 0 && !isAnotherTable && CsvHeader.mayBeHeader(records.get(title), existing)) {
                 skipped = (int) records.get(title).line - 1;
                 if (existing == null) {
                     checkTitle(records, title, isPadded(file, skipped, delimiter));

@@ -51,13 +51,13 @@ final class CsvParser implements Closeable {
         reader = CsvReader.builder()
                 .fieldSeparator(dialect.delimiter)
                 .quoteCharacter(dialect.quoting.quote())
-                .trimWhitespacesAroundQuotes(true)
+                .trimWhitespacesAroundQuotes(dialect.padded || !dialect.quoting.loose())
                 .allowUnclosedQuote(false)
                 .skipEmptyLines(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .maxBufferSize(limit.size())
-                .build(new Collector(), dialect.quoting.loose() ? new LooseQuotes(text, dialect.delimiter) : text);
+                .build(new Collector(), dialect.quoting.loose() ? new LooseQuotes(text, dialect) : text);
         records = reader.iterator();
     }
 

@@ -17,6 +17,8 @@ final class CsvRows implements RowSource {
     private static final Pattern TOTAL = Pattern.compile("(?iU)\\W*((grand|sub|closing|ending|end|final|new) ?)?"
             + "(totals?|sum|summe|gesamt(summe)?|balance|saldo|solde|kontostand|合計|合计)\\W*");
 
+    private static final int MAX_LABEL_CHARS = 40;
+
     private final TextFile file;
     private final CsvLayout layout;
     private final ImportOptions options;
@@ -78,6 +80,9 @@ final class CsvRows implements RowSource {
             required = names.size();
         }
         allowed = names.size();
+        if (first.values.stream().allMatch(value -> value.startsWith("'") && value.endsWith("'"))) {
+            notes.add("apostrophes around the values were kept. If they are quotes, use --quote \"'\".");
+        }
     }
 
     private boolean hasNeedlessQuotes() {
@@ -206,8 +211,11 @@ final class CsvRows implements RowSource {
 
     private boolean mayBeFooter(CsvRecord record) {
         boolean isSetApart = record.followsBlankLine && 2 * record.filled() <= required;
-        boolean hasLabel = record.size() > 1
-                && record.values.stream().anyMatch(value -> TOTAL.matcher(value).matches());
+        boolean hasLabel = record.size() > 1 && record.values.stream().anyMatch(CsvRows::isTotal);
         return isSetApart || hasLabel;
+    }
+
+    private static boolean isTotal(String value) {
+        return value.length() <= MAX_LABEL_CHARS && TOTAL.matcher(value).matches();
     }
 }

@@ -16,6 +16,9 @@ final class DelimiterDetector {
     private static final Pattern SEPARATING_TAB =
             Pattern.compile("[^,;|\t\r\n](?<![,;|\r\n]\")\t++(?!\"?([,;|\r\n]|\\z))");
 
+    /** A comma that is not part of an amount like 4,20. */
+    private static final Pattern SEPARATING_COMMA = Pattern.compile("(?<!\\d),|,(?!\\d\\d([^\\d,.]|\\z))");
+
     private static final Comparator<Split> BEST_FIRST = Comparator.comparing(Split::isEven)
             .thenComparingLong(Split::usualRecords)
             .thenComparing(Split::splitsFirst)
@@ -36,6 +39,10 @@ final class DelimiterDetector {
         List<Split> splits = splits(text, options.quoting);
         if (splits.isEmpty()) {
             return expected;
+        }
+        boolean commasMarkCents = !SEPARATING_COMMA.matcher(text).find();
+        if (commasMarkCents && splits.stream().anyMatch(split -> split.delimiter != ',' && split.splitsAll)) {
+            splits.removeIf(split -> split.delimiter == ',');
         }
         splits.sort(BEST_FIRST);
         Split best = splits.get(0);

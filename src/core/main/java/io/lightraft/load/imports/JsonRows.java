@@ -46,6 +46,9 @@ final class JsonRows implements RowSource {
     private long rows;
     private boolean hasNestedValues;
 
+    /** Whether the numbers or strings of an array were taken for rows. */
+    private boolean hasBareValues;
+
     JsonRows(TextFile file, ImportOptions options, @Nullable TargetTable existing, RowLimit limit) throws IOException {
         this.file = file;
         this.options = options;
@@ -95,10 +98,15 @@ final class JsonRows implements RowSource {
     public void read(Handler handler) throws IOException {
         awaitsHeader = options.header == Header.YES;
         rows = 0;
+        hasBareValues = false;
         parse(in -> {
             String key = options.key;
             boolean continues = true;
             while (continues && in.nextToken() != null) {
+                if (hasBareValues && key == null && !isSequence) {
+                    throw new ImportException(
+                            line(in), "the file has several arrays. If each is a row, use --format ndjson");
+                }
                 foundKey = false;
                 continues = key == null ? topLevel(in, handler) : rowsUnder(key, in, handler);
                 if (key != null && !foundKey) {
@@ -191,7 +199,7 @@ final class JsonRows implements RowSource {
             }
             in.nextToken();
             Object value = value(in);
-            chars = addLength(chars, value, in);
+            chars = addLength(chars + key.length(), value, in);
             values[position] = value;
         }
         return values;
@@ -201,6 +209,7 @@ final class JsonRows implements RowSource {
         if (!positions.isEmpty() || (options.header != Header.YES && options.header != Header.NO)) {
             throw noObject(in);
         } else if (!in.isExpectedStartArrayToken()) {
+            hasBareValues |= in.streamReadContext().inArray();
             return new Object[] {value(in)};
         }
         List<Object> values = new ArrayList<>();

@@ -22,7 +22,7 @@ final class LedgerNumbers {
 
     /** Returns {@code (3.50)}, {@code 3.50-} and {@code -003.50} as {@code -3.50}, and other text as it is. */
     static String normalize(String text) {
-        if (text.length() > MAX_CHARS || NumberStyle.isShortInteger(text)) {
+        if (text.length() > MAX_CHARS || isOrdinary(text)) {
             return text;
         }
         Matcher number = SIGNED.matcher(text);
@@ -38,5 +38,14 @@ final class LedgerNumbers {
             digits = digits.replace(",", "");
         }
         return digits.equals("0") ? digits : sign + digits;
+    }
+
+    /** Recognizes numbers like -12.5 without a pattern, as most files have no others. */
+    private static boolean isOrdinary(String text) {
+        int start = text.startsWith("-") ? 1 : 0;
+        boolean beginsPlainly = start < text.length() && text.charAt(start) >= '1' && text.charAt(start) <= '9';
+        return beginsPlainly
+                && Character.isDigit(text.charAt(text.length() - 1))
+                && text.indexOf(',') == text.lastIndexOf(',');
     }
 }

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads numbers and blobs in the one form that Lightraft's export gives each of them. */
 final class Literals {
 
-    private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*+)(\\.(0|\\d*[1-9])(e[-+]\\d\\d\\d?)?)?");
+    private static final Pattern NUMBER =
+            Pattern.compile("-?Inf|-?(0|[1-9]\\d*+)(\\.(0|\\d*[1-9])(e[-+]\\d\\d\\d?)?)?");
 
     /** Any spelling of a number or a blob. The export with {@code --exact} quotes such text. */
     private static final Pattern SIMILAR =
@@ -24,9 +25,11 @@ final class Literals {
     }
 
     static @Nullable Number number(String text) {
-        boolean isLiteral = text.length() <= MAX_NUMBER_CHARS
-                && (NUMBER.matcher(text).matches() || text.equals("Inf") || text.equals("-Inf"));
-        return isLiteral ? NumberStyle.POINT.parse(text) : null;
+        return isSpelledAsNumber(text) ? NumberStyle.POINT.parse(text) : null;
+    }
+
+    static boolean isSpelledAsNumber(String text) {
+        return text.length() <= MAX_NUMBER_CHARS && NUMBER.matcher(text).matches();
     }
 
     static byte @Nullable [] blob(String text) {
@@ -42,6 +45,7 @@ final class Literals {
     }
 
     static boolean resemblesOne(String text) {
-        return SIMILAR.matcher(text).matches();
+        boolean isWord = text.length() > "Inf".length() && Character.isLetter(text.charAt(0)) && text.charAt(1) != '\'';
+        return !isWord && SIMILAR.matcher(text).matches();
     }
 }

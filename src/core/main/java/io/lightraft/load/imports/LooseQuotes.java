@@ -1,5 +1,6 @@
 package io.lightraft.load.imports;
 
+import io.lightraft.load.imports.CsvParser.Dialect;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
@@ -11,14 +12,14 @@ final class LooseQuotes extends Reader {
     private static final int END = -1;
 
     private final BufferedReader in;
-    private final char delimiter;
+    private final Dialect dialect;
     private boolean atFieldStart = true;
     private boolean inQuotes;
     private boolean owesQuote;
 
-    LooseQuotes(Reader text, char delimiter) {
+    LooseQuotes(Reader text, Dialect dialect) {
         in = new BufferedReader(text);
-        this.delimiter = delimiter;
+        this.dialect = dialect;
     }
 
     @Override
@@ -41,7 +42,7 @@ final class LooseQuotes extends Reader {
         int c = in.read();
         if (!inQuotes) {
             inQuotes = atFieldStart && c == QUOTE;
-            atFieldStart = endsField(c) || (atFieldStart && c == ' ');
+            atFieldStart = endsField(c) || (atFieldStart && c == ' ' && dialect.padded());
             return c;
         }
         if (c != QUOTE && c != '\\') {
@@ -63,7 +64,7 @@ final class LooseQuotes extends Reader {
     }
 
     private boolean endsField(int c) {
-        return c == delimiter || c == '\r' || c == '\n' || c == END;
+        return c == dialect.delimiter() || c == '\r' || c == '\n' || c == END;
     }
 
     @Override

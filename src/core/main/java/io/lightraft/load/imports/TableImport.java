@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TableImport {
 
     private static final int SAMPLE_ROWS = 1_000;
+    private static final int MAX_HEADER_CHARS = 500_000;
 
     /** Tells a JSON null from a missing key, for a column with a default. No text file has such invalid UTF-8. */
     private static final RowFile.RawText NULL_MARKER = new RowFile.RawText(new byte[] {-1});
@@ -180,6 +181,10 @@ final class TableImport {
         List<String> names = source.names();
         if (names.size() > RowFile.MAX_COLUMNS) {
             throw new ImportException("the file has more than " + RowFile.MAX_COLUMNS + " columns");
+        }
+        if (names.stream().mapToLong(String::length).sum() > MAX_HEADER_CHARS) {
+            throw new ImportException("the names of the columns are longer than " + MAX_HEADER_CHARS
+                    + " characters. If the first row is data, use --no-header");
         }
         for (int i = columns.size(); i < names.size(); i++) {
             String given = names.get(i).replace('\0', ' ');

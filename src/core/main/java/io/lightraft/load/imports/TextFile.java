@@ -46,7 +46,7 @@ final class TextFile {
             int previous = 0;
             for (int c = in.read(); c >= 0; c = in.read()) {
                 line += endsLine(previous, c) ? 1 : 0;
-                last = c > ' ' ? line : last;
+                last = Character.isWhitespace(c) ? last : line;
                 previous = c;
             }
         }

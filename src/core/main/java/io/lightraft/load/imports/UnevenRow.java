@@ -27,8 +27,10 @@ final class UnevenRow {
         if (start != null) {
             advice.add("If the table begins on line " + start.line + ", use --skip " + (start.line - 1));
         }
+        boolean followsData =
+                layout.sample().stream().skip(hasHeader ? 1 : 0).anyMatch(record -> record.line < row.line);
         long linesToEnd = file.lastLineWithText() - row.line + 1;
-        String footer = linesToEnd <= MAX_FOOTER_LINES && row != layout.first() && endsTable(rest)
+        String footer = linesToEnd <= MAX_FOOTER_LINES && followsData && endsTable(rest)
                 ? "If the table ends before " + row.shown() + ", use --skip-last " + linesToEnd
                 : null;
         boolean isLikeData = !row.followsBlankLine && resemblesEarlierRows();
@@ -89,8 +91,8 @@ final class UnevenRow {
 
     private boolean resemblesEarlierRows() {
         List<CsvRecord> sample = layout.sample();
-        boolean followsData = sample.size() > 1 && sample.get(1).line < row.line;
-        if (!followsData || row.size() > expected) {
+        boolean hasModel = sample.size() > 1 && sample.get(1).line < row.line;
+        if (!hasModel || row.size() > expected) {
             return true;
         }
         CsvRecord data = sample.get(1);

@@ -37,6 +37,11 @@ class AmbiguousFilesTests extends ImportTestBase {
                         "--no-header",
                         "header=false",
                         "'Al','al@example.org' / 'Bo','bo@example.org'"),
+                arguments("A17,N/A\nA18,4.5\n", "--no-header", "header=false", "'A17','N/A' / 'A18','4.5'"),
+                arguments("x,y\n1,2\n\na,b,c\n3,4,5\n6,7,8\n", "--skip 3", "skip=3", "3,4,5 / 6,7,8"),
+                arguments("x,y\n1,2\n\u001A", "--skip-last 1", "skip-last=1", "1,2"),
+                arguments("a;b;c\nx;-1,50\ny;2,50\n", "--ragged", "ragged=", "'x',-1.5,NULL / 'y',2.5,NULL"),
+                arguments("n,a\n1, \"hi\" Al\n2,\"x,y\"\n", "--quote loose", "quote=loose", "1,' \"hi\" Al' / 2,'x,y'"),
                 arguments("Al,staff\nBo,staff\n", "--no-header", "header=false", "'Al','staff' / 'Bo','staff'"),
                 arguments(
                         "Pizza toppings\nham|egg\nfig|nut\n",
@@ -154,6 +159,21 @@ class AmbiguousFilesTests extends ImportTestBase {
         assertThat(result.tables().get(0).firstRows()).hasSize(5);
         assertThat(node.committed).hasSize(entries);
         assertThatThrownBy(() -> imported("1,2\n", "dry-run=")).hasMessageContaining("--no-header");
+    }
+
+    @Test
+    void linesOfArraysAreNotTakenForOneColumn() throws IOException {
+        String file = "[1,2]\n[3,4]\n";
+        assertThatThrownBy(() -> imported(file, "header=false")).hasMessageContaining("--format ndjson");
+
+        imported(file, "header=false", "format=ndjson");
+
+        assertThat(rows()).isEqualTo("1,2 / 3,4");
+    }
+
+    @Test
+    void aHugeFirstRowIsNoHeader() {
+        assertRefused("x".repeat(600_000), "--no-header");
     }
 
     @Test
