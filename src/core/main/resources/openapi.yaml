@@ -165,6 +165,10 @@ paths:
           in: query
           schema: { type: boolean }
           description: Releases the consumer name that holder has reserved, instead of reading.
+        - name: access_token
+          in: query
+          schema: { type: string }
+          description: A token to log in with, for a browser's EventSource, which can't set a header.
       responses:
         "200":
           description: "One object per line, or per event with Accept: text/event-stream."
@@ -1299,6 +1303,7 @@ components:
         key: { type: [array, "null"], items: { type: string }, description: The names of the key columns. }
         before: { type: [object, "null"] }
         after: { type: [object, "null"] }
+        columns: { type: array, items: { type: string }, description: "With op schema, the columns that rows have from now on." }
         stored: { type: string, description: "The consumer's stored position, or - if it has none." }
         status: { type: integer }
         error: { type: string }

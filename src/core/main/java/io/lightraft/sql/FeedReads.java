@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Connects the change feed's readers to this node's file, and runs {@code PRAGMA changes} for sessions. Thread-safe. */
 final class FeedReads implements FeedDatabase {
@@ -117,6 +118,11 @@ final class FeedReads implements FeedDatabase {
     public void awaitCurrent(Duration timeout) {
         commands.checkTrusted();
         Reads.await(replicator.readIndex(timeout), Deadline.in(timeout));
+    }
+
+    @Override
+    public void register(String name, @Nullable String value, Duration timeout) {
+        commands.register(name, value, timeout);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,7 +113,7 @@ class FeedReadsTests {
         assertThat(batch.changes()).containsExactly("a c {\"n\":1}.", "a d null.");
         assertThat(batch.rows.get(1).subList(6, 8)).containsExactly("[\"n\"]", "{\"n\":1}");
         assertThat(batch.end())
-                .containsExactly(batch.rows.get(1).get(0), null, null, null, null, "position", null, null, null);
+                .containsExactly(batch.rows.get(1).get(0), null, null, null, null, "position", null, null, null, null);
         assertThat(read("after=" + batch.reached()).changes()).isEmpty();
         assertThat(read("after=now").reached()).isEqualTo(batch.reached());
         assertThat(read("after=oldest").changes()).hasSize(4).startsWith("a reset null.", "b reset null.");
@@ -299,6 +300,39 @@ class FeedReadsTests {
 
         assertThatThrownBy(() -> read("after=" + start)).hasMessageContaining("position is no longer available");
         assertThat(read("after=oldest").changes()).isNotEmpty();
+    }
+
+    @Test
+    void aConsumerIsLostOnlyIfChangesOfItsOwnTablesWereTrimmed() {
+        node.database.commands().changeSettings(Map.of("changeBytes", 1L << 20), TIMEOUT);
+        sql.run("ALTER TABLE b ADD COLUMN v");
+        sql.run("PRAGMA consumed='quiet - " + start + "'; PRAGMA consumed='busy - " + start + "'");
+        read("consumer=busy&tables=b");
+        String passed = read("consumer=quiet&tables=a").reached();
+        Runnable turnOver =
+                () -> IntStream.range(0, 15).forEach(i -> sql.run("INSERT INTO b(v) VALUES(zeroblob(100000))"));
+
+        turnOver.run();
+        sql.run("INSERT INTO a VALUES(1)");
+
+        assertThat(node.database.changes().report(TIMEOUT).consumers())
+                .extracting(each -> each.name() + " " + each.lost())
+                .containsExactly("busy true", "quiet false");
+        assertThat(read("consumer=quiet&tables=a").changes()).containsExactly("a c {\"n\":1}.");
+        assertThatThrownBy(() -> read("consumer=quiet")).hasMessageContaining("no longer available");
+        sql.run("PRAGMA consumed='quiet " + start + " " + passed + "'");
+
+        turnOver.run();
+
+        assertThat(node.database.changes().report(TIMEOUT).consumers()).allMatch(each -> each.lost());
+        assertThatThrownBy(() -> read("consumer=quiet&tables=a")).hasMessageContaining("no longer available");
+    }
+
+    @Test
+    void aChangeOfTheSchemaNamesTheColumns() {
+        sql.run("ALTER TABLE a ADD COLUMN v");
+
+        assertThat(read("after=" + start).rows.get(0)).contains("schema").endsWith("[\"n\",\"v\"]");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import io.lightraft.cli.Commands;
 import io.lightraft.jdbc.Driver;
@@ -12,11 +13,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -45,7 +48,7 @@ class ChangesCommandTests {
         cluster.awaitLeader();
         new Driver(); // loading the class registers it
         db = new JdbcTemplate(new DriverManagerDataSource(JdbcFailOverTests.url(cluster.files) + "?once=true"));
-        for (String table : List.of("printed", "posted", "tunnelled")) {
+        for (String table : List.of("printed", "posted", "tunnelled", "paused", "large", "searched")) {
             db.execute("CREATE TABLE " + table + "(id INTEGER PRIMARY KEY, v)");
             db.execute("PRAGMA watch='" + table + "'");
         }
@@ -94,6 +97,121 @@ class ChangesCommandTests {
         public void close() {
             thread.interrupt();
             await().atMost(LocalCluster.TIMEOUT).until(exit::isDone);
+        }
+    }
+
+    private record Post(long nanos, Headers headers, JsonNode changes, int status) {}
+
+    /** A webhook's receiver, which chooses a status by the length of the body. It always asks for a pause of 1 s. */
+    private static final class Receiver implements AutoCloseable {
+
+        private final List<Post> posts = new CopyOnWriteArrayList<>();
+        private final HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+
+        Receiver(IntUnaryOperator statusOfLength) throws IOException {
+            server.createContext("/", exchange -> {
+                byte[] body = exchange.getRequestBody().readAllBytes();
+                int status = statusOfLength.applyAsInt(body.length);
+                posts.add(new Post(
+                        System.nanoTime(),
+                        exchange.getRequestHeaders(),
+                        JsonMapper.shared().readTree(body),
+                        status));
+                exchange.getResponseHeaders().set("Retry-After", "1");
+                exchange.sendResponseHeaders(status, -1);
+                exchange.close();
+            });
+            server.start();
+        }
+
+        Command follow(String table, String options) {
+            return new Command(
+                    0,
+                    "--tables " + table + " --consumer " + table + " --post http://127.0.0.1:"
+                            + server.getAddress().getPort() + options);
+        }
+
+        /** Waits until the accepted changes, each as its operation and id, are these. */
+        void awaitAccepted(String... changes) {
+            await().atMost(LocalCluster.TIMEOUT)
+                    .untilAsserted(() -> assertThat(posts.stream()
+                                    .filter(post -> post.status == 200)
+                                    .flatMap(post -> post.changes.valueStream())
+                                    .map(change -> change.path("op").asString()
+                                            + change.at("/after/id").asString("")))
+                            .containsExactly(changes));
+        }
+
+        @Override
+        public void close() {
+            server.stop(0);
+        }
+    }
+
+    @Test
+    void repeatsTheSameSignedMessageAfterThePauseThatTheReceiverAsksFor(@TempDir Path directory) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "whsec_" + "YWFh".repeat(8));
+        AtomicInteger attempts = new AtomicInteger();
+        try (Receiver receiver = new Receiver(length -> attempts.incrementAndGet() == 1 ? 429 : 200);
+                Command command = receiver.follow("paused", " --secret-file " + secret)) {
+            command.awaitError("Following");
+            db.update("INSERT INTO paused(id) VALUES(1)");
+            command.awaitError("HTTP 429");
+            db.update("INSERT INTO paused(id) VALUES(2)");
+
+            receiver.awaitAccepted("c1", "c2");
+            List<String> ids = receiver.posts.stream()
+                    .map(post -> post.headers.getFirst("webhook-id"))
+                    .toList();
+            assertThat(ids.get(1)).isEqualTo(ids.get(0)).isNotEqualTo(ids.get(2));
+            assertThat(receiver.posts.get(1).nanos - receiver.posts.get(0).nanos)
+                    .isGreaterThanOrEqualTo(1_000_000_000);
+            assertThat(receiver.posts.get(1).headers.getFirst("webhook-signature"))
+                    .startsWith("v1,");
+        }
+    }
+
+    @Test
+    void dividesABatchThatIsTooLargeAndStopsAtASingleChangeThatIs() throws Exception {
+        try (Receiver receiver = new Receiver(length -> length > 3_000 ? 413 : 200);
+                Command command = receiver.follow("large", "")) {
+            command.awaitError("Following");
+
+            db.update(
+                    "INSERT INTO large SELECT value, hex(zeroblob(iif(value = 6, 2000, 500))) FROM json_each('[1,2,3,4,5,6,7]')");
+
+            assertThat(command.exit.get()).isEqualTo(1);
+            receiver.awaitAccepted("c1", "c2", "c3", "c4", "c5");
+            command.awaitError("skip the change: PRAGMA consumed='large ");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void aConsumerGetsASnapshotWhenItIsNewOrLostAndOtherwiseContinues() throws Exception {
+        db.update("INSERT INTO searched(id) VALUES(1)");
+        try (Receiver receiver = new Receiver(length -> 200)) {
+            try (Command command = receiver.follow("searched", " --after snapshot --batch 1")) {
+                command.awaitError("Following");
+            }
+            db.update("INSERT INTO searched(id) VALUES(2)");
+            try (Command command = receiver.follow("searched", " --after snapshot")) {
+                receiver.awaitAccepted("reset", "r1", "position", "c2");
+            }
+            receiver.posts.clear();
+
+            assertThat(cluster.http(0)
+                            .post("/admin/settings", "{\"changeBytes\": 1048576}")
+                            .status())
+                    .isEqualTo(200);
+            for (int i = 0; i < 8; i++) {
+                db.update("UPDATE searched SET v = randomblob(100000) WHERE id = 1");
+            }
+
+            try (Command command = receiver.follow("searched", " --after snapshot")) {
+                receiver.awaitAccepted("reset", "r1", "r2", "position");
+            }
         }
     }
 

@@ -7,14 +7,28 @@ import org.jspecify.annotations.Nullable;
 /** What a client has shown to log in. A connection that outlasts its HTTP request checks it for each statement. */
 public final class Credentials {
 
+    /** A browser's EventSource can't set a header, so the change feed alone takes a token in its URL. */
+    public static final String TOKEN_PARAMETER = "access_token";
+
+    public static final String FEED_PATH = "/db/changes";
+
     private static final int TOO_MANY_REQUESTS = 429;
 
     private final @Nullable String authorization;
     private final String address;
 
     public Credentials(HttpServletRequest request) {
-        authorization = request.getHeader("Authorization");
+        authorization = authorization(request);
         address = request.getRemoteAddr();
+    }
+
+    /** Returns a request's login in the form of an {@code Authorization} header; null if it has none. */
+    public static @Nullable String authorization(HttpServletRequest request) {
+        String header = request.getHeader("Authorization");
+        boolean mayBeEventSource =
+                request.getMethod().equals("GET") && request.getServletPath().equals(FEED_PATH);
+        String token = header == null && mayBeEventSource ? request.getParameter(TOKEN_PARAMETER) : null;
+        return token == null ? header : "Bearer " + token;
     }
 
     public String address() {

@@ -2,6 +2,7 @@ package io.lightraft.server.changes;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
+import io.lightraft.server.access.Credentials;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.TooManyLoginsException;
@@ -22,6 +23,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Answers {@code GET /db/changes}: checks the request, runs its {@link ChangeStream}, and reports why that ended.
@@ -44,7 +47,7 @@ public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Dura
     }
 
     public Route route() {
-        return new Route("/db/changes", UserRole.READ, this::handle);
+        return new Route(Credentials.FEED_PATH, UserRole.READ, this::handle);
     }
 
     private void handle(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -75,7 +78,7 @@ public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Dura
     }
 
     private void answer(HttpServletRequest request, FeedClient client, EventWriter out) throws IOException {
-        FeedQuery given = FeedQuery.parse(Objects.requireNonNullElse(request.getQueryString(), ""));
+        FeedQuery given = FeedQuery.parse(withoutToken(Objects.requireNonNullElse(request.getQueryString(), "")));
         String resumed = request.getHeader("Last-Event-ID");
         FeedQuery query = resumed == null || resumed.isEmpty() ? given : given.withAfter(resumed);
         checkLogin(request, query);
@@ -95,12 +98,18 @@ public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Dura
         }
     }
 
+    private static String withoutToken(String query) {
+        return Stream.of(query.split("&", -1))
+                .filter(pair -> !pair.startsWith(Credentials.TOKEN_PARAMETER + "="))
+                .collect(Collectors.joining("&"));
+    }
+
     /** Checks the login again: a stream can outlive its user, its token or its role. */
     private void checkLogin(HttpServletRequest request, FeedQuery query) {
         if (!login.isNeeded()) {
             return;
         }
-        String header = request.getHeader("Authorization");
+        String header = Credentials.authorization(request);
         User user;
         try {
             user = header == null ? null : login.byHeader(header, request.getRemoteAddr());

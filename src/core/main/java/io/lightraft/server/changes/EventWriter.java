@@ -43,6 +43,9 @@ final class EventWriter {
         raw(json, "key", event.key());
         raw(json, "before", event.before());
         raw(json, "after", event.after());
+        if (event.columns() != null) {
+            raw(json, "columns", event.columns());
+        }
         send(null, event.position(), json);
     }
 

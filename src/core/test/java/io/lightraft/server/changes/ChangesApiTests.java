@@ -19,6 +19,10 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,6 +145,22 @@ class ChangesApiTests {
                 .startsWith("{\"position\":\"" + now() + "\",\"index\":" + node.machine.appliedIndex() + ",\"time\":\"")
                 .endsWith("Z\",\"last\":true,\"table\":\"t\",\"op\":\"u\",\"key\":[\"id\"],"
                         + "\"before\":{\"id\":1,\"v\":\"old\"},\"after\":{\"id\":1,\"v\":\"new\"}}");
+    }
+
+    @Test
+    void aBrowserLogsInWithATokenInTheUrl() throws Exception {
+        HttpClient browser = HttpClient.newHttpClient();
+        String url = "http://127.0.0.1:" + listener.port() + "/db/changes?wait=0&access_token=";
+
+        assertThat(browser.send(HttpRequest.newBuilder(URI.create(url + token)).build(), BodyHandlers.ofString())
+                        .body())
+                .contains(now());
+        assertThat(browser.send(
+                                HttpRequest.newBuilder(URI.create(url + "wrong"))
+                                        .build(),
+                                BodyHandlers.ofString())
+                        .statusCode())
+                .isEqualTo(401);
     }
 
     @Test

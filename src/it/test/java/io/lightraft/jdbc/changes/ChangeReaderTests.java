@@ -93,6 +93,7 @@ class ChangeReaderTests {
             assertThat(changes.get(2).before()).isEqualTo(Row.of(Map.of("id", 1L, "v", "a")));
             assertThat(changes.get(2).after()).isEqualTo(Row.of(Map.of("id", 1L, "v", "c")));
             assertThat(changes.get(3).row().get("V")).isEqualTo("b");
+            assertThat(changes.get(4).columns()).containsExactly("id", "v", "w");
             assertThatThrownBy(changes.get(4)::row).hasMessageContaining("has no row");
             assertThat(reader.poll(Duration.ZERO)).isEmpty();
         }

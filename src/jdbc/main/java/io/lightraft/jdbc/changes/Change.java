@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the columns that identify the row
  * @param before the old row of an UPDATE or DELETE, otherwise null
  * @param after the new row of an INSERT or UPDATE, otherwise null
+ * @param columns for a SCHEMA change, the columns that rows have from now on; otherwise empty, as from an older server
  */
 public record Change(
         String position,
@@ -24,7 +25,8 @@ public record Change(
         Op op,
         List<String> key,
         @Nullable Row before,
-        @Nullable Row after) {
+        @Nullable Row after,
+        List<String> columns) {
 
     /** The kind of a change. */
     public enum Op {
@@ -39,6 +41,21 @@ public record Change(
 
     public Change {
         key = List.copyOf(key);
+        columns = List.copyOf(columns);
+    }
+
+    /** Creates a change that names no columns. */
+    public Change(
+            String position,
+            long index,
+            Instant time,
+            boolean last,
+            String table,
+            Op op,
+            List<String> key,
+            @Nullable Row before,
+            @Nullable Row after) {
+        this(position, index, time, last, table, op, key, before, after, List.of());
     }
 
     /** Returns a reset that is not in the feed, for a reader that has missed changes up to the position. Its index is 0. */

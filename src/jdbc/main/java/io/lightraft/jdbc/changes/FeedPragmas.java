@@ -119,11 +119,21 @@ final class FeedPragmas {
                 row.getBoolean("last"),
                 row.getString("table"),
                 kind,
-                json(row.getBytes("key")) instanceof List<?> key
-                        ? key.stream().map(String::valueOf).toList()
-                        : List.of(),
+                names(row.getBytes("key")),
                 row(row.getBytes("before"), moments),
-                row(row.getBytes("after"), moments));
+                row(row.getBytes("after"), moments),
+                kind == Change.Op.SCHEMA ? columns(row) : List.of());
+    }
+
+    private static List<String> columns(ResultSet row) throws SQLException, IOException {
+        boolean isOlderServer = row.getMetaData().getColumnCount() <= row.findColumn("after");
+        return isOlderServer ? List.of() : names(row.getBytes("columns"));
+    }
+
+    private static List<String> names(byte @Nullable [] text) throws IOException {
+        return json(text) instanceof List<?> names
+                ? names.stream().map(String::valueOf).toList()
+                : List.of();
     }
 
     private static @Nullable Object json(byte @Nullable [] text) throws IOException {

@@ -39,7 +39,10 @@ public final class ChangesCommand extends RemoteCommand {
     @Option(
             names = "--after",
             paramLabel = "POSITION",
-            description = "Begin after a position, or at: now (the default), oldest, snapshot (all rows first).")
+            description = {
+                "Begin after a position, or at: now (the default), oldest, snapshot (all rows first).",
+                "With --consumer only snapshot: it is taken if the name is new or has lost its position."
+            })
     private @Nullable String after;
 
     @Option(
@@ -57,6 +60,12 @@ public final class ChangesCommand extends RemoteCommand {
     @Option(names = "--header", paramLabel = "'NAME: VALUE'", description = "Add a header to each POST.")
     private List<String> headers = new ArrayList<>();
 
+    @Option(
+            names = "--secret-file",
+            paramLabel = "FILE",
+            description = "Sign each POST with the secret in FILE, as Standard Webhooks specifies.")
+    private @Nullable String secretFile;
+
     @Option(names = "--batch", paramLabel = "N", description = "At most N changes in a POST. Default: 100.")
     private int batch = DEFAULT_BATCH;
 
@@ -64,17 +73,19 @@ public final class ChangesCommand extends RemoteCommand {
     protected int run() throws IOException, InterruptedException {
         if (post != null && consumer == null) {
             throw usageError("--post needs --consumer NAME, under which the cluster remembers what was delivered.");
-        } else if (after != null && consumer != null) {
-            throw usageError("--after cannot be combined with --consumer, which continues at its stored position.");
-        } else if (post == null && !headers.isEmpty()) {
-            throw usageError("--header needs --post URL.");
+        } else if (after != null && !after.equals(Follower.SNAPSHOT) && consumer != null) {
+            throw usageError("--after " + after
+                    + " cannot be combined with --consumer, which continues at its stored position.");
+        } else if (post == null && (!headers.isEmpty() || secretFile != null)) {
+            throw usageError((headers.isEmpty() ? "--secret-file" : "--header") + " needs --post URL.");
         } else if (batch < 1) {
             throw usageError("--batch must be at least 1.");
         }
-        Follower.Sink sink = post == null ? this::print : new Webhook(post, headers);
-        FeedNodes nodes = new FeedNodes(connect(url));
+        WebhookSigner signer = secretFile == null ? null : new WebhookSigner(path(secretFile));
+        Sink sink = post == null ? this::print : new Webhook(post, headers, signer);
+        FeedNodes nodes = new FeedNodes(connect(url), tables);
         Follower follower = new Follower(
-                nodes, tables, after, consumer == null ? null : new Consumer(nodes, consumer), batch, sink, errors);
+                nodes, after, consumer == null ? null : new Consumer(nodes, consumer), batch, sink, errors);
         Thread hook = new Thread(follower::stop, "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         try (nodes) {
@@ -87,10 +98,10 @@ public final class ChangesCommand extends RemoteCommand {
     }
 
     /** Writes bytes, since JSON is UTF-8 whatever the locale. */
-    private boolean print(List<String> lines) {
+    private Sink.Outcome print(String series, List<String> lines) {
         for (String line : lines) {
             out.writeBytes((line + "\n").getBytes(UTF_8));
         }
-        return !out.checkError();
+        return out.checkError() ? new Sink.Closed() : new Sink.Accepted();
     }
 }

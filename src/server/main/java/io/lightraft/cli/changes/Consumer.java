@@ -16,10 +16,14 @@ import tools.jackson.databind.json.JsonMapper;
 /** A named consumer's position in the cluster, and its claim to the name. */
 final class Consumer {
 
-    private static final String NONE = "-";
+    /** The stored position of a new name. */
+    static final String NONE = "-";
 
     /** How often to store a position that has only passed the changes of other tables, so that those can be trimmed. */
     private static final Duration QUIET_INTERVAL = Duration.ofMinutes(1);
+
+    /** Well within the 15 seconds for which a read reserves the name. */
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(3);
 
     final String name;
 
@@ -34,6 +38,7 @@ final class Consumer {
 
     private boolean exists;
     private long storedNanos = System.nanoTime();
+    private long renewedNanos = System.nanoTime();
 
     Consumer(FeedNodes nodes, String name) {
         this.nodes = nodes;
@@ -55,10 +60,39 @@ final class Consumer {
         }
         stored = from;
         reached = position;
+        renewedNanos = System.nanoTime();
         if (from.equals(NONE)) {
             store();
         }
         exists = true;
+    }
+
+    /** Takes note of the stored position, which stays until a snapshot has been delivered. */
+    void beginSnapshot(String from) {
+        stored = from;
+        reached = from;
+        exists = true;
+    }
+
+    /**
+     * Renews the claim to the name if that is due.
+     *
+     * @throws IOException if another process has the name now, or somebody has moved its position
+     */
+    void keepName() throws IOException {
+        if (System.nanoTime() - renewedNanos < RENEWAL_INTERVAL.toNanos()) {
+            return;
+        }
+        if (!nodes.probe(arguments()).path("stored").asString("").equals(stored)) {
+            stored = null;
+            throw new IOException("another process has taken over or moved the consumer " + name);
+        }
+        renewedNanos = System.nanoTime();
+    }
+
+    /** Returns the statement that stores a position. */
+    String moveTo(String position) {
+        return "PRAGMA consumed='" + name + " " + stored + " " + position + "'";
     }
 
     void delivered(String position) throws IOException {
@@ -80,7 +114,7 @@ final class Consumer {
         if (from == null || from.equals(reached)) {
             return;
         }
-        String sql = "PRAGMA consumed='" + name + " " + from + " " + reached + "'";
+        String sql = moveTo(reached);
         byte[] body = JsonMapper.shared().writeValueAsBytes(List.of(sql));
         JsonNode result = nodes.post("/db/execute?error_codes", body).at("/results/0");
         if (result.has("error")) {
@@ -95,6 +129,10 @@ final class Consumer {
         if (error.cause() == ErrorCause.POSITION_MOVED) {
             stored = null;
             return new IOException("the position of " + name + " was stored already, perhaps by another process");
+        }
+        if (error.cause() == ErrorCause.POSITION_UNAVAILABLE) {
+            stored = null; // the next read tells whether anything was missed
+            return new IOException(error.message());
         }
         boolean mayPass = exists || error.cause() == ErrorCause.OUTCOME_UNKNOWN;
         return mayPass ? new IOException(error.message()) : new Refusal(error.message());

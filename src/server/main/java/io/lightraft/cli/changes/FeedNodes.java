@@ -9,10 +9,13 @@ import io.lightraft.jdbc.hrana.NodeResponse;
 import io.lightraft.jdbc.hrana.SingleNodeStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,14 +32,17 @@ final class FeedNodes implements AutoCloseable {
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
     private final NodeFinder finder;
+    private final List<String> tables;
 
     /** The feed has a connection of its own, because a position is stored while a response is being read. */
     private SingleNodeStream feed;
 
     private SingleNodeStream requests;
 
-    FeedNodes(NodeFinder finder) {
+    /** @param tables those whose changes are read; empty for all */
+    FeedNodes(NodeFinder finder, List<String> tables) {
         this.finder = finder;
+        this.tables = tables;
         feed = open();
         requests = open();
     }
@@ -48,8 +54,38 @@ final class FeedNodes implements AutoCloseable {
     }
 
     /** Requests a part of the feed, and returns the response if that is a success. */
-    NodeResponse read(String path, Call call) throws IOException {
-        return checked(feed.download(path, call));
+    NodeResponse read(String arguments, Call call) throws IOException {
+        return checked(feed.download(path(arguments), call));
+    }
+
+    /** Returns the first line of a read at the present, which renews a consumer's claim. */
+    JsonNode probe(String consumerArguments) throws IOException {
+        String path = path("after=now&wait=0&limit=1" + consumerArguments);
+        try (NodeResponse response = checked(requests.download(path, new Call(Deadline.NONE)))) {
+            String lines = new String(response.body().readAllBytes(), StandardCharsets.UTF_8);
+            return parse(lines.lines().findFirst().orElse(""));
+        }
+    }
+
+    private String path(String arguments) {
+        String names = tables.stream()
+                .map(table -> URLEncoder.encode(table, StandardCharsets.UTF_8))
+                .collect(Collectors.joining(","));
+        return "/db/changes?" + arguments + (tables.isEmpty() ? "" : "&tables=" + names);
+    }
+
+    /** Returns the tables that are read, spelled as in their changes. */
+    List<String> watchedTables() throws IOException {
+        JsonNode result = post("/db/query", JsonMapper.shared().writeValueAsBytes(List.of("PRAGMA watch")))
+                .at("/results/0");
+        if (result.has("error")) {
+            throw new IOException(result.path("error").asString(""));
+        }
+        return result.path("values")
+                .valueStream()
+                .map(row -> row.path(0).asString())
+                .filter(name -> tables.isEmpty() || tables.stream().anyMatch(name::equalsIgnoreCase))
+                .toList();
     }
 
     JsonNode post(String path, byte[] body) throws IOException {

@@ -7,17 +7,13 @@ import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.NodeResponse;
 import java.io.BufferedReader;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.net.URLEncoder;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.time.Duration;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,48 +21,32 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads the feed and passes it to a sink. After any failure it reads again from the last change that was delivered. */
 final class Follower {
 
-    private static final int MAX_BATCH_CHARS = 1 << 20;
-    private static final Backoff NODE_BACKOFF = Backoff.ofMillis(100, 2_000);
-    private static final Backoff SINK_BACKOFF = Backoff.ofMillis(100, 30_000);
+    static final String SNAPSHOT = "snapshot";
 
-    interface Sink {
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 2_000);
 
-        /**
-         * Takes changes, each a JSON object. Returns false if nobody will ever take any again.
-         *
-         * @throws IOException if they should be offered again
-         */
-        boolean accept(List<String> changes) throws IOException;
-    }
-
-    private static final class SinkFailure extends IOException {
-
-        SinkFailure(IOException cause) {
-            super(cause.getMessage(), cause);
-        }
+    private interface ResponseReader {
+        void read(BufferedReader lines) throws IOException;
     }
 
     private final FeedNodes nodes;
-    private final String filter;
     private final @Nullable Consumer consumer;
     private final int batchSize;
-    private final Sink sink;
+    private final Delivery delivery;
     private final PrintStream errors;
-    private final CountDownLatch stopped = new CountDownLatch(1);
 
-    /** The tables of which an unfinished snapshot has delivered rows. */
-    private final Set<String> snapshotTables = new LinkedHashSet<>();
+    /** Whether a consumer that is new or has lost its position begins with a snapshot. */
+    private final boolean consumerTakesSnapshots;
 
+    private boolean needsSnapshot;
     private String position;
     private volatile @Nullable Call running;
     private boolean connected;
     private boolean standby;
-    private int nodeFailures;
-    private int sinkFailures;
+    private int failures;
 
     Follower(
             FeedNodes nodes,
-            List<String> tables,
             @Nullable String after,
             @Nullable Consumer consumer,
             int batchSize,
@@ -75,121 +55,199 @@ final class Follower {
         this.nodes = nodes;
         this.consumer = consumer;
         this.batchSize = batchSize;
-        this.sink = sink;
         this.errors = errors;
+        delivery = new Delivery(sink, consumer, errors);
         position = after == null ? "now" : after;
-        filter = tables.isEmpty()
-                ? ""
-                : tables.stream()
-                        .map(table -> URLEncoder.encode(table, UTF_8))
-                        .collect(Collectors.joining(",", "&tables=", ""));
+        needsSnapshot = position.equals(SNAPSHOT) && consumer == null;
+        consumerTakesSnapshots = position.equals(SNAPSHOT) && consumer != null;
     }
 
     /** Runs until {@link #stop}, or until the sink is closed. */
-    void run() throws IOException, InterruptedException {
+    void run() throws IOException {
         nodes.discover(); // a mistake in the URL or the login ends the command here
-        long pause = 0;
-        while (!stopped.await(pause, TimeUnit.MILLISECONDS)) {
+        Duration pause = Duration.ZERO;
+        while (!delivery.awaitStop(pause)) {
+            pause = Duration.ZERO;
             try {
                 follow();
-                pause = 0;
+            } catch (Refusal.PositionLost e) {
+                if (!consumerTakesSnapshots) {
+                    throw e;
+                }
+                errors.println("Changes were trimmed before they were delivered; starting again with a snapshot");
+                needsSnapshot = true;
             } catch (Refusal e) {
                 throw e;
-            } catch (SinkFailure e) {
-                pause = SINK_BACKOFF.pauseAfter(++sinkFailures).toMillis();
-                errors.println(e.getMessage() + "; retrying in " + pause + " ms");
             } catch (IOException e) {
-                if (isStopped() || Thread.interrupted()) {
+                if (delivery.isStopped()) {
                     return;
                 }
-                pause = NODE_BACKOFF.pauseAfter(++nodeFailures).toMillis();
+                pause = BACKOFF.pauseAfter(++failures);
                 errors.println(
                         nodes + ": " + (e.getMessage() == null ? "connection lost" : e.getMessage()) + "; retrying");
                 connected = false;
-                nodes.failOver(this::isStopped);
+                nodes.failOver(delivery::isStopped);
             }
         }
     }
 
     /** Reads one response. A consumer's ends after a batch, so that it renews its claim however slow the sink is. */
     private void follow() throws IOException {
-        if (nodeFailures > 0) {
+        if (failures > 0) {
             nodes.discover();
         }
-        if (consumer != null) {
+        String wait = "wait=" + FeedNodes.HEARTBEAT.toSeconds() + "s";
+        if (needsSnapshot) {
+            request(
+                    "after=snapshot&wait=0&limit=1" + (consumer == null ? "" : consumer.arguments()),
+                    this::readSnapshot);
+        } else if (consumer == null) {
+            request(wait + "&after=" + URLEncoder.encode(position, UTF_8), this::readChanges);
+        } else {
             consumer.store();
+            request(wait + "&limit=" + batchSize + consumer.arguments(), this::readChanges);
         }
-        restartSnapshot();
-        String path = "/db/changes?wait=" + FeedNodes.HEARTBEAT.toSeconds() + "s" + filter
-                + (consumer == null
-                        ? "&after=" + URLEncoder.encode(position, UTF_8)
-                        : "&limit=" + batchSize + consumer.arguments());
+    }
+
+    private void request(String arguments, ResponseReader reader) throws IOException {
         Call call = new Call(Deadline.NONE);
         running = call;
-        if (isStopped()) {
+        if (delivery.isStopped()) {
             return;
         }
-        try (NodeResponse response = nodes.read(path, call)) {
-            read(new BufferedReader(new InputStreamReader(response.body(), UTF_8)));
+        try (NodeResponse response = nodes.read(arguments, call)) {
+            reader.read(new BufferedReader(new InputStreamReader(response.body(), UTF_8)));
         }
     }
 
-    /** Withdraws the rows of an interrupted snapshot. Some may have been deleted before the next one is taken. */
-    private void restartSnapshot() throws IOException {
-        for (String table : snapshotTables) {
-            sink.accept(List.of(JsonMapper.shared()
-                    .createObjectNode()
-                    .putNull("position")
-                    .put("table", table)
-                    .put("op", "reset")
-                    .toString()));
-        }
-        snapshotTables.clear();
-    }
-
-    private void read(BufferedReader lines) throws IOException {
-        Batch batch = new Batch();
+    private void readChanges(BufferedReader lines) throws IOException {
+        Batch batch = new Batch(consumer == null ? "" : consumer.name, batchSize);
+        String lastRead = position;
         boolean begun = false;
-        for (String line = lines.readLine(); line != null && !isStopped(); line = lines.readLine()) {
+        for (String line = lines.readLine(); line != null && !delivery.isStopped(); line = lines.readLine()) {
             JsonNode event = FeedNodes.parse(line);
-            if (event.has("table")) {
-                batch.add(line, event);
-                if (batch.isFull() || (event.path("last").asBoolean(false) && !lines.ready())) {
-                    batch.deliver();
-                }
+            boolean isChange = event.has("table");
+            if (isChange) {
+                lastRead = event.path("position").asString();
+                batch.add(line, lastRead);
+            }
+            boolean hasCaughtUp = !isChange || (event.path("last").asBoolean(false) && !lines.ready());
+            if (!batch.isEmpty() && (hasCaughtUp || batch.isFull())) {
+                delivery.deliver(batch);
+                position = lastRead;
+            }
+            if (isChange || delivery.isStopped()) {
                 continue;
             }
-            batch.deliver();
-            switch (event.path("op").asString("")) {
-                case "position" -> {
-                    progress(line, event, begun);
-                    begun = true;
-                }
-                case "standby" -> {
-                    report(true);
-                    begun = false;
-                }
-                case "error" ->
-                    throw Refusal.ifPermanent(
-                            event.path("status").asInt(0), event.path("error").asString(""));
-                default -> {}
+            begun = handleNotice(event, begun);
+            if (needsSnapshot) {
+                return;
             }
         }
-        batch.deliver();
+        if (!batch.isEmpty()) {
+            delivery.deliver(batch);
+            position = lastRead;
+        }
     }
 
-    private void progress(String line, JsonNode event, boolean begun) throws IOException {
-        if (position.equals("snapshot")) {
-            sink.accept(List.of(line)); // marks the snapshot's end, and says where to resume
-            snapshotTables.clear();
+    /** Handles a line that is no change, and returns whether the stream has begun to report positions. */
+    private boolean handleNotice(JsonNode event, boolean begun) throws IOException {
+        switch (event.path("op").asString("")) {
+            case "position" -> {
+                progress(event, begun);
+                return true;
+            }
+            case "standby" -> {
+                report(true);
+                return false;
+            }
+            case "error" -> throw failure(event);
+            default -> {
+                return begun;
+            }
+        }
+    }
+
+    private void progress(JsonNode event, boolean begun) throws IOException {
+        String stored = event.path("stored").asString("");
+        if (consumerTakesSnapshots && stored.equals(Consumer.NONE)) {
+            needsSnapshot = true;
+            return;
         }
         position = event.path("position").asString("");
         if (consumer != null && !begun) {
-            consumer.begin(event.path("stored").asString(""), position);
+            consumer.begin(stored, position);
         } else if (consumer != null) {
             consumer.passed(position);
         }
         report(false);
+    }
+
+    private void readSnapshot(BufferedReader lines) throws IOException {
+        try (SnapshotFile rows = new SnapshotFile()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                JsonNode event = FeedNodes.parse(line);
+                switch (event.path("op").asString("")) {
+                    case "r" -> rows.add(line);
+                    case "position" -> {
+                        deliverSnapshot(rows.lines(), event);
+                        return;
+                    }
+                    case "standby" -> {
+                        needsSnapshot = false; // the other process takes it
+                        return;
+                    }
+                    case "error" -> throw failure(event);
+                    default -> {}
+                }
+            }
+        }
+        throw new EOFException("the snapshot is incomplete");
+    }
+
+    /** A consumer's receiver may have rows from before, or from an interrupted snapshot, so each table gets a reset. */
+    private void deliverSnapshot(BufferedReader rows, JsonNode end) throws IOException {
+        Batch batch = new Batch(UUID.randomUUID().toString(), batchSize);
+        if (consumer != null) {
+            consumer.beginSnapshot(end.path("stored").asString(""));
+            for (String table : nodes.watchedTables()) {
+                add(batch, reset(table));
+            }
+        }
+        for (String row = rows.readLine(); row != null && !delivery.isStopped(); row = rows.readLine()) {
+            add(batch, row);
+        }
+        position = end.path("position").asString("");
+        batch.add(
+                JsonMapper.shared()
+                        .createObjectNode()
+                        .put("position", position)
+                        .put("op", "position")
+                        .toString(),
+                position);
+        needsSnapshot = false; // a consumer's next read tells whether it has to start again
+        delivery.deliver(batch);
+    }
+
+    private void add(Batch batch, String line) throws IOException {
+        batch.add(line, null);
+        if (batch.isFull()) {
+            delivery.deliver(batch);
+        }
+    }
+
+    private static String reset(String table) {
+        return JsonMapper.shared()
+                .createObjectNode()
+                .putNull("position")
+                .put("table", table)
+                .put("op", "reset")
+                .toString();
+    }
+
+    private static IOException failure(JsonNode error) {
+        return Refusal.ifPermanent(
+                error.path("status").asInt(0), error.path("error").asString(""));
     }
 
     private void report(boolean isStandby) {
@@ -200,80 +258,16 @@ final class Follower {
         }
         standby = isStandby;
         connected = true;
-        nodeFailures = 0;
-    }
-
-    /** The changes that have been read, but not delivered. */
-    private final class Batch {
-
-        private final List<String> lines = new ArrayList<>();
-        private long chars;
-        private String end = "";
-
-        void add(String line, JsonNode change) {
-            lines.add(line);
-            chars += line.length();
-            if (change.hasNonNull("position")) {
-                end = change.path("position").asString();
-            } else {
-                snapshotTables.add(change.path("table").asString());
-            }
-        }
-
-        boolean isFull() {
-            return lines.size() >= batchSize || chars >= MAX_BATCH_CHARS;
-        }
-
-        /** Holds the lock that {@link #stop} needs, so that a stop never comes between delivering and storing. */
-        void deliver() throws IOException {
-            synchronized (Follower.this) {
-                if (lines.isEmpty() || isStopped()) {
-                    return;
-                }
-                if (!offer()) {
-                    stopped.countDown();
-                } else if (!end.isEmpty()) {
-                    position = end;
-                    if (consumer != null) {
-                        consumer.delivered(end);
-                    }
-                }
-                lines.clear();
-                chars = 0;
-            }
-        }
-
-        private boolean offer() throws SinkFailure {
-            try {
-                boolean open = sink.accept(lines);
-                sinkFailures = 0;
-                return open;
-            } catch (IOException e) {
-                throw new SinkFailure(e);
-            }
-        }
-    }
-
-    private boolean isStopped() {
-        return stopped.getCount() == 0;
+        failures = 0;
     }
 
     /** Ends {@link #run} after the delivery that is under way, and gives up the consumer's name. */
     void stop() {
-        stopped.countDown();
+        delivery.stop();
         Call call = running;
-        if (call == null) {
-            return;
-        }
-        call.cancel();
-        if (consumer != null) {
-            synchronized (this) {
-                try {
-                    consumer.release();
-                } catch (IOException e) {
-                    // The name expires by itself.
-                }
-            }
+        if (call != null) {
+            call.cancel();
+            delivery.release();
         }
     }
 }

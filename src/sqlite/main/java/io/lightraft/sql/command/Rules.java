@@ -166,6 +166,11 @@ public record Rules(int version) {
         return areAtLeast(6);
     }
 
+    /** Whether the feed notes how far each table's changes were trimmed, so that readers of other tables can go on. */
+    public boolean trackTrimmedTables() {
+        return areAtLeast(6);
+    }
+
     /** Whether very large rowids are refused in SQLite's own tables, to which it adds rows that nobody can watch. */
     public boolean limitSystemRowids() {
         return areAtLeast(5);

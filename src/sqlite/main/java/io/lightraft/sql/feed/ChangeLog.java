@@ -1,5 +1,6 @@
 package io.lightraft.sql.feed;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.WriteConnection;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -35,6 +36,12 @@ final class ChangeLog {
             LEFT JOIN (SELECT number, total_bytes FROM main._lightraft_changes ORDER BY number DESC LIMIT 1) AS c""";
     private static final String OLDEST =
             "SELECT number, seed, log_millis, total_bytes FROM main._lightraft_changes ORDER BY number";
+
+    private static final String NOTE_TRIMMED = """
+            REPLACE INTO main._lightraft_trimmed
+            SELECT l.name, max(c.number) FROM main._lightraft_changes AS c
+            CROSS JOIN main._lightraft_layouts AS l ON l.id = c.layout
+            WHERE c.number <= ? GROUP BY l.name COLLATE NOCASE""";
 
     private final WriteConnection writer;
     private final RawStatements statements;
@@ -153,7 +160,7 @@ final class ChangeLog {
      *
      * @param addedBytes the size of what the entry has appended
      */
-    void trim(long logMillis, long addedBytes) throws SQLException {
+    void trim(long logMillis, long addedBytes, Rules rules) throws SQLException {
         long maxBytes = writer.limits().changeBytes();
         long expiredBefore = logMillis - writer.limits().changeKeepMillis();
         boolean full = totalBytes - trimmedBytes > maxBytes;
@@ -177,6 +184,9 @@ final class ChangeLog {
                 seed = change.getInt(2);
                 trimmedBytes = change.getLong(4);
             }
+        }
+        if (rules.trackTrimmedTables()) {
+            statements.run(NOTE_TRIMMED, trimmedNumber);
         }
         statements.run("DELETE FROM main._lightraft_changes WHERE number <= ?", trimmedNumber);
         statements.run(

@@ -32,6 +32,7 @@ public final class ChangeRecorder implements AutoCloseable {
     private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP");
 
     private final WriteConnection writer;
+    private final Rules rules;
     private final boolean enabled;
     private final WatchedSchema schema;
     private final RowCapture capture;
@@ -48,6 +49,7 @@ public final class ChangeRecorder implements AutoCloseable {
      */
     public ChangeRecorder(WriteConnection writer, Rules rules, StepBudget budget, boolean records) throws SQLException {
         this.writer = writer;
+        this.rules = rules;
         enabled = rules.haveChangeFeed();
         schema = new WatchedSchema(writer, rules);
         capture = new RowCapture(writer, schema, budget, records);
@@ -198,7 +200,7 @@ public final class ChangeRecorder implements AutoCloseable {
     public void endEntry() throws SQLException {
         if (entry != null) {
             endTransaction();
-            log.trim(entry.logMillis(), log.totalBytes() - bytesBeforeEntry);
+            log.trim(entry.logMillis(), log.totalBytes() - bytesBeforeEntry, rules);
         }
     }
 

@@ -7,6 +7,7 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlText;
@@ -121,7 +122,10 @@ final class FeedCommands {
         }
         if (to == null) {
             writer.execute("DELETE FROM main._lightraft_consumers WHERE name = ?", name);
-        } else if (stored.isAvailable(to)) {
+            if (rules.trackTrimmedTables()) {
+                InternalTables.register(writer, ConsumerTables.registryName(name), null);
+            }
+        } else if (stored.isAvailable(to) || isAheadButTrimmed(from, to)) {
             writer.execute(
                     "REPLACE INTO main._lightraft_consumers VALUES(?, ?, ?, ?)",
                     name,
@@ -138,6 +142,14 @@ final class FeedCommands {
 
     private Failed refused(ErrorCode cause, String message) {
         return rules.codeConsumerFailures() ? new Failed(cause.refine(SqlErrors.REFUSED), message) : refused(message);
+    }
+
+    /** Other tables may have turned the feed over while the consumer was at work. Its next read tells what it missed. */
+    private boolean isAheadButTrimmed(@Nullable Position from, Position to) throws SQLException {
+        return rules.trackTrimmedTables()
+                && from != null
+                && from.number() < to.number()
+                && to.number() < stored.oldest().number();
     }
 
     private static Failed refused(String message) {

@@ -2,6 +2,7 @@ package io.lightraft.sql.feed;
 
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
 import java.sql.Connection;
@@ -86,6 +87,29 @@ public final class StoredChanges {
         return positions("SELECT number, seed FROM main._lightraft_changes WHERE number = ?", position.number())
                         .contains(position)
                 || position.equals(oldest());
+    }
+
+    /**
+     * Returns where a reader of some tables goes on: at the oldest position if its own was trimmed, but no later change
+     * of those tables was; otherwise at its own.
+     *
+     * @param reached must be of this history, which can't be checked once it is trimmed
+     * @param tables empty for all
+     */
+    public Position skipTrimmed(Position reached, Collection<String> tables) throws SQLException {
+        if (tables.isEmpty()) {
+            return reached;
+        }
+        Position oldest = oldest();
+        if (reached.number() >= oldest.number() || SchemaReader.of(connection).find("_lightraft_trimmed") == null) {
+            return reached;
+        }
+        Set<String> missed = Set.copyOf(Queries.list(
+                connection,
+                "SELECT name FROM main._lightraft_trimmed WHERE number > ?",
+                row -> AsciiCase.lower(row.getString(1)),
+                reached.number()));
+        return tables.stream().map(AsciiCase::lower).anyMatch(missed::contains) ? reached : oldest;
     }
 
     private List<Position> positions(String query, Object... parameters) throws SQLException {

@@ -61,6 +61,18 @@ final class FeedTables {
                 ClusterLimits.DEFAULT_CHANGE_BYTES);
     }
 
+    /** For each table, the number of its newest trimmed change. What was trimmed so far may have been of any table. */
+    static void createTrimmed(WriteConnection writer) throws SQLException {
+        writer.execute("CREATE TABLE _lightraft_trimmed(name TEXT PRIMARY KEY COLLATE NOCASE, number INTEGER NOT NULL)"
+                + " STRICT, WITHOUT ROWID");
+        writer.execute(
+                "REPLACE INTO _lightraft_trimmed SELECT name, trimmed_number FROM _lightraft_layouts, _lightraft_feed");
+    }
+
+    static void dropTrimmed(WriteConnection writer) throws SQLException {
+        writer.execute("DROP TABLE _lightraft_trimmed");
+    }
+
     static void drop(WriteConnection writer) throws SQLException {
         for (String table : TABLES) {
             writer.execute("DROP TABLE " + table.substring(0, table.indexOf('(')));

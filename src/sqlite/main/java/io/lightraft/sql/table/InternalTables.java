@@ -93,6 +93,7 @@ public final class InternalTables {
             createNewIn3(writer);
             createNewIn4(writer);
             FeedTables.create(writer);
+            FeedTables.createTrimmed(writer);
             writer.execute(INSERT, Rules.NEWEST.version(), text(ConfState.EMPTY));
             change(writer, limits.seed().settingsByName());
             writer.commit();
@@ -136,6 +137,9 @@ public final class InternalTables {
         if (before < 5 && version >= 5) {
             FeedTables.create(writer);
         }
+        if (before < 6 && version >= 6) {
+            FeedTables.createTrimmed(writer);
+        }
         writer.execute("UPDATE _lightraft_state SET format_version = max(format_version, ?)", version);
     }
 
@@ -146,6 +150,9 @@ public final class InternalTables {
     public static void downgradeForNewCluster(WriteConnection writer, int version) throws SQLException {
         if (version == 3 && version(writer.jdbc()) > 3) {
             IdempotencyStore.dropShortLived(writer);
+        }
+        if (version < 6 && version(writer.jdbc()) >= 6) {
+            FeedTables.dropTrimmed(writer);
         }
         if (version < 5 && version(writer.jdbc()) >= 5) {
             FeedTables.drop(writer);

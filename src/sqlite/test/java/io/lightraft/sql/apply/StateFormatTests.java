@@ -90,6 +90,7 @@ class StateFormatTests {
     private final Golden third = Golden.of("state-3.txt");
     private final Golden fourth = Golden.of("state-4.txt");
     private final Golden fifth = Golden.of("state-5.txt");
+    private final Golden sixth = Golden.of("state-6.txt");
 
     @Test
     void theFormatIsWhatItWas() throws Exception {
@@ -106,6 +107,7 @@ class StateFormatTests {
         now.remove(REGISTRY); // new in format 3
         now.keySet().removeAll(fourth.names());
         now.keySet().removeAll(fifth.names());
+        now.keySet().removeAll(sixth.names());
         golden.assertEqual(now);
     }
 
@@ -166,12 +168,15 @@ class StateFormatTests {
     }
 
     @Test
-    void format6IsWhatItWas() {
+    void format6IsWhatItWas() throws Exception {
         Command failed =
                 new Command.FailedWrite(new IdempotencyKey("k", "h"), List.of(new StatementResult.Failed(19, "no")));
-        Golden sixth = Golden.of("state-6.txt");
-
-        sixth.assertEqual(Map.of("failed-write", Golden.hex(CommandCodec.encode(failed))));
+        try (SqliteStateMachine machine = open()) {
+            Map<String, String> now = tables(machine);
+            now.keySet().retainAll(sixth.names());
+            now.put("failed-write", Golden.hex(CommandCodec.encode(failed)));
+            sixth.assertEqual(now);
+        }
         assertThat(CommandCodec.decode(ByteBuffer.wrap(sixth.bytes("failed-write"))))
                 .isEqualTo(failed);
     }
@@ -242,11 +247,13 @@ class StateFormatTests {
             try (SqliteStateMachine made =
                     SqliteStateMachine.open(directory.resolve("made.sqlite"), ClusterLimits.DEFAULT)) {
                 machine.apply(List.of(log.entry(new Command.RaiseRules(5))));
+                assertThat(tables(machine).keySet()).doesNotContainAnyElementsOf(sixth.names());
+                machine.apply(List.of(log.entry(new Command.RaiseRules(6))));
                 assertThat(tables(machine)).containsAllEntriesOf(tables(made));
             }
         }
         try (SqliteStateMachine again = open()) {
-            assertThat(again.rules().inForce().getAsInt()).isEqualTo(5);
+            assertThat(again.rules().inForce().getAsInt()).isEqualTo(6);
         }
     }
 
@@ -270,6 +277,8 @@ class StateFormatTests {
             assertThat(machine.rules().inForce().getAsInt()).isEqualTo(4);
             assertThat(tables(machine).keySet()).doesNotContainAnyElementsOf(fifth.names());
             machine.apply(List.of(log.entry(new Command.RaiseRules(5))));
+            assertThat(tables(machine).keySet()).doesNotContainAnyElementsOf(sixth.names());
+            machine.apply(List.of(log.entry(new Command.RaiseRules(6))));
             assertThat(tables(machine)).containsAllEntriesOf(tables(made));
         }
     }

@@ -27,22 +27,24 @@ final class ChangeJson {
                 change.last(),
                 layout.table(),
                 change.op().code(),
-                key(layout),
+                names(layout.key()),
                 row(layout, change.before()),
-                row(layout, change.after()));
+                row(layout, change.after()),
+                change.op() == Change.Op.SCHEMA ? names(layout.columns()) : null);
     }
 
     static FeedEvent snapshotRow(Change.Layout layout, List<@Nullable Object> values) {
-        return new FeedEvent(null, null, null, false, layout.table(), "r", key(layout), null, row(layout, values));
+        return new FeedEvent(
+                null, null, null, false, layout.table(), "r", names(layout.key()), null, row(layout, values), null);
     }
 
     static String time(long millis) {
         return TIME.format(Instant.ofEpochMilli(millis));
     }
 
-    private static String key(Change.Layout layout) {
+    private static String names(List<String> columns) {
         StringBuilder json = new StringBuilder("[");
-        for (String column : layout.key()) {
+        for (String column : columns) {
             string(json.append(json.length() > 1 ? "," : ""), column);
         }
         return json.append(']').toString();

@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/** What the feed's readers need of their node. Both methods fail with a {@code ReplicaException}. Thread-safe. */
+/** What the feed's readers need of their node. All methods fail with a {@code ReplicaException}. Thread-safe. */
 public interface FeedDatabase {
 
     interface Query<T> {
@@ -14,6 +15,9 @@ public interface FeedDatabase {
 
     /** Waits until this node has applied everything that was committed before the call. */
     void awaitCurrent(Duration timeout);
+
+    /** Stores a text in the cluster's registry, or removes it if it is null. */
+    void register(String name, @Nullable String value, Duration timeout);
 
     /** Runs a short query in one snapshot. It runs again if the file is replaced meanwhile. */
     <T> T read(Duration timeout, Query<T> query);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param key a JSON array with the names of the key columns
  * @param before a JSON object; in a report of progress, a consumer's stored position
  * @param after a JSON object
+ * @param columns for a change of the schema, a JSON array with the names that rows have from now on
  */
 public record FeedEvent(
         @Nullable String position,
@@ -23,7 +24,8 @@ public record FeedEvent(
         String op,
         @Nullable String key,
         @Nullable String before,
-        @Nullable String after) {
+        @Nullable String after,
+        @Nullable String columns) {
 
     public static final List<Column> COLUMNS = List.of(
             new Column("position", "TEXT"),
@@ -34,7 +36,8 @@ public record FeedEvent(
             new Column("op", "TEXT"),
             new Column("key", "TEXT"),
             new Column("before", "TEXT"),
-            new Column("after", "TEXT"));
+            new Column("after", "TEXT"),
+            new Column("columns", "TEXT"));
 
     private static final int OVERHEAD_BYTES = 250;
 
@@ -43,17 +46,17 @@ public record FeedEvent(
     }
 
     static FeedEvent progress(String op, @Nullable String position, @Nullable String stored) {
-        return new FeedEvent(position, null, null, null, null, op, null, stored, null);
+        return new FeedEvent(position, null, null, null, null, op, null, stored, null, null);
     }
 
     FeedEvent asLast() {
-        return new FeedEvent(position, index, time, true, table, op, key, before, after);
+        return new FeedEvent(position, index, time, true, table, op, key, before, after, columns);
     }
 
     /** Returns the values of {@link #COLUMNS}. */
     public @Nullable Object[] row() {
         Long flag = last == null ? null : Long.valueOf(last ? 1 : 0);
-        return new @Nullable Object[] {position, index, time, flag, table, op, key, before, after};
+        return new @Nullable Object[] {position, index, time, flag, table, op, key, before, after, columns};
     }
 
     /** Returns roughly how much memory it takes. */

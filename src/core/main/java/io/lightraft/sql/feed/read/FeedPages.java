@@ -1,5 +1,6 @@
 package io.lightraft.sql.feed.read;
 
+import io.lightraft.sql.feed.ConsumerTables;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
 import io.lightraft.sql.schema.SchemaObject;
@@ -54,8 +55,11 @@ final class FeedPages {
         }
     }
 
-    /** @param stored the consumer's position; null if it has none */
-    record Start(Place place, @Nullable Position stored) {}
+    /**
+     * @param stored the consumer's position; null if it has none
+     * @param hasOtherTables whether the consumer is known to the cluster as a reader of other tables
+     */
+    record Start(Place place, @Nullable Position stored, boolean hasOtherTables) {}
 
     private FeedPages() {}
 
@@ -66,7 +70,7 @@ final class FeedPages {
         String after = query.after();
         Position position;
         if (after == null) {
-            position = stored == null ? changes.newest() : stored;
+            position = stored == null ? changes.newest() : changes.skipTrimmed(stored, tables);
         } else {
             position = switch (after) {
                 case FeedQuery.NOW, FeedQuery.SNAPSHOT -> changes.newest();
@@ -77,7 +81,9 @@ final class FeedPages {
         if (!changes.isAvailable(position)) {
             throw gone(position, after == null ? query.consumer() : null);
         }
-        return new Start(new Place(position, tables, 1), stored);
+        String consumer = query.consumer();
+        boolean hasOtherTables = consumer != null && !tables.equals(ConsumerTables.read(connection, consumer));
+        return new Start(new Place(position, tables, 1), stored, hasOtherTables);
     }
 
     private static Position parse(String after) {
@@ -166,7 +172,7 @@ final class FeedPages {
         Collected page = new Collected();
         Position reached;
         try {
-            reached = changes.read(place.after, place.tables, change -> {
+            reached = changes.read(changes.skipTrimmed(place.after, place.tables), place.tables, change -> {
                 FeedEvent event = ChangeJson.event(change);
                 page.events.add(event);
                 page.bytes += event.bytes();

@@ -1,6 +1,8 @@
 package io.lightraft.sql.feed.read;
 
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.feed.ConsumerTables;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.read.FeedPages.Page;
 import io.lightraft.sql.feed.read.FeedPages.Place;
@@ -23,6 +25,7 @@ public final class FeedReader implements AutoCloseable {
     /** How long a reader that has started waits for a leader. An election takes less. */
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final Duration ANNOUNCE_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration STANDBY_POLL = Duration.ofMillis(500);
     private static final Duration RENEWAL_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_UNRENEWED_WAIT = Claims.LIFETIME.dividedBy(3);
@@ -74,7 +77,20 @@ public final class FeedReader implements AutoCloseable {
                 : feed.database.read(timeout, connection -> FeedPages.start(connection, query));
         stored = start.stored();
         last = Page.before(start.place());
+        if (start.hasOtherTables()) {
+            announceTables(
+                    Objects.requireNonNull(query.consumer()), start.place().tables());
+        }
         return true;
+    }
+
+    private void announceTables(String consumer, List<String> tables) {
+        try {
+            feed.database.register(
+                    ConsumerTables.registryName(consumer), ConsumerTables.encode(tables), ANNOUNCE_TIMEOUT);
+        } catch (ReplicaException e) {
+            // Only reports need it, and the consumer's next request tries again.
+        }
     }
 
     private FeedPages.Start snapshot(FeedEvent.Sink sink) throws IOException {

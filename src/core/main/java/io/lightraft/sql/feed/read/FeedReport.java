@@ -1,5 +1,6 @@
 package io.lightraft.sql.feed.read;
 
+import io.lightraft.sql.feed.ConsumerTables;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
 import java.sql.Connection;
@@ -23,7 +24,7 @@ public record FeedReport(
      * @param storedAt when it last stored its position
      * @param lag how many changes follow its position, of any table
      * @param lagSeconds the age of the first of those that is still kept
-     * @param lost whether its position is no longer available, so that it can't continue
+     * @param lost whether changes of its tables were trimmed before it read them, so that it can't continue
      */
     public record Consumer(String name, String position, String storedAt, long lag, double lagSeconds, boolean lost) {}
 
@@ -44,7 +45,8 @@ public record FeedReport(
                     ChangeJson.time(consumer.storedMillis()),
                     Math.max(0, newest.number() - position.number()),
                     next == null ? 0 : Math.max(0, nowMillis - next) / 1000.0,
-                    !changes.isAvailable(position)));
+                    !changes.isAvailable(
+                            changes.skipTrimmed(position, ConsumerTables.read(connection, consumer.name())))));
         }
         return new FeedReport(
                 changes.watched(),

@@ -1,0 +1,56 @@
+package io.lightraft.cli.changes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import okhttp3.Headers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The signatures of a webhook's messages, and the pauses that its receiver asks for. */
+class WebhookTests {
+
+    @TempDir
+    Path directory;
+
+    private WebhookSigner signer(String secrets) throws IOException {
+        return new WebhookSigner(Files.writeString(directory.resolve("secret"), secrets));
+    }
+
+    @Test
+    void signsIdTimeAndBodyWithEachSecret() throws IOException {
+        WebhookSigner signer = signer("whsec_" + "YWFh".repeat(8) + "\r\n\n" + "YmJi".repeat(10) + "YmI=\n");
+
+        assertThat(signer.sign("msg_1", 1_800_000_000, "[\"é\"]".getBytes(UTF_8)))
+                .isEqualTo(
+                        "v1,KJhgRKYIv8u9SDIma7i03huqVtGEY2FvdZs478RDreY= v1,dPVZZRmprGicj381DCFTewxew2C1TRfaLqLHuNx4oFY=");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "whsec_c2hvcnQ=", "a secret that is long enough, but not in Base64"})
+    void refusesAnInvalidSecret(String secret) {
+        assertThatThrownBy(() -> signer(secret)).hasMessageContaining("invalid secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            20                            | 20
+            Sat, 02 Jan 2027 00:01:30 GMT | 90
+            Fri, 01 Jan 2027 00:00:00 GMT | 0
+            999999999999                  | 86400
+            -5                            | 0
+            soon                          | 0
+            """)
+    void readsRetryAfterAsSecondsOrADate(String value, long seconds) {
+        assertThat(Webhook.retryAfter(Headers.of("Retry-After", value), Instant.parse("2027-01-02T00:00:00Z")))
+                .hasSeconds(seconds);
+    }
+}
