@@ -63,6 +63,31 @@ class ChartTests {
         assertThat(example.find("Job", "lightraft-users").toString()).contains("shop-login", "prometheus-login");
     }
 
+    /** With three voters, the pods that are only waiting for a majority must not be evicted too. */
+    @ParameterizedTest
+    @CsvSource({"1, 0, true", "1, 2, true", "2, 0, true", "3, 0, false"})
+    void aBrokenPodCanAlwaysBeEvictedIfItTakesTheMajorityWithIt(int voters, int readers, boolean isAllowed)
+            throws Exception {
+        Example example = new Example(render("default", "--set=replicas=" + voters + ",readReplicas=" + readers));
+
+        assertThat(example.find("PodDisruptionBudget", "lightraft")
+                        .toString()
+                        .contains("unhealthyPodEvictionPolicy=AlwaysAllow"))
+                .isEqualTo(isAllowed);
+    }
+
+    @Test
+    void argoCdRunsAllJobsWithoutWaitingForHealthyPodsAndEachJobEnds() throws Exception {
+        assertThat(new Example(render("shop", ALL_FEATURES)).objects)
+                .filteredOn(object -> object.get("kind").equals("Job"))
+                .hasSize(2)
+                .allSatisfy(job -> assertThat(job.toString())
+                        .contains(
+                                "argocd.argoproj.io/hook=Sync",
+                                "argocd.argoproj.io/sync-wave=0",
+                                "activeDeadlineSeconds="));
+    }
+
     @Test
     void aChangedSettingReplacesThePodsButScalingDoesNot() throws Exception {
         Object pod = new Example().statefulSet("template");

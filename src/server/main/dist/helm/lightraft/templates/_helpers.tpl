@@ -99,3 +99,18 @@ resources:
   requests: {cpu: 10m, memory: 32Mi}
   limits: {memory: 64Mi}
 {{- end }}
+
+{{/*
+Argo CD would run Helm's hooks only once all pods are healthy, which after a bad update they never are. With a
+second phase or wave, its sync would wait for that too. So all Jobs run together with the other resources.
+*/}}
+{{- define "lightraft.argoHook" -}}
+argocd.argoproj.io/hook: Sync
+argocd.argoproj.io/sync-wave: "0"
+argocd.argoproj.io/hook-delete-policy: BeforeHookCreation,HookSucceeded
+{{- end -}}
+
+{{/* A Job that waits for ever would block Argo CD's next sync. Each pod may take ten minutes to start. */}}
+{{- define "lightraft.jobDeadline" -}}
+activeDeadlineSeconds: {{ include "lightraft.pods" . | int | mul 660 }}
+{{- end -}}

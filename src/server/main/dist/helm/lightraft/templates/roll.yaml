@@ -35,7 +35,9 @@ metadata:
   annotations:
     helm.sh/hook: post-upgrade,post-rollback
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    {{- include "lightraft.argoHook" . | nindent 4 }}
 spec:
+  {{- include "lightraft.jobDeadline" . | nindent 2 }}
   template:
     spec:
       restartPolicy: OnFailure

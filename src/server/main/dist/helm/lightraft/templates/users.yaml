@@ -13,7 +13,9 @@ metadata:
     helm.sh/hook: post-install,post-upgrade
     helm.sh/hook-weight: "1" # after the pods were replaced
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    {{- include "lightraft.argoHook" . | nindent 4 }}
 spec:
+  {{- include "lightraft.jobDeadline" . | nindent 2 }}
   backoffLimit: 1
   template:
     metadata:
