@@ -11,10 +11,19 @@ import java.util.Objects;
 /** Makes files durable, and checks free disk space. */
 public final class Disks {
 
+    private static final boolean CAN_SYNC_DIRECTORIES =
+            !System.getProperty("os.name").startsWith("Windows");
+
     private Disks() {}
 
-    /** Syncs a file, or the entries of a directory, to disk. */
+    /**
+     * Syncs a file, or the entries of a directory, to disk. On Windows, Java can't open a directory. NTFS journals its
+     * entries in order, and writes the journal when any file is synced.
+     */
     public static void sync(Path path) throws IOException {
+        if (!CAN_SYNC_DIRECTORIES && Files.isDirectory(path)) {
+            return;
+        }
         // Some systems sync a file only if it is open for writing; a directory can't be opened that way.
         StandardOpenOption mode = Files.isRegularFile(path) ? StandardOpenOption.WRITE : StandardOpenOption.READ;
         try (FileChannel channel = FileChannel.open(path, mode)) {

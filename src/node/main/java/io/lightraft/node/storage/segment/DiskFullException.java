@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class DiskFullException extends IOException {
 
     private static final String IN_ENGLISH = "no space left";
+    private static final String ON_WINDOWS = "not enough space on the disk";
     private static final String IN_THIS_LANGUAGE = wordsOfThisLanguage();
 
     private DiskFullException(IOException cause) {
@@ -33,7 +34,10 @@ public final class DiskFullException extends IOException {
      */
     static boolean meansFull(@Nullable String message) {
         String words = message == null ? "" : message.toLowerCase(Locale.ROOT);
-        return words.contains(IN_ENGLISH) || words.contains(IN_THIS_LANGUAGE) || words.contains("quota");
+        return words.contains(IN_ENGLISH)
+                || words.contains(IN_THIS_LANGUAGE)
+                || words.contains("quota")
+                || words.contains(ON_WINDOWS);
     }
 
     /** Returns the "disk full" message in the language of the process, by writing to {@code /dev/full}. */
