@@ -4,6 +4,7 @@ import io.lightraft.app.Launcher;
 import io.lightraft.app.start.StartOptions;
 import io.lightraft.cli.Commands;
 import io.lightraft.cli.StopSignals;
+import io.lightraft.cli.command.StandardStreams;
 import io.lightraft.common.DaemonThreads;
 import java.security.Security;
 import java.util.List;
@@ -51,7 +52,8 @@ public final class Lightraft {
         // Must be set before the first DNS lookup. Unlike the security property, this loads no loggers.
         System.setProperty("sun.net.inetaddr.ttl", ADDRESS_SECONDS);
         quietLogging(args[0]);
-        FutureTask<Integer> task = new FutureTask<>(() -> Commands.run(System.out, System.err, SETTINGS, args));
+        FutureTask<Integer> task = new FutureTask<>(
+                () -> Commands.run(StandardStreams.output(), StandardStreams.errors(), SETTINGS, args));
         DaemonThreads.create("command", task).start();
         return task.get();
     }

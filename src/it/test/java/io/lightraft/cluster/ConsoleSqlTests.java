@@ -157,7 +157,7 @@ class ConsoleSqlTests extends ConsoleCluster {
         run("SELECT 'a' || char(9) || '=1+1' AS tab, 'a;=1+1' AS semicolon", "1 row");
         browser.evaluate("navigator.clipboard.writeText = async text => { window.copied = text }");
         browser.press("CSV");
-        assertThat(browser.evaluate("copied")).asString().contains("\"a\t=1+1\",\"a;=1+1\"");
+        assertThat(browser.evaluate("copied")).asString().contains("\"a\t'=1+1\",\"a;'=1+1\"");
     }
 
     @Test

@@ -107,6 +107,22 @@ public final class CellText {
         return out.toString();
     }
 
+    /** Escapes what could control a terminal, and keeps line breaks and tabs. */
+    public static String harmless(String text) {
+        StringBuilder shown = new StringBuilder(text.length());
+        for (int at = 0; at < text.length(); ) {
+            int codePoint = text.codePointAt(at);
+            boolean isLayout = codePoint == '\n' || codePoint == '\t' || text.startsWith("\r\n", at);
+            if (isUnsafe(codePoint) && !isLayout) {
+                shown.append(escape(codePoint));
+            } else {
+                shown.appendCodePoint(codePoint);
+            }
+            at += Character.charCount(codePoint);
+        }
+        return shown.toString();
+    }
+
     public boolean hasMore() {
         return position <= text.length();
     }

@@ -17,6 +17,16 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
 
     private static final Pattern FORMULA = Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\uFEFF]*+[=+\\-@＝＋－＠]");
 
+    /** A separator that a spreadsheet may expect, before text that is not just a number, as in {@code 40.7,-74.0}. */
+    private static final String BEFORE_INNER_CELL = "[,;\\t\\r\\n](?![ ]*+[+-][\\d.]++ *+(?:[,;\\t\\r\\n]|\\z))";
+
+    private static final String PADDING = "[\"\\p{Z}\\uFEFF\\x0B\\f]*+";
+    private static final Pattern INNER_FORMULA = Pattern.compile(BEFORE_INNER_CELL + "(?=" + PADDING + "[=+\\-@＝＋－＠])");
+
+    /** Programs read plain CSV too, so a list's {@code - item} stays, unless it may call something. */
+    private static final Pattern INNER_FORMULA_EXCEPT_LISTS =
+            Pattern.compile(INNER_FORMULA.pattern() + "(?! *+[+-] [^(|!,;\\t\\r\\n]*+(?:[,;\\t\\r\\n]|\\z))");
+
     /** What a spreadsheet converts: numbers, amounts, times, dates such as 1-2 and MARCH1, truth values and errors. */
     private static final Pattern CONVERTED = Pattern.compile("(?i)\\s*+(true|false|#[a-z/0]++[!?]?|(?=\\D*+\\d)"
             + "(?:[\\d\\s\\p{Z}\\p{Sc}.,:/%()+-]|(?<=\\d)e(?=[\\d+-])|[ap]m|jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?"
@@ -35,6 +45,9 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
             return nullValue.isEmpty() ? "" : quoted(nullValue);
         }
         String text = CellText.of(value);
+        if (!exact && value instanceof String) {
+            text = withInnerFormulasProtected(text);
+        }
         if (!exact && needsProtection(value, text)) {
             return quoted("'" + text);
         }
@@ -44,6 +57,13 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
         // Where spreadsheets expect semicolons, they expect decimal commas too.
         boolean decimalComma = spreadsheet && value instanceof Double && separator.equals(";");
         return decimalComma ? text.replace('.', ',') : quoted(text);
+    }
+
+    /** A spreadsheet that expects another separator doesn't see where the field begins, and so ignores its quotes. */
+    private String withInnerFormulasProtected(String text) {
+        Pattern formula = spreadsheet ? INNER_FORMULA : INNER_FORMULA_EXCEPT_LISTS;
+        return formula.matcher(text)
+                .replaceAll(before -> before.group().equals(separator) && !separator.equals("\t") ? "$0" : "$0'");
     }
 
     private boolean needsProtection(Object value, String text) {

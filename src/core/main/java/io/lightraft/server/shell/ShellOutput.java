@@ -1,6 +1,7 @@
 package io.lightraft.server.shell;
 
 import io.lightraft.server.format.Ansi;
+import io.lightraft.server.format.CellText;
 import io.lightraft.server.format.OutputFormat;
 import io.lightraft.server.format.OutputMode;
 import java.io.IOException;
@@ -150,6 +151,10 @@ public final class ShellOutput extends Writer {
 
     /** Writes text that is no result, such as the time that a statement took. */
     public void notice(String text) throws IOException {
+        writeMessage(CellText.harmless(text));
+    }
+
+    private void writeMessage(String text) throws IOException {
         if (errors == console) {
             console.write(text);
         } else if (!text.isEmpty()) {
@@ -161,7 +166,7 @@ public final class ShellOutput extends Writer {
 
     public void error(String message) throws IOException {
         errorCount++;
-        notice(Ansi.error(message, coloured));
+        writeMessage(Ansi.error(message, coloured));
     }
 
     void error(String message, int line) throws IOException {

@@ -41,14 +41,6 @@ final class Interactive {
 
     private Interactive() {}
 
-    static boolean isInputTerminal() {
-        try (Terminal terminal = terminalBuilder().dumb(false).build()) {
-            return terminal != null;
-        } catch (IOException | IllegalStateException e) {
-            return false;
-        }
-    }
-
     /** Prompts go to standard error if standard output is redirected. */
     private static TerminalBuilder terminalBuilder() {
         return TerminalBuilder.builder()

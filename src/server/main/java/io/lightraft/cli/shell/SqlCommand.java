@@ -2,6 +2,7 @@ package io.lightraft.cli.shell;
 
 import io.lightraft.app.config.StartupException;
 import io.lightraft.cli.command.ExitCode;
+import io.lightraft.cli.command.TerminalStream;
 import io.lightraft.cli.remote.RemoteCommand;
 import io.lightraft.server.format.OutputMode;
 import io.lightraft.server.shell.QueryShell;
@@ -91,8 +92,9 @@ public final class SqlCommand extends RemoteCommand {
                 .map(SqlCommand::decoded)
                 .toList();
         boolean interactive = texts.isEmpty() && Terminals.isInput();
+        Writer messages = errors instanceof TerminalStream terminal ? terminal.unescaped() : writer(errors);
         ShellOutput output =
-                new ShellOutput(writer(new StandardOutput(out)), writer(errors), interactive && Terminals.hasColours());
+                new ShellOutput(writer(new StandardOutput(out)), messages, interactive && Terminals.hasColours());
         output.format().mode(mode, exact);
         if (noHeaders || mode != OutputMode.TABLE) {
             output.format().headers(!noHeaders);

@@ -1,12 +1,11 @@
 package io.lightraft.cli.shell;
 
+import io.lightraft.cli.command.StandardStreams;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** The shell's standard output. It reports failures, which a PrintStream hides, in a way that no other failure has. */
 final class StandardOutput extends OutputStream {
@@ -20,7 +19,7 @@ final class StandardOutput extends OutputStream {
 
         /** Whether the reader has gone, as {@code head} does. The system's message may be translated. */
         boolean isClosedPipe() {
-            return descriptor(1).startsWith("pipe:")
+            return StandardStreams.descriptor(1).startsWith("pipe:")
                     || String.valueOf(getMessage()).contains("pipe");
         }
     }
@@ -29,15 +28,6 @@ final class StandardOutput extends OutputStream {
 
     StandardOutput(PrintStream given) {
         out = given == System.out ? new FileOutputStream(FileDescriptor.out) : given;
-    }
-
-    /** Returns what a file descriptor of this process refers to, such as {@code /dev/pts/0}; empty except on Linux. */
-    static String descriptor(int number) {
-        try {
-            return Files.readSymbolicLink(Path.of("/proc/self/fd/" + number)).toString();
-        } catch (IOException e) {
-            return "";
-        }
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.lightraft.cli.shell;
 
+import io.lightraft.cli.command.StandardStreams;
+
 /** What the shell needs to know about its terminal before it loads JLine, which scripts do without. */
 final class Terminals {
 
     private Terminals() {}
 
-    /** Whether standard input is a terminal. Java's own check needs standard output to be one too. */
     static boolean isInput() {
-        String input = StandardOutput.descriptor(0);
-        return input.isEmpty() ? Interactive.isInputTerminal() : input.matches("/dev/(pts/|tty|console).*");
+        return StandardStreams.isTerminal(0);
     }
 
     static boolean hasColours() {
