@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a request whose body is a stream. A write to a socket has no timeout, and an upload may take any time. So a
@@ -31,6 +32,9 @@ final class Upload {
     private final long length;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile long movedNanos = System.nanoTime();
+
+    /** Why the second thread has closed the socket; null if it has not. */
+    private volatile @Nullable IOException silence;
 
     /** @param length the length of the content, or -1 to send it in chunks */
     Upload(NodeSocket socket, OutputStream out, long length) {
@@ -82,7 +86,7 @@ final class Upload {
         }
     }
 
-    private void write(String before, byte[] chunk, int count, String after) throws WriteFailure {
+    private void write(String before, byte[] chunk, int count, String after) throws IOException {
         try {
             out.write(before.getBytes(ISO_8859_1));
             out.write(chunk, 0, count);
@@ -90,7 +94,8 @@ final class Upload {
             out.flush();
             movedNanos = System.nanoTime();
         } catch (IOException e) {
-            throw new WriteFailure(e);
+            IOException cause = silence;
+            throw cause == null ? new WriteFailure(e) : cause;
         }
     }
 
@@ -102,8 +107,11 @@ final class Upload {
                     movedNanos = System.nanoTime();
                 }
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
             if (ended.getCount() > 0) {
+                silence = e;
                 socket.close();
             }
         }
