@@ -314,7 +314,7 @@ paths:
           description: Nothing was imported, unless the status is 500; the outcome is then unknown.
           content:
             application/json:
-              schema: { type: object, properties: { error: { type: string } } }
+              schema: { type: object, properties: { error: { type: string }, code: { type: string } } }
 
   /db/preview-import:
     post:
@@ -341,7 +341,7 @@ paths:
           description: The file would be refused.
           content:
             application/json:
-              schema: { type: object, properties: { error: { type: string } } }
+              schema: { type: object, properties: { error: { type: string }, code: { type: string } } }
 
   /admin/cluster:
     get:

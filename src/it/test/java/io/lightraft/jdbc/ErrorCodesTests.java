@@ -99,6 +99,13 @@ class ErrorCodesTests {
     }
 
     @Test
+    void ofAStatementThatTheShellHoldsBack() throws IOException {
+        String printed = nc("admin", ".errorcodes on\nPRAGMA consumed='c 1.00000000 -';\nDELETE FROM t;\n");
+
+        assertThat(printed).contains("[POSITION_MOVED] ", "[BLOCKED] not run");
+    }
+
+    @Test
     void ofALockThatIsTaken() throws IOException {
         try (HranaStream holder = HranaStream.to(address("admin"), "linearizable")) {
             assertThat(errors(holder, "BEGIN IMMEDIATE")).isEmpty();

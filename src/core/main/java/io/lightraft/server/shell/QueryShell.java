@@ -173,7 +173,7 @@ public final class QueryShell implements StatementReader.Receiver {
     public void unreadable(String problem, String text, int line) throws IOException {
         runPending();
         if (!isOver()) {
-            new ResultPrinter(out, line).error(problem);
+            new ResultPrinter(out, line).failed(SqlErrors.REFUSED, problem);
             failures.failed(
                     TypedStatement.of(Statement.of(text), line), SqlErrors.REFUSED, problem, backend.isInTransaction());
         }
@@ -266,7 +266,7 @@ public final class QueryShell implements StatementReader.Receiver {
             if (!failures.mayRun(typed)) {
                 String notice = failures.notRun(typed, backend.isInTransaction());
                 if (notice != null) {
-                    table.error(notice);
+                    table.failed(SqlErrors.REFUSED, notice);
                 }
                 printPrompts();
                 return false;
@@ -274,7 +274,7 @@ public final class QueryShell implements StatementReader.Receiver {
             String whyNotCommitted = failures.commits(control) ? failures.whyNotCommitted() : null;
             if (whyNotCommitted != null) {
                 backend.rollBack();
-                table.error(whyNotCommitted);
+                table.failed(SqlErrors.REFUSED, whyNotCommitted);
             } else if (failures.lostTransaction() && control.ends()) {
                 failures.succeeded(control);
                 out.confirm("OK\n");
