@@ -1307,6 +1307,7 @@ components:
         stored: { type: string, description: "The consumer's stored position, or - if it has none." }
         status: { type: integer }
         error: { type: string }
+        code: { type: string }
     Consumer:
       type: object
       properties:

@@ -76,9 +76,7 @@ public final class RequestLog {
         }
 
         private static Outcome of(ReplicaException e) {
-            return e instanceof ReplicaException.OutcomeUnknown
-                    ? UNKNOWN
-                    : e instanceof ReplicaException.Rejected ? FAILED : REFUSED;
+            return of(ErrorCode.of(e));
         }
     }
 

@@ -28,10 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * Answers {@code GET /db/changes}: checks the request, runs its {@link ChangeStream}, and reports why that ended.
- *
- * @param stallTime how long a consumer has to store a position after it was sent changes
  */
-public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Duration stallTime) {
+public final class ChangesApi {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
 
@@ -40,6 +38,19 @@ public record ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Dura
         LoggedOut() {
             super("the login is no longer valid. Log in again.", null, false, false);
         }
+    }
+
+    private final ChangeFeed feed;
+    private final Login login;
+    private final ClientWatch clients;
+    private final Duration stallTime;
+
+    /** @param stallTime how long a consumer has to store a position after it was sent changes */
+    ChangesApi(ChangeFeed feed, Login login, ClientWatch clients, Duration stallTime) {
+        this.feed = feed;
+        this.login = login;
+        this.clients = clients;
+        this.stallTime = stallTime;
     }
 
     public ChangesApi(ChangeFeed feed, Login login, ClientWatch clients) {

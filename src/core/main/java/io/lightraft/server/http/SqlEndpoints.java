@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +81,7 @@ final class SqlEndpoints {
             String sql = query.get("q");
             List<Statement> statements = request.getMethod().equals("POST")
                     ? body.statements(request, memory, false)
-                    : sql == null ? List.of() : List.of(Statement.of(sql));
+                    : Stream.ofNullable(sql).map(Statement::of).toList();
             response.addHeader("Vary", "Accept");
             ParsedRequest parsed = new ParsedRequest(statements);
             if (CsvReply.isWanted(request)) {
