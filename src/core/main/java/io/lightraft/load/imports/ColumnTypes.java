@@ -169,8 +169,10 @@ final class ColumnTypes {
         } else if (plus != null && !profile.has(Trait.NEGATIVE) && !reading.hasDecimalMark) {
             return ColumnDecision.TEXT.noting("it is text, as it may hold phone numbers: " + plus);
         } else if (doubtful != null) {
+            boolean fitsBothStyles = reading.proof == null; // the option applies to the other columns too
+            NumberStyle advised = fitsBothStyles && fileHasDecimalCommas ? COMMA : style;
             return ColumnDecision.TEXT.noting("it is text: " + doubtful + ". If that is a number, use --decimal "
-                    + AsciiCase.lower(style.name()));
+                    + AsciiCase.lower(advised.name()));
         }
         Sample altered = mayHaveBeenText(reading);
         return numbers(type, style)

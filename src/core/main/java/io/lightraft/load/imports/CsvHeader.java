@@ -89,7 +89,7 @@ final class CsvHeader {
                 first.line,
                 problem
                         + "If it is data, use --no-header. To fill the columns in order whatever their names, use --skip "
-                        + (lower == null ? first : lower).line + " --no-header");
+                        + (lower == null ? first : lower).line + " --no-header. For a new table, use --table NAME");
     }
 
     /** Whether a record names a column of the existing table, or has only names for a new one. */

@@ -105,6 +105,7 @@ class AmbiguousFilesTests extends ImportTestBase {
     static Stream<Arguments> whatIsLikelyGetsANote() {
         return Stream.of(
                 arguments("Al,Rome\nBo,Oslo\n", "--no-header"),
+                arguments("a;b\n1,5;12 000\n", "If that is a number, use --decimal comma"),
                 arguments("a,kg\nx,1.250\n", "--decimal comma"),
                 arguments("a;b;c\nx;1,5;2,5\n", "columns \"b\", \"c\": numbers were read like 1.234,5"),
                 arguments(PAYMENTS + ",Closing balance,10.0\n", "--skip-last"),
