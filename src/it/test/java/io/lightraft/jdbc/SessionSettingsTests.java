@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +59,29 @@ class SessionSettingsTests {
             ResultSet value = other.executeQuery("PRAGMA " + pragma);
             return value.next() ? value.getLong(1) : -1;
         }
+    }
+
+    @Test
+    void propertiesMakeTheSettingsOfEveryStream() throws SQLException {
+        connection.close();
+        connection = node.dataSource(Map.of("case-sensitive-like", "on", "recursive_triggers", "true"))
+                .getConnection();
+
+        assertThat(onNewStream("recursive_triggers")).isOne();
+        try (ResultSet row = connection.createStatement().executeQuery("SELECT 'a' LIKE 'A'")) {
+            assertThat(row.next() && !row.getBoolean(1)).isTrue();
+        }
+    }
+
+    /** A pool runs its initial SQL, and neither commits nor rolls back. */
+    @Test
+    void aSettingBeginsNoTransactionWhenAutoCommitIsOff() throws SQLException {
+        connection.setAutoCommit(false);
+        statement.execute("PRAGMA recursive_triggers = ON");
+        statement.execute("PRAGMA foreign_keys = ON");
+
+        connection.setReadOnly(true); // fails inside a transaction
+        assertThat(onNewStream("recursive_triggers")).isOne();
     }
 
     @Test

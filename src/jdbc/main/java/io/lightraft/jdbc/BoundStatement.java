@@ -4,6 +4,7 @@ import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.text.LockingClause;
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.Pragmas;
 import io.lightraft.jdbc.text.SqlKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,11 @@ record BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
 
     SqlKind kind() {
         return parsed.kind();
+    }
+
+    /** Whether it begins a transaction when auto-commit is off. A pool ends none after its initial settings. */
+    boolean needsTransaction() {
+        return kind() == SqlKind.PRAGMA ? !Pragmas.needsNoTransaction(sql()) : kind() != SqlKind.NO_TRANSACTION;
     }
 
     /** Returns a statement with the same values, and a text that the driver may have rewritten. */

@@ -199,7 +199,7 @@ final class DriverSession {
             throws SQLException {
         if (transaction.isOpen() || kind == SqlKind.CONTROL || kind == SqlKind.SAVEPOINT && !begins) {
             return sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
-        } else if (begins && kind != SqlKind.NO_TRANSACTION) {
+        } else if (begins && statement.needsTransaction()) {
             // BeginModes treats all savepoints as the same statement, whatever their names.
             ParsedSql first = kind == SqlKind.SAVEPOINT ? ParsedSql.of("SAVEPOINT") : statement.parsed();
             return begin(List.of(statement.step(When.AFTER_SUCCESS)), first, call);

@@ -304,7 +304,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public DatabaseMetaData getMetaData() throws SQLException {
         checkOpen();
         String user = url.get(Property.USER);
-        return new SchemaMetaData(this, this, url.text(), user.isEmpty() ? null : user, Driver.VERSION);
+        return new SchemaMetaData(this, this, url.withoutSecrets(), user.isEmpty() ? null : user, Driver.VERSION);
     }
 
     @Override

@@ -42,9 +42,7 @@ final class Sender {
     Sender(ConnectionUrl url) {
         this.url = url;
         stream = HranaStream.to(url.cluster(), url.get(Property.LEVEL));
-        if (!url.isOn(Property.FOREIGN_KEYS)) {
-            settings.remember(List.of("PRAGMA foreign_keys = OFF"), false);
-        }
+        settings.remember(url.pragmas(), false);
     }
 
     HranaStream stream() {

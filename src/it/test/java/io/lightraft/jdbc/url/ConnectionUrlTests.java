@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the values of the driver's properties. */
 class ConnectionUrlTests {
@@ -29,6 +31,36 @@ class ConnectionUrlTests {
         }
         assertThat(url(Property.DATES, "MILLIS").writesMillis()).isTrue();
         assertThat(url(Property.PASSWORD, "Secret").get(Property.PASSWORD)).isEqualTo("Secret");
+    }
+
+    @Test
+    void theUrlThatToolsShowHasNoSecrets() throws SQLException {
+        String url = "jdbc:lightraft://h:1/?PASSWORD=a=b&user=app&%74oken=c&begin=auto";
+
+        assertThat(new ConnectionUrl(url, new Properties()).withoutSecrets())
+                .isEqualTo("jdbc:lightraft://h:1/?user=app&begin=auto");
+        assertThat(url(Property.PASSWORD, "a").withoutSecrets()).isEqualTo("jdbc:lightraft://localhost/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "h/?password=s3cret",
+                "//h/?password=s3cret%",
+                "//h/?password=a&s3cret",
+                "//h:1;password=s3cret",
+                "//h/&token=s3cret",
+                "//h/?user=a;password=s3cret",
+                "//h/?begin=auto?password=s3cret",
+                "//u:s3cret@h/",
+                "//u:s3cret,a@h/",
+                "//u:a/s3cret@h/",
+                "//u:a?s3cret@h/"
+            })
+    void noErrorShowsASecret(String rest) {
+        assertThatThrownBy(() -> new ConnectionUrl(ConnectionUrl.PREFIX + rest, new Properties()))
+                .isInstanceOf(SQLException.class)
+                .hasMessageNotContaining("s3cret");
     }
 
     /** The driver can't use the server's class, so this test keeps the two grammars equal. */

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.text;
 
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Recognizes the PRAGMAs that change something in a cluster. */
 public final class Pragmas {
@@ -35,6 +36,18 @@ public final class Pragmas {
             case "watch", "unwatch" -> SqlKind.NO_TRANSACTION;
             default -> SqlKind.PRAGMA;
         };
+    }
+
+    /**
+     * Whether a PRAGMA makes a setting of the session, and so needs no transaction. Turning foreign keys off doesn't
+     * count: migrations do that first in a transaction, and expect it to end with it.
+     */
+    public static boolean needsNoTransaction(String pragma) {
+        String name = assigned(pragma);
+        if (name.equals("foreign_keys")) {
+            return Stream.of("ON", "TRUE", "YES", "1").anyMatch(on -> SqlKind.hasWord(pragma, on));
+        }
+        return OF_SESSION.contains(name);
     }
 
     /** Cuts the positions off {@code PRAGMA consumed}, which has no parameters. Returns other statements as they are. */

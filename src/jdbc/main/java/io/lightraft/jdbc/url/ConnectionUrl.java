@@ -9,11 +9,14 @@ import java.sql.SQLNonTransientConnectionException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a JDBC URL such as {@code jdbc:lightraft://db1:4001,db2:4001/?name=value&…}. */
@@ -24,6 +27,9 @@ public final class ConnectionUrl {
     private static final String LOCAL = "embedded";
     private static final String DEFAULT_HOST = "localhost";
     private static final int DEFAULT_PORT = 4001;
+
+    /** A secret that follows a wrong separator, and so has become a part of something else. */
+    private static final Pattern MISPLACED_SECRET = Pattern.compile("(?i).(password|pwd|token)\\s*=");
 
     private final String text;
     private final Map<Property, String> values = new EnumMap<>(Property.class);
@@ -49,10 +55,16 @@ public final class ConnectionUrl {
         this.text = text;
         String rest = text.substring(PREFIX.length());
         if (local == null && !rest.startsWith("//")) {
-            throw invalid("Invalid JDBC URL '" + text + "'. Expected jdbc:lightraft://host:port,host:port/?name=value");
+            throw invalid("Invalid JDBC URL. Expected jdbc:lightraft://host:port,host:port/?name=value");
         }
         int query = rest.indexOf('?');
         String place = rest.substring(2, query < 0 ? rest.length() : query);
+        // A password before the host may itself contain a question mark.
+        if (place.contains("@") || rest.matches("[^=]*\\?[^=]*@.*")) {
+            throw invalid(
+                    "Credentials before the host are not supported in the JDBC URL. Use ?user=NAME&password=PASSWORD");
+        }
+        refuseMisplacedSecret(place);
         if (query >= 0) {
             readQuery(rest.substring(query + 1));
         }
@@ -78,13 +90,21 @@ public final class ConnectionUrl {
     }
 
     private void readQuery(String query) throws SQLException {
+        boolean afterSecret = false;
         for (String pair : query.split("&")) {
             int equals = pair.indexOf('=');
             if (!pair.isEmpty()) {
                 String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
                 Property property = Property.of(name);
-                if (property == null) {
+                if (property == null && afterSecret) { // it may be the rest of the secret
+                    throw invalid("Unknown connection property after the password or token. Check its name, or write"
+                            + " %26 for an & in the secret");
+                } else if (property == null) {
                     throw Property.unknown(name);
+                }
+                afterSecret = property.isSecret();
+                if (!afterSecret) {
+                    refuseMisplacedSecret(pair);
                 }
                 values.put(property, equals < 0 ? "true" : decoded(pair.substring(equals + 1)));
             }
@@ -96,7 +116,7 @@ public final class ConnectionUrl {
         try {
             return java.net.URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw invalid("Invalid percent-encoding in the JDBC URL: '" + value + "'. Write %25 for a percent sign");
+            throw invalid("Invalid percent-encoding in the JDBC URL. Write %25 for a percent sign");
         }
     }
 
@@ -117,10 +137,6 @@ public final class ConnectionUrl {
         int colon = host.lastIndexOf(':');
         boolean withPort = colon > host.lastIndexOf(']');
         String name = withPort ? host.substring(0, colon) : host;
-        if (name.indexOf('@') >= 0) {
-            throw invalid(
-                    "Credentials before the host are not supported in the JDBC URL. Use ?user=NAME&password=PASSWORD");
-        }
         try {
             int port = withPort ? Integer.parseInt(host.substring(colon + 1)) : DEFAULT_PORT;
             if (port > 0 && port <= 0xFFFF) {
@@ -156,9 +172,35 @@ public final class ConnectionUrl {
         return new SQLNonTransientConnectionException(message + ".", "08001");
     }
 
-    /** Returns the URL as it was given. */
-    public String text() {
-        return text;
+    /** Fails without quoting the part of the URL, as later messages would. */
+    private static void refuseMisplacedSecret(String part) throws SQLException {
+        if (MISPLACED_SECRET.matcher(part).find()) {
+            throw invalid("Invalid separator in the JDBC URL. Write properties as in /?user=NAME&password=PASSWORD");
+        }
+    }
+
+    /** Returns the URL without its password and token. Frameworks write it to their logs. */
+    public String withoutSecrets() throws SQLException {
+        int query = text.indexOf('?');
+        if (query < 0) {
+            return text;
+        }
+        StringJoiner shown = new StringJoiner("&", "?", "").setEmptyValue("");
+        for (String pair : text.substring(query + 1).split("&")) {
+            Property property = Property.of(decoded(pair.split("=", 2)[0]));
+            if (property != null && !property.isSecret()) {
+                shown.add(pair);
+            }
+        }
+        return text.substring(0, query) + shown;
+    }
+
+    /** Returns the statements that give a session those of SQLite's settings that differ from the default. */
+    public List<String> pragmas() {
+        return Arrays.stream(Property.values())
+                .filter(property -> property.isPragma() && isOn(property) != isOn(property.defaultValue()))
+                .map(property -> "PRAGMA " + property.key() + (isOn(property) ? " = ON" : " = OFF"))
+                .toList();
     }
 
     public ClusterAddress cluster() {
@@ -179,7 +221,10 @@ public final class ConnectionUrl {
     }
 
     public boolean isOn(Property property) {
-        String value = get(property);
+        return isOn(get(property));
+    }
+
+    private static boolean isOn(String value) {
         return value.equals("true") || value.equals("on");
     }
 

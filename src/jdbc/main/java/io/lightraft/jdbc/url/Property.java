@@ -33,6 +33,8 @@ public enum Property {
             "true|false",
             "Whether auto-commit writes get an idempotency key and are retried if the response is lost"),
     FOREIGN_KEYS("on", "on|off|true|false", "Whether foreign keys are enforced"),
+    CASE_SENSITIVE_LIKE("off", "on|off|true|false", "Whether LIKE distinguishes upper and lower case"),
+    RECURSIVE_TRIGGERS("off", "on|off|true|false", "Whether a trigger may fire itself"),
     PROTOCOL("auto", "auto|http", "auto switches from HTTP to a faster binary protocol where it can. http never does");
 
     private final String defaultValue;
@@ -51,17 +53,24 @@ public enum Property {
     }
 
     /**
-     * Returns the name that users write: camel case as in {@code connectTimeout}, except for SQLite's {@code
-     * foreign_keys}.
+     * Returns the name that users write: camel case as in {@code connectTimeout}, except for SQLite's own settings.
      */
     public String key() {
-        if (this == FOREIGN_KEYS) {
-            return "foreign_keys";
+        if (isPragma()) {
+            return name().toLowerCase(Locale.ROOT);
         }
         String[] words = name().toLowerCase(Locale.ROOT).split("_");
         return words.length == 1
                 ? words[0]
                 : words[0] + Character.toUpperCase(words[1].charAt(0)) + words[1].substring(1);
+    }
+
+    boolean isPragma() {
+        return this == FOREIGN_KEYS || this == CASE_SENSITIVE_LIKE || this == RECURSIVE_TRIGGERS;
+    }
+
+    boolean isSecret() {
+        return this == PASSWORD || this == TOKEN;
     }
 
     /** Returns the exception for a name that is not a property. */
