@@ -4,11 +4,13 @@ import io.lightraft.jdbc.base.PlainConnection;
 import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.changes.Changes;
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.keys.TableKey;
 import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
+import io.lightraft.jdbc.metadata.SchemaNames;
 import io.lightraft.jdbc.text.Escapes;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
@@ -27,17 +29,22 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** A JDBC connection to the cluster. Opening, resetting and closing it is cheap, unless a transaction is open. */
 final class LightraftConnection extends PlainConnection implements Schema, TimeZoneSource {
 
+    private static final Map<Set<Host>, SchemaNames> SCHEMA_NAMES = new ConcurrentHashMap<>();
+
     private final ConnectionUrl url;
     private final DriverSession session;
     private final DateTimes moments;
     final SequenceTables sequences;
     final ColumnOrigins origins;
+    final UuidParameters uuids;
     private int isolation = TRANSACTION_SERIALIZABLE;
     private int savepoints;
 
@@ -46,6 +53,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
         this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)));
+        this.uuids = new UuidParameters(session.tableKeys, (sql, names) -> query(sql, (Object[]) names));
         this.moments = new DateTimes(url.zone(), url.writesMillis());
     }
 
@@ -71,7 +79,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     TableKey keyOf(String table, Call call) throws SQLException {
         return session.tableKeys.get(
                 table,
-                (sql, name) -> session.query(new BoundStatement(sql, List.of(name)), call)
+                (sql, names) -> session.query(new BoundStatement(sql, Arrays.asList((Object[]) names)), call)
                         .drain());
     }
 
@@ -301,6 +309,20 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     @Override
+    public void setSchema(@Nullable String schema) throws SQLException {
+        schemaNames().select("schema", schema);
+    }
+
+    @Override
+    public void setCatalog(@Nullable String catalog) throws SQLException {
+        schemaNames().select("catalog", catalog);
+    }
+
+    private SchemaNames schemaNames() {
+        return SCHEMA_NAMES.computeIfAbsent(Set.copyOf(url.cluster().hosts()), hosts -> new SchemaNames());
+    }
+
+    @Override
     public DatabaseMetaData getMetaData() throws SQLException {
         checkOpen();
         String user = url.get(Property.USER);
@@ -340,15 +362,18 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         }
     }
 
-    /** Also gives the cluster's {@link Changes}. */
+    /** Also gives the cluster's {@link Changes}, and to the Hibernate dialect its {@link SchemaNames}. */
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
+        if (type == SchemaNames.class) {
+            return type.cast(schemaNames());
+        }
         return type == Changes.class ? type.cast(new Changes(() -> open(url), moments)) : super.unwrap(type);
     }
 
     @Override
     public boolean isWrapperFor(Class<?> type) {
-        return type == Changes.class || super.isWrapperFor(type);
+        return type == Changes.class || type == SchemaNames.class || super.isWrapperFor(type);
     }
 
     /** Describes the connection without its credentials. */

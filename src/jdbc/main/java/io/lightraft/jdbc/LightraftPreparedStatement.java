@@ -38,6 +38,7 @@ import java.util.Calendar;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A prepared statement. Its SQL and parameters are sent together each time; the node caches what it has prepared. */
@@ -57,7 +58,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys, boolean scrolls) {
         super(connection, scrolls);
-        this.sql = ParsedSql.of(sql);
+        this.sql = ParsedSql.ofProgram(sql);
         this.keys = keys;
         this.parameters = new ParametersMetaData(this.sql.parameterCount());
         this.values = new Object[parameters.getParameterCount()];
@@ -148,7 +149,9 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     private void set(int parameter, @Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         checkOpen();
         parameters.isNullable(parameter); // throws if there is no such parameter
-        Object sent = Parameters.toSqlite(value, connection.moments(), calendar);
+        Object sent = value instanceof UUID id
+                ? connection.uuids.form(sql, parameter).write(id)
+                : Parameters.toSqlite(value, connection.moments(), calendar);
         values[parameter - 1] = sent;
         if (value instanceof BigDecimal || value instanceof BigInteger) {
             kinds[parameter - 1] = Kind.DECIMAL;

@@ -205,7 +205,7 @@ class LightraftStatement extends PlainStatement {
 
     private BoundStatement plain(String sql) throws SQLException {
         checkOpen();
-        return new BoundStatement(escapes ? connection.nativeSQL(sql) : sql);
+        return new BoundStatement(ParsedSql.ofProgram(escapes ? connection.nativeSQL(sql) : sql), List.of());
     }
 
     @Override

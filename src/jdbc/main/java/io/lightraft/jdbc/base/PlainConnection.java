@@ -48,18 +48,10 @@ public abstract class PlainConnection implements Connection, SelfWrapper {
     @Override
     public void clearWarnings() {}
 
-    /** Does nothing, as JDBC specifies for a database without catalogs. */
-    @Override
-    public void setCatalog(@Nullable String catalog) {}
-
     @Override
     public @Nullable String getCatalog() {
         return null;
     }
-
-    /** Does nothing, as JDBC specifies for a database without schemas. */
-    @Override
-    public void setSchema(@Nullable String schema) {}
 
     @Override
     public @Nullable String getSchema() {

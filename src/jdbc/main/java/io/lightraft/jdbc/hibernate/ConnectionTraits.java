@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.metadata.SchemaNames;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -20,22 +21,24 @@ import org.jspecify.annotations.Nullable;
  * @param zone the zone in which the driver writes instants
  * @param millis whether it writes them as numbers instead
  * @param unicodeCase whether all nodes have {@code unicode_lower} and {@code unicode_upper}
+ * @param schemaNames those that other persistence units use for the cluster
  */
-record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase) {
-
-    static final ConnectionTraits DEFAULT = new ConnectionTraits(ZoneOffset.UTC, false, true);
+record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase, SchemaNames schemaNames) {
 
     /** @param metadata null if Hibernate may not connect while it starts */
     static ConnectionTraits of(@Nullable DatabaseMetaData metadata) {
         if (metadata == null) {
-            return DEFAULT;
+            return new ConnectionTraits(ZoneOffset.UTC, false, true, new SchemaNames());
         }
         try {
             Connection connection = metadata.getConnection();
             ZoneId zone = connection.isWrapperFor(TimeZoneSource.class)
                     ? connection.unwrap(TimeZoneSource.class).zone()
-                    : DEFAULT.zone;
-            return new ConnectionTraits(zone, writesMillis(connection), hasUnicodeCase(connection));
+                    : ZoneOffset.UTC;
+            SchemaNames schemaNames = connection.isWrapperFor(SchemaNames.class)
+                    ? connection.unwrap(SchemaNames.class)
+                    : new SchemaNames();
+            return new ConnectionTraits(zone, writesMillis(connection), hasUnicodeCase(connection), schemaNames);
         } catch (SQLException e) {
             throw new JDBCException("Could not read the settings of the Lightraft connection", e);
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.TimeZone;
 import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.metamodel.mapping.JdbcMappingContainer;
+import org.hibernate.metamodel.model.domain.internal.ArrayTupleType;
 import org.hibernate.sql.ast.tree.SqlAstNode;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.Format;
@@ -28,8 +29,45 @@ import org.jspecify.annotations.Nullable;
  * Chooses the SQL for a call of a date function, by the types of its arguments and by how their values are stored.
  *
  * @param jdbcZone the value of {@code hibernate.jdbc.time_zone}
+ * @param clockType the type like which the current time is written; null for the type of the function that asks for it
  */
-record DateTimeFunctions(ConnectionTraits traits, @Nullable TimeZone jdbcZone, JdbcMapping localDateTime) {
+record DateTimeFunctions(
+        ConnectionTraits traits,
+        @Nullable TimeZone jdbcZone,
+        JdbcMapping localDateTime,
+        @Nullable JdbcMapping clockType) {
+
+    /** Returns the functions for values that are compared or combined, and so must be in one zone. */
+    DateTimeFunctions among(List<? extends SqlAstNode> values) {
+        JdbcMapping source = TimestampSources.first(values);
+        if (source != null) {
+            return withClockType(source);
+        }
+        List<? extends SqlAstNode> clocks = TimestampSources.dates(values);
+        return clockType != null || clocks.isEmpty() ? this : withClockType(mapping(clocks.get(0)));
+    }
+
+    /** Returns the functions for the arguments of a call. The hour or day of the current time is the JVM's. */
+    DateTimeFunctions within(FunctionExpression call) {
+        List<? extends SqlAstNode> arguments = call.getArguments();
+        boolean readsFields = switch (call.getFunctionName()) {
+            case "extract" -> !unit(arguments.get(0)).equals("EPOCH");
+            case "format" -> true;
+            default -> false;
+        };
+        DateTimeFunctions outer = readsFields && clockType == null ? withClockType(localDateTime) : this;
+        return outer.among(TimestampSources.dates(arguments));
+    }
+
+    private DateTimeFunctions withClockType(@Nullable JdbcMapping type) {
+        return new DateTimeFunctions(traits, jdbcZone, localDateTime, type);
+    }
+
+    /** Returns the type that decides the zone and the format of a value. */
+    private @Nullable JdbcMapping storedType(SqlAstNode value) {
+        boolean isClock = kind(value) == Kind.TIMESTAMP && TimestampSources.of(value) == null;
+        return isClock && clockType != null ? clockType : mapping(value);
+    }
 
     /** Returns a pattern with {@code ?1} for the first argument, or null if the call is not one of a date function. */
     @Nullable
@@ -87,7 +125,7 @@ record DateTimeFunctions(ConnectionTraits traits, @Nullable TimeZone jdbcZone, J
 
     /** Returns the modifier that turns the cluster's clock, which is UTC, into the zone in which a type is stored. */
     String offset(FunctionExpression call) {
-        return zone(mapping(call)).getRules().getOffset(Instant.now()).getTotalSeconds() + " seconds";
+        return zone(storedType(call)).getRules().getOffset(Instant.now()).getTotalSeconds() + " seconds";
     }
 
     private ZoneId zone(@Nullable JdbcMapping type) {
@@ -142,11 +180,11 @@ record DateTimeFunctions(ConnectionTraits traits, @Nullable TimeZone jdbcZone, J
         Kind known = kind(argument);
         Kind kind = known == null ? Kind.TIMESTAMP : known;
         String sql = "?" + number;
-        return new Operand(isMillis(mapping(argument)) ? kind.of(sql + "/1000.0,'unixepoch'") : sql, kind);
+        return new Operand(isMillis(storedType(argument)) ? kind.of(sql + "/1000.0,'unixepoch'") : sql, kind);
     }
 
     private String stored(String text, SqlAstNode like) {
-        return isMillis(mapping(like)) ? "cast(round(unixepoch(" + text + ",'subsec')*1000) as integer)" : text;
+        return isMillis(storedType(like)) ? "cast(round(unixepoch(" + text + ",'subsec')*1000) as integer)" : text;
     }
 
     private boolean isMillis(@Nullable JdbcMapping type) {
@@ -166,7 +204,10 @@ record DateTimeFunctions(ConnectionTraits traits, @Nullable TimeZone jdbcZone, J
 
     static @Nullable JdbcMapping mapping(SqlAstNode node) {
         JdbcMappingContainer type = node instanceof Expression expression ? expression.getExpressionType() : null;
-        return type != null && type.getJdbcTypeCount() == 1 ? type.getSingleJdbcMapping() : null;
+        if (type == null || type instanceof ArrayTupleType) { // which throws when asked for its values
+            return null;
+        }
+        return type.getJdbcTypeCount() == 1 ? type.getSingleJdbcMapping() : null;
     }
 
     /** Uses reflection because the enum is in different packages in Hibernate 6 and 7. */

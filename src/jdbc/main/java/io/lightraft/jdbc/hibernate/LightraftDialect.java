@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.text.ColumnDefaults;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.Set;
@@ -42,7 +43,7 @@ import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hibernate's dialect for Lightraft. It stores values as the community's SQLite dialect does.
+ * Hibernate's dialect for Lightraft. It reads and finds the values that the community's SQLite dialect has stored.
  *
  * <p>Every pessimistic lock mode sends {@code FOR UPDATE}. NOWAIT and SKIP LOCKED wait too: there is one lock for the
  * whole database, so they would fail or skip because of writes to unrelated rows.
@@ -59,16 +60,25 @@ public class LightraftDialect extends Dialect {
             .split(" "));
 
     private final ConnectionTraits traits;
+    private final UuidType uuids = new UuidType();
 
     /** For applications that name the dialect, and don't let Hibernate read the database's metadata. */
     public LightraftDialect() {
         super(SQLITE);
-        traits = ConnectionTraits.DEFAULT;
+        traits = ConnectionTraits.of(null);
     }
 
     public LightraftDialect(DialectResolutionInfo info) {
         super(info);
         traits = ConnectionTraits.of(info.getDatabaseMetadata());
+    }
+
+    ConnectionTraits traits() {
+        return traits;
+    }
+
+    UuidType uuids() {
+        return uuids;
     }
 
     @Override
@@ -85,10 +95,14 @@ public class LightraftDialect extends Dialect {
     /** For schema validation. SQLite has one type for integers and one for texts, which also holds dates. */
     @Override
     public boolean equivalentTypes(int mapped, int actual) {
-        return super.equivalentTypes(mapped, actual)
-                || isInteger(mapped) && isInteger(actual)
-                || (isText(mapped) || SqlTypes.isTemporalType(mapped)) && isText(actual)
-                || SqlTypes.isBinaryType(mapped) && actual == SqlTypes.BLOB;
+        if (super.equivalentTypes(mapped, actual)) {
+            return true;
+        } else if (mapped == SqlTypes.UUID) {
+            return isText(actual) || actual == SqlTypes.BLOB || SqlTypes.isBinaryType(actual);
+        } else if (isText(mapped) || SqlTypes.isTemporalType(mapped)) {
+            return isText(actual);
+        }
+        return isInteger(mapped) ? isInteger(actual) : SqlTypes.isBinaryType(mapped) && actual == SqlTypes.BLOB;
     }
 
     private static boolean isInteger(int code) {
@@ -104,6 +118,8 @@ public class LightraftDialect extends Dialect {
         super.contributeTypes(contributions, services);
         contributions.contributeJdbcType(BlobJdbcType.PRIMITIVE_ARRAY_BINDING);
         contributions.contributeJdbcType(ClobJdbcType.STRING_BINDING);
+        contributions.contributeJdbcType(uuids);
+        contributions.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(uuids.columnType(this));
         DateTimeTypes.contribute(contributions, services, traits);
     }
 
@@ -121,7 +137,7 @@ public class LightraftDialect extends Dialect {
             @Override
             protected <T extends JdbcOperation> SqlAstTranslator<T> buildTranslator(
                     SessionFactoryImplementor factory, Statement statement) {
-                return new SqliteTranslator<>(factory, statement, traits);
+                return new SqliteTranslator<>(factory, statement, traits, uuids);
             }
         };
     }
@@ -199,14 +215,18 @@ public class LightraftDialect extends Dialect {
         };
     }
 
+    private ColumnDefaults columnDefaults() {
+        return new ColumnDefaults(currentTimestamp(), uuids.random());
+    }
+
     @Override
     public Exporter<Table> getTableExporter() {
-        return new SchemaExporters.Tables(this);
+        return new SchemaExporters.Tables(this, columnDefaults());
     }
 
     @Override
     public TableMigrator getTableMigrator() {
-        return SchemaExporters.Migrator.of(this);
+        return SchemaExporters.Migrator.of(this, columnDefaults());
     }
 
     @Override

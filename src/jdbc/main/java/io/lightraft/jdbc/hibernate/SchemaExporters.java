@@ -1,7 +1,9 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.text.ColumnDefaults;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.hibernate.MappingException;
@@ -35,13 +37,16 @@ final class SchemaExporters {
 
     static final class Tables extends StandardTableExporter {
 
-        Tables(Dialect dialect) {
+        private final ColumnDefaults defaults;
+
+        Tables(Dialect dialect, ColumnDefaults defaults) {
             super(dialect);
+            this.defaults = defaults;
         }
 
         @Override
         public String[] getSqlCreateStrings(Table table, Metadata metadata, SqlStringGenerationContext context) {
-            return new StandardTableExporter(dialect) {
+            String[] statements = new StandardTableExporter(dialect) {
                 @Override
                 protected void applyTableCheck(Table table, StringBuilder sql) {
                     addAutoincrement(table, sql);
@@ -51,6 +56,7 @@ final class SchemaExporters {
                     }
                 }
             }.getSqlCreateStrings(table, metadata, context);
+            return translateDefaults(statements, defaults);
         }
 
         /** Without AUTOINCREMENT, SQLite gives the id of the newest row to another once that row is deleted. */
@@ -77,13 +83,16 @@ final class SchemaExporters {
 
     static final class Migrator extends StandardTableMigrator {
 
-        private Migrator(Dialect dialect) {
+        private final ColumnDefaults defaults;
+
+        private Migrator(Dialect dialect, ColumnDefaults defaults) {
             super(dialect);
+            this.defaults = defaults;
         }
 
         /** Returns the interface, so that the dialect can be loaded by Hibernate 6, which has it elsewhere. */
-        static TableMigrator of(Dialect dialect) {
-            return new Migrator(dialect);
+        static TableMigrator of(Dialect dialect, ColumnDefaults defaults) {
+            return new Migrator(dialect, defaults);
         }
 
         @Override
@@ -109,7 +118,7 @@ final class SchemaExporters {
                                     names(key.getColumns(), context));
                 }
             }
-            return sql;
+            return translateDefaults(sql, defaults);
         }
 
         private static boolean exists(ForeignKey key, TableInformation table) {
@@ -157,6 +166,10 @@ final class SchemaExporters {
                 UniqueKey key, Metadata metadata, SqlStringGenerationContext context) {
             return "";
         }
+    }
+
+    private static String[] translateDefaults(String[] statements, ColumnDefaults defaults) {
+        return Arrays.stream(statements).map(defaults::inStatement).toArray(String[]::new);
     }
 
     @SuppressWarnings({"deprecation", "removal"}) // its successor is not in Hibernate 6

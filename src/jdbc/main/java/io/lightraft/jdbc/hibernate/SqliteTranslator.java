@@ -1,20 +1,26 @@
 package io.lightraft.jdbc.hibernate;
 
 import java.time.LocalDateTime;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import org.hibernate.LockMode;
 import org.hibernate.LockOptions;
 import org.hibernate.Locking;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.query.spi.QueryOptions;
 import org.hibernate.query.sqm.BinaryArithmeticOperator;
 import org.hibernate.query.sqm.ComparisonOperator;
 import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
+import org.hibernate.sql.ast.SqlAstNodeRenderingMode;
 import org.hibernate.sql.ast.spi.AbstractSqlAstTranslator;
 import org.hibernate.sql.ast.tree.SqlAstNode;
 import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.ast.tree.expression.Any;
 import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
+import org.hibernate.sql.ast.tree.expression.CaseSearchedExpression;
+import org.hibernate.sql.ast.tree.expression.CastTarget;
 import org.hibernate.sql.ast.tree.expression.Every;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.FunctionExpression;
@@ -25,29 +31,41 @@ import org.hibernate.sql.ast.tree.from.QueryPartTableReference;
 import org.hibernate.sql.ast.tree.from.ValuesTableReference;
 import org.hibernate.sql.ast.tree.insert.ConflictClause;
 import org.hibernate.sql.ast.tree.predicate.BetweenPredicate;
+import org.hibernate.sql.ast.tree.predicate.ComparisonPredicate;
 import org.hibernate.sql.ast.tree.predicate.InListPredicate;
+import org.hibernate.sql.ast.tree.predicate.Junction;
 import org.hibernate.sql.ast.tree.select.QueryGroup;
 import org.hibernate.sql.ast.tree.select.QueryPart;
 import org.hibernate.sql.ast.tree.select.QuerySpec;
 import org.hibernate.sql.ast.tree.select.SelectStatement;
+import org.hibernate.sql.ast.tree.update.Assignment;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.sql.exec.spi.JdbcParameterBindings;
+import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
 /** Renders one statement of Hibernate's syntax tree as SQLite's SQL. */
 final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTranslator<T> {
 
     private final Statement outermost;
-    private final DateTimeFunctions dates;
+    private final UuidType uuids;
+    private final IdentityHashMap<Expression, Expression> insertedColumns;
+
+    /** Changes with the values around the one that is being rendered. */
+    private DateTimeFunctions dates;
+
     private boolean locks;
 
-    SqliteTranslator(SessionFactoryImplementor factory, Statement statement, ConnectionTraits traits) {
+    SqliteTranslator(SessionFactoryImplementor factory, Statement statement, ConnectionTraits traits, UuidType uuids) {
         super(factory, statement);
         outermost = statement;
+        this.uuids = uuids;
+        insertedColumns = TimestampSources.insertedColumns(statement);
         dates = new DateTimeFunctions(
                 traits,
                 factory.getSessionFactoryOptions().getJdbcTimeZone(),
-                factory.getTypeConfiguration().getBasicTypeForJavaType(LocalDateTime.class));
+                factory.getTypeConfiguration().getBasicTypeForJavaType(LocalDateTime.class),
+                null);
     }
 
     @Override
@@ -77,21 +95,102 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     @Override
     public void visitSelfRenderingExpression(SelfRenderingExpression expression) {
-        if (!(expression instanceof FunctionExpression call)) {
-            super.visitSelfRenderingExpression(expression);
-        } else if (DateTimeFunctions.isNow(call)) {
-            // A parameter, because the SQL is cached and the zone's offset changes.
-            appendSql(dates.now(call));
-            getParameterBinders().add((statement, at, values, context) -> statement.setString(at, dates.offset(call)));
+        if (expression instanceof FunctionExpression call) {
+            renderWith(datesFor(expression).within(call), () -> renderCall(expression, call));
         } else {
-            String pattern = dates.pattern(call);
-            pattern = pattern == null ? rounding(call) : pattern;
-            if (pattern == null) {
-                super.visitSelfRenderingExpression(expression);
-            } else {
-                render(pattern, call.getArguments());
-            }
+            super.visitSelfRenderingExpression(expression);
         }
+    }
+
+    private DateTimeFunctions datesFor(Expression value) {
+        Expression column = insertedColumns.get(value);
+        return column == null ? dates : dates.among(List.of(column));
+    }
+
+    private void renderWith(DateTimeFunctions inner, Runnable rendering) {
+        DateTimeFunctions outer = dates;
+        dates = inner;
+        rendering.run();
+        dates = outer;
+    }
+
+    /** Literals don't count, because they are converted to the type of the other side. */
+    private DateTimeFunctions datesComparing(Expression... values) {
+        return dates.among(
+                Stream.of(values).filter(value -> !(value instanceof Literal)).toList());
+    }
+
+    private void renderCall(SelfRenderingExpression expression, FunctionExpression call) {
+        DateTimeFunctions current = dates;
+        if (DateTimeFunctions.isNow(call)) {
+            // A parameter, because the SQL is cached and the zone's offset changes.
+            appendSql(current.now(call));
+            getParameterBinders()
+                    .add((statement, at, values, context) -> statement.setString(at, current.offset(call)));
+            return;
+        }
+        String pattern = current.pattern(call);
+        if (pattern == null) {
+            pattern = call.getFunctionName().equals("cast") ? uuidCast(call.getArguments()) : rounding(call);
+        }
+        if (pattern == null) {
+            super.visitSelfRenderingExpression(expression);
+        } else {
+            render(pattern, call.getArguments());
+        }
+    }
+
+    private @Nullable String uuidCast(List<? extends SqlAstNode> arguments) {
+        JdbcMapping target = DateTimeFunctions.mapping(arguments.get(1));
+        if (isUuid(arguments.get(1))) {
+            return isUuid(arguments.get(0)) ? "?1" : uuids.fromText("?1");
+        }
+        boolean toText = target != null && target.getJdbcType().isStringLike();
+        return toText && isUuid(arguments.get(0)) ? uuids.toTextPattern() : null;
+    }
+
+    private static boolean isUuid(SqlAstNode value) {
+        JdbcMapping type = DateTimeFunctions.mapping(value);
+        return type != null && type.getJdbcType() instanceof UuidType;
+    }
+
+    /** Hibernate casts some parameters to their own type. SQLite would turn a date or a UUID into a number. */
+    @Override
+    protected void renderCasted(Expression value) {
+        if (isUuid(value) || DateTimeFunctions.kind(value) != null) {
+            render(value, SqlAstNodeRenderingMode.DEFAULT);
+        } else {
+            super.renderCasted(value);
+        }
+    }
+
+    /** The same to SQLite as a cast to boolean, of which the driver would warn. */
+    @Override
+    public void visitCastTarget(CastTarget target) {
+        if (target.getExpressionType().getSingleJdbcMapping().getJdbcType().getDdlTypeCode() == SqlTypes.BOOLEAN) {
+            appendSql("numeric");
+        } else {
+            super.visitCastTarget(target);
+        }
+    }
+
+    @Override
+    protected void visitSetAssignment(Assignment assignment) {
+        renderWith(
+                dates.among(assignment.getAssignable().getColumnReferences()),
+                () -> super.visitSetAssignment(assignment));
+    }
+
+    @Override
+    protected void visitCaseSearchedExpression(CaseSearchedExpression choice, boolean inSelect) {
+        renderWith(
+                datesFor(choice).among(TimestampSources.results(choice)),
+                () -> super.visitCaseSearchedExpression(choice, inSelect));
+    }
+
+    @Override
+    public void visitJunction(Junction junction) {
+        super.visitJunction(Junctions.shallow(junction));
     }
 
     /** SQLite's trunc() takes no number of digits, and its round() no negative one. */
@@ -142,6 +241,10 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     @Override
     protected void renderComparison(Expression left, ComparisonOperator operator, Expression right) {
+        renderWith(datesComparing(left, right), () -> renderOperands(left, operator, right));
+    }
+
+    private void renderOperands(Expression left, ComparisonOperator operator, Expression right) {
         if (right instanceof Every every) {
             render(comparisonWithAll(operator), List.of(left, every.getSubquery()));
         } else if (right instanceof Any any) {
@@ -172,6 +275,12 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     @Override
     public void visitBetweenPredicate(BetweenPredicate between) {
+        renderWith(
+                datesComparing(between.getExpression(), between.getLowerBound(), between.getUpperBound()),
+                () -> renderBetween(between));
+    }
+
+    private void renderBetween(BetweenPredicate between) {
         Expression value = between.getExpression();
         if (dates.needsTimeOfDay(value, between.getLowerBound())
                 != dates.needsTimeOfDay(value, between.getUpperBound())) {
@@ -198,12 +307,11 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
             super.visitInListPredicate(in);
             return;
         }
-        String separator = in.isNegated() ? "not(" : "(";
-        for (Expression item : in.getListExpressions()) {
-            appendSql(separator);
-            renderComparison(value, ComparisonOperator.EQUAL, item);
-            separator = " or ";
-        }
+        Junction anyItem = new Junction(Junction.Nature.DISJUNCTION);
+        in.getListExpressions()
+                .forEach(item -> anyItem.add(new ComparisonPredicate(value, ComparisonOperator.EQUAL, item)));
+        appendSql(in.isNegated() ? "not(" : "(");
+        visitJunction(anyItem);
         appendSql(')');
     }
 

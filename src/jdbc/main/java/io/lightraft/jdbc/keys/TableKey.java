@@ -34,8 +34,8 @@ public record TableKey(List<String> columns, List<String> primaryKey, boolean is
         return new TableKey(List.copyOf(columns), List.copyOf(primaryKey), isRowid, isVirtual);
     }
 
-    private static boolean isTrue(@Nullable Object flag) {
-        return flag instanceof Long number && number != 0;
+    static boolean isTrue(@Nullable Object flag) {
+        return flag instanceof Number number && number.longValue() != 0;
     }
 
     /** Whether this name means the rowid. */

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.keys;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableKeys {
 
-    /** Runs a query with one parameter. */
+    /** Runs a query. */
     public interface Query {
-        List<@Nullable Object[]> run(String sql, String value) throws SQLException;
+        List<@Nullable Object[]> run(String sql, String... values) throws SQLException;
     }
 
     private static final long LIFETIME_MILLIS = 60_000;
@@ -25,7 +26,8 @@ public final class TableKeys {
 
     private record Name(List<Host> cluster, String table) {}
 
-    private record Entry(TableKey key, long generation, Deadline expiry) {}
+    /** @param uuidForms by column, for those that have had a UUID parameter */
+    private record Entry(TableKey key, Map<String, UuidForm> uuidForms, long generation, Deadline expiry) {}
 
     private static final Map<Name, Entry> SHARED = new ConcurrentHashMap<>();
 
@@ -42,21 +44,39 @@ public final class TableKeys {
     }
 
     public TableKey get(String table, Query query) throws SQLException {
+        return entry(table, query).key;
+    }
+
+    /** Returns the form in which a column holds UUIDs. */
+    public UuidForm uuidForm(String table, String column, Query query) throws SQLException {
+        Map<String, UuidForm> known = entry(table, query).uuidForms;
+        UuidForm form = known.get(column);
+        if (form == null) {
+            form = UuidColumn.read(query, table, column, 1)
+                    .map(UuidColumn::form)
+                    .orElse(UuidForm.TEXT);
+            known.put(column, form);
+        }
+        return form;
+    }
+
+    private Entry entry(String table, Query query) throws SQLException {
         Map<Name, Entry> cache = entries;
         Name name = new Name(cluster, table);
         long generation = GENERATION.get();
         Entry known = cache.get(name);
         if (known != null && known.generation == generation && !known.expiry.hasPassed()) {
-            return known.key;
+            return known;
         }
         TableKey key = TableKey.of(query.run(TableKey.QUERY, table));
         if (cache.size() >= MAX_ENTRIES) {
             cache.clear();
         }
+        Entry entry = new Entry(key, new ConcurrentHashMap<>(), generation, Deadline.in(LIFETIME_MILLIS));
         if (!key.columns().isEmpty()) {
-            cache.put(name, new Entry(key, generation, Deadline.in(LIFETIME_MILLIS)));
+            cache.put(name, entry);
         }
-        return key;
+        return entry;
     }
 
     /** Records that the connection has run a statement that may have changed the schema. */

@@ -215,7 +215,8 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
      * programs compare it with the types of their fields.
      */
     private static int reported(DeclaredType type) {
-        int jdbcType = type.name().isEmpty() ? Types.VARCHAR : type.jdbcType(null);
+        boolean holdsText = type.name().isEmpty() || type.name().equals("UUID");
+        int jdbcType = holdsText ? Types.VARCHAR : type.jdbcType(null);
         return jdbcType == Types.INTEGER ? Types.BIGINT : jdbcType;
     }
 

@@ -31,6 +31,10 @@ public final class ParsedSql {
     private volatile int parameterCount = -1;
     private volatile @Nullable List<String> statements;
     private volatile @Nullable InsertOrNot insert;
+    private volatile @Nullable Map<Integer, ParameterTarget> targets;
+
+    /** Not volatile: a second check does no harm. */
+    private boolean castsChecked;
 
     private record InsertOrNot(@Nullable Insert insert) {}
 
@@ -53,6 +57,16 @@ public final class ParsedSql {
                 CACHE.clear();
             }
             CACHE.put(text, parsed);
+        }
+        return parsed;
+    }
+
+    /** Like {@link #of}, for a text that a program has written. Warns of the casts in it that SQLite misreads. */
+    public static ParsedSql ofProgram(String text) {
+        ParsedSql parsed = of(text);
+        if (!parsed.castsChecked) {
+            parsed.castsChecked = true;
+            CastWarnings.check(text);
         }
         return parsed;
     }
@@ -105,6 +119,16 @@ public final class ParsedSql {
             statements = known;
         }
         return known;
+    }
+
+    /** The column of a parameter, or null if the text doesn't show one. */
+    public @Nullable ParameterTarget target(int parameter) {
+        Map<Integer, ParameterTarget> known = targets;
+        if (known == null) {
+            known = ParameterTargets.of(text);
+            targets = known;
+        }
+        return known.get(parameter);
     }
 
     /** What the text says about generated keys, or null if it is not one INSERT or REPLACE. */

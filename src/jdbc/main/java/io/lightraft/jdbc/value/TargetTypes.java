@@ -5,6 +5,7 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.Locale;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public final class TargetTypes {
                 yield number != null && number.toString().equals(value) ? number : value;
             }
             case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.LONGNVARCHAR ->
-                value instanceof Number || value instanceof Boolean ? value.toString() : value;
+                value instanceof Number || value instanceof Boolean || value instanceof UUID ? value.toString() : value;
             default -> value;
         };
     }

@@ -1,0 +1,170 @@
+package io.lightraft.jdbc.hibernate;
+
+import static io.lightraft.jdbc.hibernate.Units.hql;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.jdbc.OneNode;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hibernate.SessionFactory;
+import org.hibernate.annotations.ColumnDefault;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What would lose data, or leave the application without a table, fails its start. */
+class StartupTests {
+
+    @Entity(name = "Live")
+    @Table(schema = "shop", name = "orders")
+    static class Live {
+        @Id
+        long id;
+    }
+
+    @Entity(name = "Archived")
+    @Table(schema = "archive", name = "ORDERS")
+    static class Archived {
+        @Id
+        long id;
+    }
+
+    @Entity(name = "Plain")
+    @Table(name = "orders")
+    static class Plain {
+        @Id
+        long id;
+    }
+
+    @Entity(name = "Report")
+    @Table(schema = "archive")
+    static class Report {
+        @Id
+        long id;
+    }
+
+    @Entity(name = "Stamped")
+    static class Stamped {
+        @Id
+        long id;
+
+        @ColumnDefault("now()")
+        Instant created;
+
+        @ColumnDefault("CURRENT_TIMESTAMP(6)")
+        Instant changed;
+
+        @Column(columnDefinition = "timestamp default localtimestamp")
+        Instant seen;
+
+        @ColumnDefault("gen_random_uuid()")
+        UUID token;
+
+        @ColumnDefault("upper('now()')")
+        String label;
+    }
+
+    @Entity(name = "Expiring")
+    static class Expiring {
+        @Id
+        long id;
+
+        @ColumnDefault("now() + interval '1' day")
+        Instant expires;
+    }
+
+    private static final String DEFAULT_SCHEMA = "hibernate.default_schema";
+
+    private final OneNode node = OneNode.shared();
+    private final Units units = new Units(node.url);
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void tablesOfOneNameInTwoSchemasAreRefusedBeforeEitherIsDropped() throws SQLException {
+        units.sql("CREATE TABLE orders(id INT); INSERT INTO orders VALUES (1)");
+
+        for (Class<?> other : List.of(Archived.class, Plain.class)) {
+            assertThatThrownBy(() -> units.open("create", Live.class, other))
+                    .hasMessageContainingAll("shop.", "would be the same table");
+        }
+        assertThat(units.sql("SELECT id FROM orders")).containsExactly("1");
+    }
+
+    @Test
+    void schemasWhoseTablesHaveDifferentNamesWork() {
+        try (SessionFactory db = units.open("create", Map.of(DEFAULT_SCHEMA, "shop"), Live.class, Report.class)) {
+            db.inTransaction(session -> session.persist(new Live()));
+
+            assertThat(hql(db, "select id from Live")).containsExactly(0L);
+            assertThat(hql(db, "select id from Report")).isEmpty();
+        }
+    }
+
+    @Test
+    void twoUnitsCannotHaveOneTableInDifferentSchemas() {
+        SessionFactory first = units.open("update", Map.of(DEFAULT_SCHEMA, "north"), Plain.class);
+        try (first) {
+            units.open("update", Map.of(DEFAULT_SCHEMA, "north"), Plain.class).close();
+
+            assertThatThrownBy(() -> units.open("update", Map.of(DEFAULT_SCHEMA, "south"), Plain.class))
+                    .hasMessageContaining("north.orders and south.orders");
+        }
+    }
+
+    @Test
+    void connectionsMaySelectOneSchemaButNotTwo(@TempDir Path directory) throws Exception {
+        try (OneNode own = new OneNode(directory); // a cluster keeps its first name
+                Connection one = own.connect();
+                Connection other = own.connect()) {
+            one.setSchema("north");
+            other.setSchema("NORTH");
+            other.setSchema(null);
+            one.setCatalog("shop");
+
+            assertThatThrownBy(() -> other.setSchema("south")).hasMessageContainingAll("north", "south");
+            assertThatThrownBy(() -> other.setCatalog("archive")).hasMessageContainingAll("shop", "archive");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"create, ''", "update, ''", "create, ?dates=millis"})
+    void theComputedDefaultsOfOtherDatabasesWork(String action, String properties) throws SQLException {
+        units.sql("CREATE TABLE Stamped(id INT PRIMARY KEY)");
+        try (SessionFactory db = new Units(node.url + properties).open(action, Stamped.class)) {
+            units.sql("INSERT INTO Stamped(id) VALUES (1)");
+            Stamped row = db.fromTransaction(session -> session.find(Stamped.class, 1L));
+
+            assertThat(List.of(row.created, row.changed, row.seen))
+                    .allSatisfy(time -> assertThat(time)
+                            .isBetween(
+                                    Instant.now().minusSeconds(600),
+                                    Instant.now().plusSeconds(600)));
+            assertThat(row.token.version()).isEqualTo(4);
+            assertThat(row.label).isEqualTo("NOW()");
+        }
+    }
+
+    @Test
+    void aTableOrColumnThatCouldNotBeCreatedFailsTheStart() throws SQLException {
+        assertThatThrownBy(() -> units.open("create", Expiring.class)).hasMessageContaining("table Expiring");
+
+        units.sql("CREATE TABLE Expiring(id INT PRIMARY KEY)");
+        assertThatThrownBy(() -> units.open("update", Expiring.class)).hasMessageContaining("column Expiring.expires");
+    }
+}

@@ -1,0 +1,152 @@
+package io.lightraft.jdbc.hibernate;
+
+import io.lightraft.jdbc.metadata.SchemaNames;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hibernate.JDBCException;
+import org.hibernate.MappingException;
+import org.hibernate.SessionFactory;
+import org.hibernate.SessionFactoryObserver;
+import org.hibernate.boot.Metadata;
+import org.hibernate.cfg.MappingSettings;
+import org.hibernate.cfg.SchemaToolingSettings;
+import org.hibernate.engine.config.spi.ConfigurationService;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.mapping.Column;
+import org.hibernate.mapping.Table;
+import org.hibernate.tool.schema.Action;
+import org.hibernate.tool.schema.spi.SchemaManagementException;
+import org.hibernate.type.SqlTypes;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a persistence unit's mappings with the database, and fails its start where data would be lost or missed. */
+final class StartupChecks implements SessionFactoryObserver {
+
+    private final Metadata metadata;
+    private final SessionFactoryImplementor factory;
+    private final LightraftDialect dialect;
+    private final Map<String, Object> settings;
+    private final List<Table> tables;
+    private final Action action;
+
+    StartupChecks(Metadata metadata, SessionFactoryImplementor factory, LightraftDialect dialect) {
+        this.metadata = metadata;
+        this.factory = factory;
+        this.dialect = dialect;
+        settings = factory.getServiceRegistry()
+                .requireService(ConfigurationService.class)
+                .getSettings();
+        tables = metadata.collectTableMappings().stream()
+                .filter(Table::isPhysicalTable)
+                .toList();
+        action = action(settings);
+    }
+
+    private static Action action(Map<String, Object> settings) {
+        Object jpa = settings.getOrDefault(
+                SchemaToolingSettings.JAKARTA_HBM2DDL_DATABASE_ACTION,
+                settings.get("javax.persistence.schema-generation.database.action"));
+        return jpa != null
+                ? Action.interpretJpaSetting(jpa)
+                : Action.interpretHbm2ddlSetting(settings.get(SchemaToolingSettings.HBM2DDL_AUTO));
+    }
+
+    void beforeSchemaChanges() {
+        chooseUuidForm();
+        try {
+            claimTableNames();
+        } catch (SQLException e) {
+            sessionFactoryClosed(factory);
+            throw new MappingException(e.getMessage(), e);
+        }
+    }
+
+    private void claimTableNames() throws SQLException {
+        SchemaNames withinUnit = new SchemaNames();
+        for (Table table : tables) {
+            String schema = Stream.of(
+                            qualifier(table.getCatalog(), MappingSettings.DEFAULT_CATALOG),
+                            qualifier(table.getSchema(), MappingSettings.DEFAULT_SCHEMA))
+                    .filter(name -> !name.isEmpty())
+                    .collect(Collectors.joining("."));
+            withinUnit.claim(this, schema.isEmpty() ? "public" : schema, table.getName());
+            if (!schema.isEmpty()) {
+                dialect.traits().schemaNames().claim(this, schema, table.getName());
+            }
+        }
+    }
+
+    private String qualifier(@Nullable String own, String defaultSetting) {
+        String name = own != null ? own : Objects.toString(settings.get(defaultSetting), "");
+        return name.replaceAll("[\"`]", "");
+    }
+
+    private void chooseUuidForm() {
+        boolean dropsTables = action == Action.CREATE || action == Action.CREATE_DROP;
+        UuidFormFinder finder = new UuidFormFinder();
+        try (StartupConnection database = new StartupConnection(factory)) {
+            for (Table table : tables) {
+                for (Column column : uuidColumns(table)) {
+                    boolean exists = !dropsTables && finder.addExisting(database, table.getName(), column.getName());
+                    String ownType = column.getSqlType(); // from a columnDefinition
+                    if (!exists && ownType != null) {
+                        finder.addPlanned(table.getName(), column.getName(), ownType);
+                    }
+                }
+            }
+        } catch (SQLException e) {
+            throw new JDBCException("Could not read how the database stores UUIDs. " + UuidFormFinder.ADVICE, e);
+        }
+        dialect.uuids().use(finder.result());
+    }
+
+    private List<Column> uuidColumns(Table table) {
+        return table.getColumns().stream()
+                .filter(column -> column.getSqlTypeCode(metadata) == SqlTypes.UUID)
+                .toList();
+    }
+
+    /** Hibernate only logs a failure of {@code ddl-auto}, and the application would start without the table. */
+    @Override
+    public void sessionFactoryCreated(SessionFactory created) {
+        boolean createsTables = List.of(Action.CREATE, Action.CREATE_DROP, Action.CREATE_ONLY, Action.UPDATE)
+                .contains(action);
+        // A filter or a script may leave out tables on purpose.
+        boolean createsAll = !settings.containsKey(SchemaToolingSettings.HBM2DDL_FILTER_PROVIDER)
+                && !settings.containsKey(SchemaToolingSettings.JAKARTA_HBM2DDL_CREATE_SCRIPT_SOURCE);
+        if (!createsTables || !createsAll) {
+            return;
+        }
+        try (StartupConnection database = new StartupConnection(factory)) {
+            for (Table table : tables) {
+                requireColumns(table, database);
+            }
+        } catch (SQLException e) {
+            throw new JDBCException("Could not check the tables that ddl-auto has created", e);
+        }
+    }
+
+    private static void requireColumns(Table table, StartupConnection database) throws SQLException {
+        List<String> existing = database.run("SELECT name FROM pragma_table_xinfo(?)", table.getName()).stream()
+                .map(row -> String.valueOf(row[0]))
+                .toList();
+        for (Column column : table.getColumns()) {
+            if (existing.stream().noneMatch(column.getName()::equalsIgnoreCase)) {
+                String missing = existing.isEmpty()
+                        ? "table " + table.getName()
+                        : "column " + table.getName() + "." + column.getName();
+                throw new SchemaManagementException("ddl-auto could not create the " + missing
+                        + ". Hibernate has logged SQLite's error. Correct the mapping, or use a migration.");
+            }
+        }
+    }
+
+    @Override
+    public void sessionFactoryClosed(SessionFactory closed) {
+        dialect.traits().schemaNames().release(this);
+    }
+}

@@ -1,0 +1,67 @@
+package io.lightraft.jdbc.text;
+
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/** Warns of casts to types that SQLite lacks. It converts the value to a number instead, and reports no error. */
+final class CastWarnings {
+
+    private static final Pattern CAST = Pattern.compile("cast", Pattern.CASE_INSENSITIVE | Pattern.LITERAL);
+    private static final int MAX_REPORTED = 10_000;
+    private static final int MAX_SHOWN_CHARS = 500;
+
+    /** Hashes of the statements reported, without their literals. Otherwise each new value would be a new warning. */
+    private static final Set<Integer> REPORTED = ConcurrentHashMap.newKeySet();
+
+    private CastWarnings() {}
+
+    static void check(String sql) {
+        if (!CAST.matcher(sql).find()) {
+            return;
+        }
+        Tokens tokens = new Tokens(sql);
+        for (int i = 0; i < tokens.size(); i++) {
+            boolean startsType = tokens.is(i, "AS") && tokens.is(tokens.parent(i) - 1, "CAST");
+            if (startsType && !replacement(tokens.word(i + 1)).isEmpty()) {
+                report(withoutLiterals(tokens), tokens.word(i + 1));
+                return;
+            }
+        }
+    }
+
+    /** Returns "" for a type to which SQLite can cast. */
+    private static String replacement(String type) {
+        return switch (type) {
+            case "DATE" -> "Write date(x)";
+            case "TIME", "TIMETZ" -> "Write time(x)";
+            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" -> "Write datetime(x), or leave out the cast";
+            case "UUID" -> "Leave out the cast";
+            case "BOOLEAN", "BOOL" -> "Write a comparison, such as x <> 0";
+            default -> "";
+        };
+    }
+
+    private static String withoutLiterals(Tokens tokens) {
+        for (int i = 0; i < tokens.size(); i++) {
+            char first = tokens.word(i).charAt(0);
+            if (first == '\'' || Character.isDigit(first) || tokens.parameter(i) > 0) {
+                tokens.replace(i, "?");
+            }
+        }
+        return tokens.output();
+    }
+
+    private static void report(String statement, String type) {
+        if (REPORTED.size() < MAX_REPORTED && REPORTED.add(statement.hashCode())) {
+            System.getLogger("io.lightraft.jdbc")
+                    .log(
+                            Level.WARNING,
+                            "SQLite has no type " + type + ", so CAST(x AS " + type + ") turns a text into a number. "
+                                    + replacement(type) + ". See \"Coming from PostgreSQL or H2\" in the manual."
+                                    + " Statement: "
+                                    + statement.substring(0, Math.min(statement.length(), MAX_SHOWN_CHARS)));
+        }
+    }
+}
