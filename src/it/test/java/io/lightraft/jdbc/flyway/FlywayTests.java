@@ -24,6 +24,9 @@ class FlywayTests {
                 CREATE TABLE a(id INTEGER PRIMARY KEY AUTOINCREMENT);
                 CREATE TABLE b(a INT REFERENCES a);
                 CREATE TRIGGER t AFTER INSERT ON a BEGIN INSERT INTO b VALUES (new.id); END;
+                CREATE VIRTUAL TABLE words USING fts5(t);
+                CREATE VIRTUAL TABLE terms USING fts5vocab(words, row);
+                CREATE VIRTUAL TABLE boxes USING rtree(id, low, high);
                 INSERT INTO a DEFAULT VALUES;
                 """);
         try (OneNode node = OneNode.shared()) {

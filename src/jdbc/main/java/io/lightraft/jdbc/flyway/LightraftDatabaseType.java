@@ -2,13 +2,21 @@ package io.lightraft.jdbc.flyway;
 
 import io.lightraft.jdbc.Driver;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.regex.Pattern;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.internal.database.sqlite.SQLiteDatabase;
 import org.flywaydb.core.internal.database.sqlite.SQLiteDatabaseType;
+import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
+import org.flywaydb.core.internal.jdbc.JdbcTemplate;
+import org.flywaydb.core.internal.jdbc.StatementInterceptor;
 
-/** Names the driver for Lightraft's URL. Once connected, Flyway goes by the product's name, which is SQLite. */
+/** Lightraft as Flyway sees it: SQLite with another driver, and a {@code clean} that can drop full-text tables. */
 public final class LightraftDatabaseType extends SQLiteDatabaseType {
 
-    private static final Pattern SECRETS = Pattern.compile("[?&](?:password|token)=([^&]*)");
+    private static final Pattern SECRETS = Pattern.compile("[?&](?i:password|token)=([^&]*)");
+    private static final String VIRTUAL_TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0";
 
     @Override
     public String getName() {
@@ -27,7 +35,33 @@ public final class LightraftDatabaseType extends SQLiteDatabaseType {
 
     @Override
     public boolean handlesDatabaseProductNameAndVersion(String name, String version, Connection connection) {
-        return false;
+        try {
+            return super.handlesDatabaseProductNameAndVersion(name, version, connection)
+                    && connection.getMetaData().getDriverName().startsWith("Lightraft");
+        } catch (SQLException e) {
+            throw new FlywayException("Could not read the name of the JDBC driver", e);
+        }
+    }
+
+    /** Flyway's own type for SQLite would take the connection too. */
+    @Override
+    public int getPriority() {
+        return super.getPriority() + 1;
+    }
+
+    @Override
+    public SQLiteDatabase createDatabase(
+            Configuration configuration, JdbcConnectionFactory connections, StatementInterceptor interceptor) {
+        return new SQLiteDatabase(configuration, connections, interceptor) {
+            /** A virtual table takes its shadow tables with it. Flyway would list those, and then miss them. */
+            @Override
+            protected void doCleanPreSchemas() throws SQLException {
+                JdbcTemplate sql = getMainConnection().getJdbcTemplate();
+                for (String table : sql.queryForStringList(VIRTUAL_TABLES)) {
+                    sql.execute("DROP TABLE " + quote(table));
+                }
+            }
+        };
     }
 
     /** Flyway hides these when it logs the URL. */
