@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import liquibase.Liquibase;
+import liquibase.change.core.CreateViewChange;
 import liquibase.change.core.DropColumnChange;
 import liquibase.database.DatabaseFactory;
 import liquibase.database.jvm.JdbcConnection;
@@ -269,6 +270,10 @@ class LiquibaseTests {
         changes.forEach(change -> change.setTableName("t"));
 
         assertThat(changes.get(1).generateCheckSum()).isEqualTo(changes.get(0).generateCheckSum());
+
+        List<CreateViewChange> views = List.of(new CreateViewChange(), new StandardChanges.CreateView());
+        views.forEach(view -> view.setSelectQuery("select 1"));
+        assertThat(views.get(1).generateCheckSum()).isEqualTo(views.get(0).generateCheckSum());
     }
 
     @Test

@@ -5,10 +5,12 @@ import static io.lightraft.jdbc.liquibase.TableRebuild.quote;
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.SqlScanner;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import liquibase.Scope;
 import liquibase.change.Change;
 import liquibase.exception.UnexpectedLiquibaseException;
@@ -29,10 +31,14 @@ import liquibase.statement.core.DropPrimaryKeyStatement;
 import liquibase.statement.core.DropTableStatement;
 import liquibase.statement.core.DropUniqueConstraintStatement;
 import liquibase.statement.core.ModifyDataTypeStatement;
+import liquibase.statement.core.RenameViewStatement;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the statements that alter or drop a table, and may depend on its current definition. */
 public final class AlterGenerator extends LightraftGenerator {
+
+    /** SQLite stores every view as {@code CREATE VIEW name …}. */
+    private static final int WORDS_UP_TO_VIEW_NAME = 3;
 
     @Override
     boolean handles(AbstractSqlStatement statement) {
@@ -47,6 +53,7 @@ public final class AlterGenerator extends LightraftGenerator {
                 || statement instanceof AddForeignKeyConstraintStatement
                 || statement instanceof DropForeignKeyConstraintStatement
                 || statement instanceof DropUniqueConstraintStatement
+                || statement instanceof RenameViewStatement
                 || statement instanceof DropTableStatement;
     }
 
@@ -93,7 +100,7 @@ public final class AlterGenerator extends LightraftGenerator {
                 sql.addAll(ColumnSql.startWith(add.getTableName(), add.getStartWith()));
                 return sql;
             } else if (statement instanceof AddPrimaryKeyStatement add) {
-                return rebuild(add.getTableName(), table -> addPrimaryKey(table, add));
+                return addPrimaryKey(add);
             } else if (statement instanceof DropPrimaryKeyStatement drop) {
                 return rebuild(drop.getTableName(), table -> {
                     require(table.remove(key -> key.kind().equals("PRIMARY")), "primary key", drop.getTableName());
@@ -104,6 +111,8 @@ public final class AlterGenerator extends LightraftGenerator {
                 return rebuild(drop.getBaseTableName(), table -> dropForeignKey(table, drop));
             } else if (statement instanceof DropTableStatement drop) {
                 return dropTable(drop);
+            } else if (statement instanceof RenameViewStatement rename) {
+                return renameView(rename.getOldViewName(), rename.getNewViewName());
             }
             return dropUnique((DropUniqueConstraintStatement) statement);
         }
@@ -229,6 +238,18 @@ public final class AlterGenerator extends LightraftGenerator {
             });
         }
 
+        /** Checks for NULL first, because an INTEGER key would replace it with a new id. */
+        private List<String> addPrimaryKey(AddPrimaryKeyStatement add) {
+            String name = add.getTableName();
+            String anyIsNull = Arrays.stream(add.getColumnNames().split(","))
+                    .map(column -> quote(column.strip()) + " IS NULL")
+                    .collect(Collectors.joining(" OR "));
+            List<String> sql = new ArrayList<>(TableRebuild.checkNoRows(
+                    quote(name) + " WHERE " + anyIsNull, "the primary key of " + name + " must be NOT NULL"));
+            sql.addAll(rebuild(name, table -> addPrimaryKey(table, add)));
+            return sql;
+        }
+
         private void addPrimaryKey(TableDefinition table, AddPrimaryKeyStatement add) {
             // SQLite alone would allow NULL in a key.
             Arrays.stream(add.getColumnNames().split(","))
@@ -280,13 +301,45 @@ public final class AlterGenerator extends LightraftGenerator {
             String children = """
                     SELECT DISTINCT t.name FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
                     WHERE t.type = 'table' AND k."table" = ? COLLATE NOCASE AND t.name <> ? COLLATE NOCASE""";
-            if (drop.isCascadeConstraints()) {
-                for (String child : TableRebuild.query(database, children, name, name)) {
+            for (String child : TableRebuild.query(database, children, name, name)) {
+                if (drop.isCascadeConstraints()) {
                     sql.addAll(rebuild(child, table -> table.remove(key -> key.references(name))));
+                } else {
+                    sql.addAll(TableRebuild.checkNoRows(
+                            referencingRows(child, name),
+                            "rows of " + child + " reference " + name + ". Use cascadeConstraints, or delete them"));
                 }
             }
             sql.add("DROP TABLE " + quote(name));
             return sql;
+        }
+
+        private String referencingRows(String child, String parent) {
+            String keys = """
+                    SELECT group_concat(format('"%w" NOT NULL', "from"), ' AND ') FROM pragma_foreign_key_list(?)
+                    WHERE "table" = ? COLLATE NOCASE GROUP BY id""";
+            return quote(child) + " WHERE " + String.join(" OR ", TableRebuild.query(database, keys, child, parent));
+        }
+
+        /** SQLite can't rename a view, and wouldn't carry the new name into what uses it. */
+        private List<String> renameView(String name, String newName) {
+            String view = "SELECT sql FROM sqlite_schema WHERE type = 'view' AND name = ? COLLATE NOCASE";
+            String others =
+                    "SELECT sql FROM sqlite_schema WHERE type IN ('view', 'trigger') AND name <> ? COLLATE NOCASE";
+            List<String> found = TableRebuild.query(database, view, name);
+            if (found.isEmpty()) {
+                throw new UnexpectedLiquibaseException("No such view: " + name);
+            } else if (TableRebuild.query(database, others, name).stream()
+                    .anyMatch(sql -> CreateTable.mentions(sql, name))) {
+                throw new UnexpectedLiquibaseException(
+                        "A view or trigger uses " + name + ". Drop it before renaming the view.");
+            }
+            SqlScanner words = new SqlScanner(found.get(0));
+            for (int i = 0; i < WORDS_UP_TO_VIEW_NAME; i++) {
+                words.next();
+            }
+            return List.of(
+                    "CREATE VIEW " + quote(newName) + found.get(0).substring(words.end()), "DROP VIEW " + quote(name));
         }
 
         private String target(String table, String columns) {

@@ -1,20 +1,42 @@
 package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.Driver;
+import io.lightraft.jdbc.text.ColumnDefaults;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
 import liquibase.database.Database;
 import liquibase.database.DatabaseConnection;
 import liquibase.database.core.SQLiteDatabase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
+import liquibase.statement.DatabaseFunction;
+import liquibase.structure.DatabaseObject;
+import liquibase.structure.core.Catalog;
+import liquibase.structure.core.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** Lightraft as Liquibase sees it. It is still {@code sqlite} in a changelog's {@code dbms}, and has SQLite's types. */
 public class LightraftDatabase extends SQLiteDatabase {
+
+    private static final ColumnDefaults FUNCTIONS = new ColumnDefaults("CURRENT_TIMESTAMP", "uuid4()");
+    private static final Pattern TIME = Pattern.compile("(:\\d\\d:\\d\\d)(?:\\.(\\d{1,2}))?'$");
+
+    /** Words that SQLite refuses as names. Liquibase quotes them for other databases, but knows none of SQLite's. */
+    private static final Set<String> RESERVED = Set.of(("ADD ALL ALTER AND AS AUTOINCREMENT BETWEEN CASE CHECK COLLATE"
+                    + " COMMIT CONSTRAINT CREATE DEFAULT DEFERRABLE DELETE DISTINCT DROP ELSE ESCAPE EXCEPT EXISTS FOREIGN FROM"
+                    + " GROUP HAVING IN INDEX INSERT INTERSECT INTO IS ISNULL JOIN LIMIT NOT NOTHING NOTNULL NULL ON OR ORDER"
+                    + " PRIMARY REFERENCES RETURNING SELECT SET TABLE THEN TO TRANSACTION UNION UNIQUE UPDATE USING VALUES WHEN"
+                    + " WHERE")
+            .split(" "));
 
     /** Liquibase registers an unconnected instance, and only one for each name. SQLite's own must stay registered. */
     @Override
@@ -43,15 +65,56 @@ public class LightraftDatabase extends SQLiteDatabase {
         return url.startsWith("jdbc:lightraft:") ? Driver.class.getName() : null;
     }
 
+    /** Without catalogs, Liquibase drops schema names. {@link SchemaValidation} checks that this is safe. */
     @Override
-    protected boolean isCurrentTimeFunction(String function) {
-        return super.isCurrentTimeFunction(function) || "now()".equals(function);
+    public boolean supports(Class<? extends DatabaseObject> type) {
+        return type != Catalog.class && super.supports(type);
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // parts of Liquibase still ask this way
+    public boolean supportsCatalogs() {
+        return false;
+    }
+
+    /** The precondition {@code columnExists} qualifies its table anyway. */
+    @Override
+    public @Nullable String escapeObjectName(@Nullable String name, Class<? extends DatabaseObject> type) {
+        return name != null && type == Schema.class ? "main" : super.escapeObjectName(name, type);
+    }
+
+    /** Otherwise a precondition misses an object whose name it writes in another case. */
+    @Override
+    public boolean isCaseSensitive() {
+        return false;
+    }
+
+    /** With {@code ||}, {@code mergeColumns} would lose one value wherever the other is NULL. */
+    @Override
+    public String getConcatSql(String... values) {
+        return "concat(" + String.join(", ", values) + ")";
+    }
+
+    @Override
+    public boolean isReservedWord(String word) {
+        return RESERVED.contains(word.toUpperCase(Locale.ROOT)) || super.isReservedWord(word);
+    }
+
+    @Override
+    public @Nullable String generateDatabaseFunctionValue(DatabaseFunction function) {
+        String sql = super.generateDatabaseFunctionValue(function);
+        return sql == null ? null : FUNCTIONS.function(sql).orElse(sql);
     }
 
     /** Adds the fraction that the driver writes, because texts are equal only if all characters are. */
     @Override
     public String getDateLiteral(String isoDate) {
-        return super.getDateLiteral(isoDate).replaceFirst("(:\\d\\d:\\d\\d)'$", "$1.000'");
+        return TIME.matcher(super.getDateLiteral(isoDate))
+                .replaceFirst(time -> "$1." + (Objects.toString(time.group(2), "") + "000").substring(0, 3) + "'");
+    }
+
+    boolean writesDatesAsText() {
+        return TableRebuild.query(this, "SELECT typeof(?)", Instant.EPOCH).equals(List.of("text"));
     }
 
     /** A rebuild that fails in a change set with {@code runInTransaction="false"} has left its savepoint open. */

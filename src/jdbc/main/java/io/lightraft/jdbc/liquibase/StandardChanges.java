@@ -1,19 +1,25 @@
 package io.lightraft.jdbc.liquibase;
 
+import java.util.Date;
+import java.util.List;
 import liquibase.change.ChangeMetaData;
 import liquibase.change.DatabaseChange;
 import liquibase.change.core.AddColumnChange;
 import liquibase.change.core.AddPrimaryKeyChange;
+import liquibase.change.core.CreateViewChange;
 import liquibase.change.core.DropColumnChange;
 import liquibase.change.core.DropPrimaryKeyChange;
+import liquibase.change.core.LoadDataChange;
+import liquibase.change.core.LoadDataColumnConfig;
 import liquibase.change.core.MergeColumnChange;
 import liquibase.database.Database;
 import liquibase.exception.RollbackImpossibleException;
 import liquibase.exception.ValidationErrors;
 import liquibase.statement.SqlStatement;
+import liquibase.statement.core.DropViewStatement;
 
 /**
- * Replaces the changes that would rebuild a SQLite table by themselves, or in their rollback. On other databases they
+ * Replaces the changes that treat SQLite specially, mostly by rebuilding a table themselves. On other databases they
  * behave as before. Each declares {@code supports}, because Liquibase warns about extensions that don't.
  */
 public final class StandardChanges {
@@ -102,6 +108,49 @@ public final class StandardChanges {
         @Override
         public SqlStatement[] generateRollbackStatements(Database database) throws RollbackImpossibleException {
             return super.generateRollbackStatements(LightraftDatabase.asStandard(database));
+        }
+    }
+
+    @DatabaseChange(name = "createView", description = "Creates a view", priority = PRIORITY)
+    public static class CreateView extends CreateViewChange {
+        @Override
+        public boolean supports(Database database) {
+            return super.supports(database);
+        }
+
+        /** For {@code replaceIfExists}, Liquibase drops the view even if there is none. */
+        @Override
+        public SqlStatement[] generateStatements(Database database) {
+            SqlStatement[] statements = super.generateStatements(database);
+            if (database instanceof LightraftDatabase && statements[0] instanceof DropViewStatement) {
+                statements[0] = new DropViewStatement(getCatalogName(), getSchemaName(), getViewName(), true);
+            }
+            return statements;
+        }
+    }
+
+    @DatabaseChange(name = "loadData", description = "Loads a CSV file", priority = PRIORITY, appliesTo = "table")
+    public static class LoadData extends LoadDataChange {
+        @Override
+        public boolean supports(Database database) {
+            return super.supports(database);
+        }
+
+        /** Stores dates as written, like {@code insert}. As parameters they would be shifted by the JVM's offset. */
+        @Override
+        protected SqlStatement[] generateStatementsFromRows(Database database, List<LoadDataRowConfig> rows) {
+            if (database instanceof LightraftDatabase lightraft && lightraft.writesDatesAsText()) {
+                rows.forEach(row -> row.getColumns().forEach(value -> writeDateAsText(value, database)));
+            }
+            return super.generateStatementsFromRows(database, rows);
+        }
+
+        private static void writeDateAsText(LoadDataColumnConfig value, Database database) {
+            if (value.getValueDate() != null) {
+                value.setValue(database.getDateLiteral(value.getValueDate()).replace("'", ""));
+                value.setValueDate((Date) null);
+                value.setType(LOAD_DATA_TYPE.STRING);
+            }
         }
     }
 }

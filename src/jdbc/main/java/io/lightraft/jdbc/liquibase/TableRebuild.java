@@ -91,11 +91,19 @@ final class TableRebuild {
      * violations, and subtracts one for each row of another table that gets its parent back.
      */
     private static List<String> checkReferencesFrom(String table) {
-        String message = "rows of " + table + " violate a FOREIGN KEY. Correct or delete them first";
+        return checkNoRows(
+                "pragma_foreign_key_check(" + literal(table) + ")",
+                "rows of " + table + " violate a FOREIGN KEY. Correct or delete them first");
+    }
+
+    /** Returns statements that fail with the message if this FROM clause gives a row. */
+    static List<String> checkNoRows(String from, String message) {
         return List.of(
+                "SAVEPOINT check_rows",
                 "CREATE TABLE " + COPY + "(n CONSTRAINT " + quote(message) + " CHECK (n = 0))",
-                "INSERT INTO " + COPY + " SELECT count(*) FROM pragma_foreign_key_check(" + literal(table) + ")",
-                "DROP TABLE " + COPY);
+                "INSERT INTO " + COPY + " SELECT EXISTS (SELECT 1 FROM " + from + ")",
+                "DROP TABLE " + COPY,
+                "RELEASE check_rows");
     }
 
     /** Returns a statement that fails with "foreign key mismatch" if a table references a key that is gone. */
@@ -116,10 +124,10 @@ final class TableRebuild {
     }
 
     /** Returns the first column of each row. */
-    static List<String> query(LightraftDatabase database, String sql, String... values) {
+    static List<String> query(LightraftDatabase database, String sql, Object... values) {
         try (PreparedStatement query = database.jdbc().prepareStatement(sql)) {
             for (int i = 0; i < values.length; i++) {
-                query.setString(i + 1, values[i]);
+                query.setObject(i + 1, values[i]);
             }
             List<String> result = new ArrayList<>();
             try (ResultSet rows = query.executeQuery()) {
