@@ -62,7 +62,7 @@ final class ReaderLease {
             watch.end();
             watch.reset();
             watch.waitForClient();
-            whyEnded = "it was idle for more than " + idle.toMillis() + " ms";
+            whyEnded = "it was idle for more than " + idle.toMillis() + " ms (transactionIdleMs)";
             deadline = Deadline.in(idle);
         }
     }

@@ -73,12 +73,32 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 null,
                 DriverConfig.embeddedIn(properties.directory()),
                 alone ? ALONE : RaftTimings.DEFAULT,
-                Limits.DEFAULT,
+                limits(properties.limits()),
                 HttpConfig.DEFAULT,
                 new SecurityConfig(
                         null, text(properties.secretFile()), false, null, text(properties.adminPasswordFile()), false),
                 backup(properties.backup()));
         return new EmbeddedCluster(config, nodes.get(own), ports(properties, alone));
+    }
+
+    private static Limits limits(LightraftProperties.@Nullable Limits given) {
+        Limits usual = Limits.DEFAULT;
+        if (given == null) {
+            return usual;
+        }
+        return usual.withTransactionTimes(
+                millis("transaction-idle-ms", given.transactionIdleMs(), usual.transactionIdleMs()),
+                millis(
+                        "transaction-idle-contended-ms",
+                        given.transactionIdleContendedMs(),
+                        usual.transactionIdleContendedMs()),
+                millis("transaction-ms", given.transactionMs(), usual.transactionMs()));
+    }
+
+    private static int millis(String name, @Nullable Integer given, int usual) {
+        int millis = given == null ? usual : given;
+        checkRange("lightraft.limits." + name, millis, 1, Integer.MAX_VALUE);
+        return millis;
     }
 
     private static @Nullable BackupConfig backup(LightraftProperties.@Nullable Backup backup) {

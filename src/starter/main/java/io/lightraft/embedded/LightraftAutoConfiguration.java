@@ -2,6 +2,8 @@ package io.lightraft.embedded;
 
 import io.lightraft.jdbc.spring.SqliteDefaults;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -25,6 +27,9 @@ import org.springframework.core.env.MapPropertySource;
 @EnableConfigurationProperties(LightraftProperties.class)
 public class LightraftAutoConfiguration {
 
+    private static final Logger log = LoggerFactory.getLogger(LightraftAutoConfiguration.class);
+    private static final String POOL_INIT_SQL = "spring.datasource.hikari.connection-init-sql";
+
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
     EmbeddedNode lightraftNode(LightraftProperties properties, ApplicationEventPublisher events) {
@@ -36,7 +41,13 @@ public class LightraftAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @Conditional(OtherDatabase.NoOtherDatabaseCondition.class)
-    DataSource dataSource(EmbeddedNode lightraftNode) {
+    DataSource dataSource(EmbeddedNode lightraftNode, Environment environment) {
+        if (environment.containsProperty(POOL_INIT_SQL)) {
+            log.warn(
+                    "{} is ignored, because the node's DataSource has no pool. Set SQLite's settings as properties,"
+                            + " such as lightraft.jdbc.case-sensitive-like=on",
+                    POOL_INIT_SQL);
+        }
         return lightraftNode.dataSource();
     }
 

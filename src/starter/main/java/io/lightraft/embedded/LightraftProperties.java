@@ -29,6 +29,7 @@ import org.springframework.util.unit.DataSize;
  *     on the previous release can't read the data
  * @param jdbc properties of the driver, such as {@code level}
  * @param backup the continuous backup; null for none
+ * @param limits how long transactions may take; null for the defaults
  */
 @ConfigurationProperties("lightraft")
 public record LightraftProperties(
@@ -43,7 +44,21 @@ public record LightraftProperties(
         @Nullable DataSize memory,
         @DefaultValue("7d") Duration upgradeAfter,
         @DefaultValue Map<String, String> jdbc,
-        @Nullable Backup backup) {
+        @Nullable Backup backup,
+        @Nullable Limits limits) {
+
+    /**
+     * The {@code lightraft.limits.*} properties, in milliseconds. They match keys of {@code [limits]} in {@code
+     * lightraft.toml}, which error messages name. Null stands for the default.
+     *
+     * @param transactionIdleMs the longest pause between two statements of a transaction
+     * @param transactionIdleContendedMs the same while it holds the write lock and others wait for that
+     * @param transactionMs how long a transaction may be open
+     */
+    public record Limits(
+            @Nullable Integer transactionIdleMs,
+            @Nullable Integer transactionIdleContendedMs,
+            @Nullable Integer transactionMs) {}
 
     /**
      * The {@code lightraft.backup.*} properties. They match the keys of {@code [backup]} in {@code lightraft.toml}.
@@ -89,6 +104,36 @@ public record LightraftProperties(
     public LightraftProperties {
         nodes = List.copyOf(nodes);
         jdbc = Map.copyOf(jdbc);
+    }
+
+    /** Creates properties with the default limits. */
+    public LightraftProperties(
+            Path directory,
+            List<String> nodes,
+            @Nullable String node,
+            @Nullable Path secretFile,
+            @Nullable Integer httpPort,
+            @Nullable Integer ncPort,
+            @Nullable Path adminPasswordFile,
+            Duration startTimeout,
+            @Nullable DataSize memory,
+            Duration upgradeAfter,
+            Map<String, String> jdbc,
+            @Nullable Backup backup) {
+        this(
+                directory,
+                nodes,
+                node,
+                secretFile,
+                httpPort,
+                ncPort,
+                adminPasswordFile,
+                startTimeout,
+                memory,
+                upgradeAfter,
+                jdbc,
+                backup,
+                null);
     }
 
     /** Creates properties without a backup. */
@@ -149,7 +194,8 @@ public record LightraftProperties(
                 memory,
                 upgradeAfter,
                 jdbc,
-                newBackup);
+                newBackup,
+                limits);
     }
 
     long memoryBytes() {

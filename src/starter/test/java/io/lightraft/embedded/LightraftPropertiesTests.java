@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.app.NodeOptions.Port;
 import io.lightraft.app.config.BackupConfig;
+import io.lightraft.app.config.Limits;
 import io.lightraft.app.config.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +93,8 @@ class LightraftPropertiesTests {
         List<String> known = new ArrayList<>(List.of("lightraft.enabled", "lightraft.jdbc.begin"));
         known.addAll(names("lightraft.", LightraftProperties.class));
         known.addAll(names("lightraft.backup.", LightraftProperties.Backup.class));
-        known.remove("lightraft.backup");
+        known.addAll(names("lightraft.limits.", LightraftProperties.Limits.class));
+        known.removeAll(List.of("lightraft.backup", "lightraft.limits"));
         assertThat(described).containsExactlyInAnyOrderElementsOf(known);
     }
 
@@ -115,6 +117,19 @@ class LightraftPropertiesTests {
                         .config()
                         .backup())
                 .isNull();
+    }
+
+    @Test
+    void aLimitCanBeSetUnderTheNameThatItsErrorShows() {
+        Map<String, String> properties =
+                Map.of("lightraft.limits.transactionIdleMs", "7", "lightraft.limits.transaction-ms", "9");
+
+        assertThat(cluster(properties).config().limits())
+                .extracting(Limits::transactionIdleMs, Limits::transactionIdleContendedMs, Limits::transactionMs)
+                .containsExactly(7, Limits.DEFAULT.transactionIdleContendedMs(), 9);
+        assertRefused(
+                "lightraft.limits.transaction-idle-contended-ms is 0",
+                Map.of("lightraft.limits.transaction-idle-contended-ms", "0"));
     }
 
     @Test

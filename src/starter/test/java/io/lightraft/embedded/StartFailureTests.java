@@ -91,6 +91,16 @@ class StartFailureTests {
     }
 
     @Test
+    void springBoot3IsToldWhatItNeedsAndThatTheDriverWorks() {
+        BootVersionCheck.check("4.1.0");
+        BootVersionCheck.check("10.0.0");
+
+        assertThatThrownBy(() -> BootVersionCheck.check("3.5.7"))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContainingAll("4.1", "3.5.7", "lightraft-jdbc");
+    }
+
+    @Test
     void aPropertyOfTheDriverMayBeWrittenAsSpringDoesAndHasToBeThere() {
         assertRefused("lightraft.jdbc: Unknown connection property 'lebel'", Map.of("lightraft.jdbc.lebel", "none"));
         assertRefused("'soon' for property socketTimeout", Map.of("lightraft.jdbc.socket-timeout", "soon"));

@@ -60,6 +60,25 @@ public record Limits(
         return new ClusterLimits(steps, returnedBytes, statementBytes, valueBytes, keyLifetimeMs, foreignKeys);
     }
 
+    public Limits withTransactionTimes(int idleMs, int idleContendedMs, int totalMs) {
+        return new Limits(
+                lineBytes,
+                statementBytes,
+                requestBytes,
+                sessions,
+                valueBytes,
+                returnedBytes,
+                steps,
+                keyLifetimeMs,
+                timeoutMs,
+                slowStatementMs,
+                idleMs,
+                idleContendedMs,
+                totalMs,
+                workMs,
+                transactionBytes);
+    }
+
     public TransactionLimits transactions() {
         return new TransactionLimits(
                 transactionIdleMs, transactionIdleContendedMs, transactionMs, workMs, transactionBytes);

@@ -224,9 +224,7 @@ public final class ClientTransaction {
         } else if (fate instanceof CommitFate.Never) {
             return TransactionReply.of(
                     Status.GONE,
-                    lastTerm == TransactionFates.ANY_TERM
-                            ? "the transaction is no longer open on the leader"
-                            : "the leader changed");
+                    lastTerm == TransactionFates.ANY_TERM ? TransactionReply.FORGOTTEN : "the leader changed");
         } else if (fate instanceof CommitFate.Undecided || fate instanceof CommitFate.Forgotten) {
             return null;
         } else {

@@ -177,7 +177,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
         ServedTransaction served = find(request.transaction());
         if (served == null && request.sequence() != 1) {
-            return TransactionReply.of(Status.NOT_KNOWN, "the transaction is no longer open on the leader");
+            return TransactionReply.of(Status.NOT_KNOWN, TransactionReply.FORGOTTEN);
         }
         if (served == null && !replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 public record TransactionReply(
         Status status, String message, List<StatementResult> results, long term, long index, boolean committing) {
 
+    /** The leader soon forgets why it ended a transaction, so this is what a long pause in a debugger leads to. */
+    public static final String FORGOTTEN =
+            "it is no longer open on the leader. Probably it was idle for too long (transactionIdleMs), or the leader changed";
+
     public enum Status {
         /** The transaction goes on. */
         OPEN,
