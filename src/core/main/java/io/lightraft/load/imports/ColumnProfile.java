@@ -64,7 +64,7 @@ final class ColumnProfile {
         boolean hasFiniteNumbers;
         boolean hasDecimalMark;
 
-        /** The first value that is no number. */
+        /** The first value that is not a number. */
         @Nullable
         Sample other;
 

@@ -264,7 +264,7 @@ final class ColumnTypes {
         } else if (syntax != Syntax.JSON
                 && CellKind.of(first.text()) == CellKind.AMOUNT
                 && !first.text().matches("\\d+")) {
-            return text.noting("it is text, as its values are no plain numbers: " + reading.other);
+            return text.noting("it is text, as its values are not plain numbers: " + reading.other);
         } else if (first.text().matches("\\\\x\\p{XDigit}*")) {
             return text.noting("it is text: " + first + ". For bytes, create the table with a BLOB column first");
         }

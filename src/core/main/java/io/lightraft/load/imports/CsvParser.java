@@ -18,12 +18,12 @@ final class CsvParser implements Closeable {
     private static final int MAX_FIELDS = 10 * RowFile.MAX_COLUMNS;
 
     private static final String NO_QUOTES = "--quote none if quotes are ordinary text in this file";
-    private static final String OUTSIDE = ". If the line is no part of the table, use --skip or --skip-last";
+    private static final String OUTSIDE = ". If the line is not part of the table, use --skip or --skip-last";
 
     /**
      * How a file is written.
      *
-     * @param padded whether spaces follow each delimiter, which are no part of the values
+     * @param padded whether spaces follow each delimiter, which are not part of the values
      */
     record Dialect(char delimiter, Quoting quoting, boolean padded) {
 

@@ -3,7 +3,7 @@ package io.lightraft.load.imports;
 import java.util.List;
 
 /**
- * What an import did, or would do if it were no dry run.
+ * What an import did, or in a dry run what it would do.
  *
  * @param notes what was assumed about the file, or left out
  * @param readAs the file's format, encoding, delimiter and so on

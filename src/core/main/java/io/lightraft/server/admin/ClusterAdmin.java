@@ -115,7 +115,7 @@ public final class ClusterAdmin {
                 sql.run("PRAGMA consumed='" + found.name() + " " + found.position() + " -'");
                 return found;
             } catch (SqlFailure e) {
-                // Under older rules the failure has no code for its cause, so look whether the consumer has moved.
+                // Under older rules the failure has no code for its cause, so check whether the consumer has moved.
                 FeedReport.Consumer now = consumer(name, timeout);
                 if (now != null && now.position().equals(found.position())) {
                     throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));

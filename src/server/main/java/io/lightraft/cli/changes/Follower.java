@@ -150,7 +150,7 @@ final class Follower {
         }
     }
 
-    /** Handles a line that is no change, and returns whether the stream has begun to report positions. */
+    /** Handles a line that is not a change, and returns whether the stream has begun to report positions. */
     private boolean handleNotice(JsonNode event, boolean begun) throws IOException {
         switch (event.path("op").asString("")) {
             case "position" -> {

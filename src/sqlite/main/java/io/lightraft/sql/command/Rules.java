@@ -166,7 +166,7 @@ public record Rules(int version) {
         return areAtLeast(6);
     }
 
-    /** Whether the feed notes how far each table's changes were trimmed, so that readers of other tables can go on. */
+    /** Whether the feed notes how far each table's changes were trimmed, so that readers of other tables can continue. */
     public boolean trackTrimmedTables() {
         return areAtLeast(6);
     }

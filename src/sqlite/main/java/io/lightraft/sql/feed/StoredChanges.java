@@ -90,8 +90,8 @@ public final class StoredChanges {
     }
 
     /**
-     * Returns where a reader of some tables goes on: at the oldest position if its own was trimmed, but no later change
-     * of those tables was; otherwise at its own.
+     * Returns the position from which a reader of some tables continues. That is the oldest position if its own was
+     * trimmed but it has missed no change of those tables, and otherwise its own.
      *
      * @param reached must be of this history, which can't be checked once it is trimmed
      * @param tables empty for all
