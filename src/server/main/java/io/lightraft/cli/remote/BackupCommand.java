@@ -20,8 +20,8 @@ public final class BackupCommand extends FileCommand {
     void run(Transfers node, Path file) throws IOException {
         boolean packed = file.toString().endsWith(".gz");
         boolean text = file.toString().replaceFirst("\\.gz$", "").endsWith(".sql");
-        try (NodeResponse response =
-                node.download("/db/backup?fmt=" + (text ? "sql" : "binary") + (packed ? "&compress" : ""))) {
+        String path = text ? "/db/backup?fmt=sql" : "/db/backup?fmt=binary";
+        try (NodeResponse response = node.download(packed ? path + "&compress" : path)) {
             BackupFile.write(new TransferProgress(Transfers.body(response), response.length(), errors), file);
         }
     }

@@ -65,8 +65,8 @@ public final class LoadCommand extends FileCommand {
         long bytes = Files.size(file);
         TransferProgress content = new TransferProgress(Files.newInputStream(file), bytes, errors);
         try (content) {
-            // A pipe has the size 0.
-            return node.upload("/db/load" + (replace ? "?replace" : ""), content, bytes == 0 ? -1 : bytes);
+            long length = bytes == 0 ? -1 : bytes; // a pipe has the size 0
+            return node.upload(replace ? "/db/load?replace" : "/db/load", content, length);
         } catch (IOException e) {
             if (!content.isComplete()) {
                 throw e; // a node never loads an incomplete upload
