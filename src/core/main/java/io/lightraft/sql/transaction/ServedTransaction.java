@@ -110,11 +110,13 @@ final class ServedTransaction {
     }
 
     private TransactionReply run(TransactionRequest request) {
-        for (Statement statement : request.command().statements()) {
-            String sql = statement.sql();
-            if (firstStatement.isEmpty() && !sql.regionMatches(true, 0, "BEGIN", 0, 5)) {
-                firstStatement = sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS));
-            }
+        if (firstStatement.isEmpty()) {
+            firstStatement = request.command().statements().stream()
+                    .map(Statement::sql)
+                    .filter(sql -> !sql.regionMatches(true, 0, "BEGIN", 0, 5))
+                    .map(sql -> sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS)))
+                    .findFirst()
+                    .orElse("");
         }
         return runner.run(request, () -> tookTooLong);
     }

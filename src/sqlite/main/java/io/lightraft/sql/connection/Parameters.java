@@ -39,12 +39,6 @@ public final class Parameters {
     public static void bind(PreparedStatement prepared, Statement statement) throws SQLException {
         int count = prepared.getParameterMetaData().getParameterCount();
         List<@Nullable Object> positional = statement.positional();
-        if (statement.named().isEmpty() && positional.size() == count) {
-            for (int i = 0; i < count; i++) {
-                prepared.setObject(i + 1, positional.get(i));
-            }
-            return;
-        }
         boolean byNumber = statement.named().isEmpty() && !positional.isEmpty();
         List<String> names = count == 0 || byNumber ? List.of() : names(statement.sql());
         if (!byNumber && names.size() != count) {
