@@ -9,7 +9,9 @@ import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.apply.Oracle;
 import io.lightraft.sql.apply.PlainSqlite;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -388,7 +390,8 @@ class SettingsTests {
         assertThat(run("SELECT count(*) FROM p")).contains("row [0]");
         assertThat(run("BEGIN IMMEDIATE"))
                 .as("keeps nobody from writing")
-                .isEqualTo("failed 8 attempt to write a readonly database: this user may only read");
+                .isEqualTo("failed " + ErrorCode.READ_ONLY_USER.refine(SqlErrors.READONLY)
+                        + " attempt to write a readonly database: this user may only read");
         for (String write : List.of(
                 "INSERT INTO p VALUES(1)",
                 "PRAGMA query_only = OFF; INSERT INTO p VALUES(1)",
