@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.StatementResult;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -61,6 +62,7 @@ final class Collector implements ResultSink {
 
     @Override
     public void failed(int code, String message) {
-        results.add(new StatementResult.Failed(code, message));
+        // Programs compare the codes that SqlSession returns, so these must not change when a cause is added.
+        results.add(new StatementResult.Failed(ErrorCode.general(code), message));
     }
 }

@@ -10,6 +10,7 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import java.io.IOException;
@@ -72,6 +73,16 @@ class FeedReadsTests {
     @AfterEach
     void close() {
         node.close();
+    }
+
+    @Test
+    void programsGetAFailuresCodeWithoutItsCause() {
+        String moved = "PRAGMA consumed='nobody " + start + " " + start + "'";
+
+        assertThatThrownBy(() -> sql.run(moved))
+                .hasMessageContaining("position has moved")
+                .isInstanceOfSatisfying(
+                        SqlFailure.class, e -> assertThat(e.code()).isEqualTo(SqlErrors.REFUSED));
     }
 
     private Batch read(String arguments) {
