@@ -74,12 +74,14 @@ final class Delivery {
             shrink(lines, tooLarge.message());
         } else if (outcome instanceof Sink.Closed) {
             stop();
-        } else {
+        } else if (outcome instanceof Sink.Accepted) {
             failures = 0;
             batch.removeFirst(lines.size());
             if (consumer != null && position != null) {
                 consumer.delivered(position);
             }
+        } else {
+            throw new IllegalStateException("unexpected outcome of a delivery: " + outcome);
         }
     }
 
