@@ -28,6 +28,7 @@ class OlderFrameworksIT {
                     @Id @GeneratedValue(strategy = GenerationType.IDENTITY) Long id;
                     LocalDateTime t = LocalDateTime.of(2026, 1, 31, 23, 0);
                     @ManyToOne Visit earlier;
+                    java.util.UUID token = new java.util.UUID(1, 2);
                 }
 
                 public static void main(String[] url) throws Exception {
@@ -43,7 +44,8 @@ class OlderFrameworksIT {
                             changes.update("");
                         }
                         db.inTransaction(s -> System.out.println(s.createQuery(
-                                "select t + 1 month from Visit where hour(t) = 23", Object.class).getSingleResult()));
+                                "select t + 1 month from Visit where hour(t) = 23 and t < current_timestamp + 100 year"
+                                        + " and cast(token as String) like '%0002'", Object.class).getSingleResult()));
                     }
                 }
             }

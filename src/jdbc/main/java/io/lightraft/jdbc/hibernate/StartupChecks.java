@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.hibernate;
 
 import io.lightraft.jdbc.metadata.SchemaNames;
+import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares a persistence unit's mappings with the database, and fails its start where data would be lost or missed. */
 final class StartupChecks implements SessionFactoryObserver {
+
+    private static final Method GET_TYPE_CODE = Stream.of(Column.class.getMethods())
+            .filter(method -> method.getName().equals("getSqlTypeCode") && method.getParameterCount() == 1)
+            .findFirst()
+            .orElseThrow();
 
     private final Metadata metadata;
     private final SessionFactoryImplementor factory;
@@ -106,8 +112,17 @@ final class StartupChecks implements SessionFactoryObserver {
 
     private List<Column> uuidColumns(Table table) {
         return table.getColumns().stream()
-                .filter(column -> column.getSqlTypeCode(metadata) == SqlTypes.UUID)
+                .filter(column -> typeCode(column) == SqlTypes.UUID)
                 .toList();
+    }
+
+    /** Uses reflection because the method's parameter has different types in Hibernate 6 and 7. */
+    private int typeCode(Column column) {
+        try {
+            return (int) GET_TYPE_CODE.invoke(column, metadata);
+        } catch (ReflectiveOperationException e) {
+            throw new MappingException("Could not determine the type of the column " + column.getName(), e);
+        }
     }
 
     /** Hibernate only logs a failure of {@code ddl-auto}, and the application would start without the table. */
