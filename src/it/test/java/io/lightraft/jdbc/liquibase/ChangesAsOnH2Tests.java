@@ -107,7 +107,7 @@ class ChangesAsOnH2Tests {
             ? uniqueConstraintExists: {@ tableName: member, columnNames: a}
             ? uniqueConstraintExists: {@ tableName: team, constraintName: uq_pair}
             ? indexExists: {@ indexName: by_b}
-            ? indexExists: {@ tableName: member, indexName: by_b}
+            ? indexExists: {@ tableName: member, indexName: BY_B}
             ? indexExists: {@ tableName: member, columnNames: b}
             """;
 

@@ -21,6 +21,7 @@ import liquibase.exception.DatabaseException;
 import liquibase.statement.DatabaseFunction;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
+import liquibase.structure.core.Index;
 import liquibase.structure.core.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +88,14 @@ public class LightraftDatabase extends SQLiteDatabase {
     @Override
     public boolean isCaseSensitive() {
         return false;
+    }
+
+    /** {@code indexExists} compares the corrected names exactly. */
+    @Override
+    public @Nullable String correctObjectName(@Nullable String name, Class<? extends DatabaseObject> type) {
+        return name != null && type == Index.class
+                ? name.toLowerCase(Locale.ROOT)
+                : super.correctObjectName(name, type);
     }
 
     /** With {@code ||}, {@code mergeColumns} would lose one value wherever the other is NULL. */
