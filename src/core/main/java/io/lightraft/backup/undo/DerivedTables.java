@@ -61,15 +61,20 @@ final class DerivedTables {
 
     /** Triggers must not remove rows here: nothing would check whether those have changed since, or are referred to. */
     private boolean mayBeTotals(String id) {
-        ChangedTable changed = plain.changed.get(id);
         List<TriggerText> triggers = sources(plain.now, id);
-        return changed != null
-                && changed.diff().updated == changed.diff().size()
-                && !triggers.isEmpty()
-                && triggers.equals(sources(states.after, id))
-                && triggers.stream()
-                        .flatMap(trigger -> trigger.writesTo(id).stream())
-                        .noneMatch(TriggerText.Step::mayRemoveRows);
+        if (triggers.isEmpty() || !triggers.equals(sources(states.after, id))) {
+            return false;
+        }
+        List<TriggerText.Step> steps = triggers.stream()
+                .flatMap(trigger -> trigger.writesTo(id).stream())
+                .toList();
+        ChangedTable changed = plain.changed.get(id);
+        if (changed == null) {
+            // A later write may have made a row count that didn't at the time of the entry.
+            return steps.stream().allMatch(step -> step.verb().equals("UPDATE"));
+        }
+        return changed.diff().updated == changed.diff().size()
+                && steps.stream().noneMatch(TriggerText.Step::mayRemoveRows);
     }
 
     private void chooseForIndex(String id, Table index) throws SQLException, IOException {

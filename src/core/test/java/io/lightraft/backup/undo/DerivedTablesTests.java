@@ -136,6 +136,22 @@ class DerivedTablesTests {
     }
 
     @Test
+    void aTotalThatTheEntryLeftAloneFollowsARowThatCountsByNow() throws IOException {
+        db.run(
+                "CREATE TABLE product(id INTEGER PRIMARY KEY, price, stock)",
+                "CREATE TABLE worth AS SELECT 0 AS total",
+                "CREATE TRIGGER changed AFTER UPDATE ON product BEGIN"
+                        + " UPDATE worth SET total = total - old.price * old.stock + new.price * new.stock; END",
+                "INSERT INTO product VALUES(1, 10, 0)");
+        long wrong = db.run("UPDATE product SET price = 1");
+        db.run("UPDATE product SET stock = 5");
+
+        assertThat(db.undo(wrong)).isEmpty();
+
+        assertThat(db.rows("SELECT total FROM worth")).isEqualTo("50");
+    }
+
+    @Test
     void aTotalCountsTheRestoredRowsAndLaterOnesButNotTheSkipped() throws IOException {
         db.run(
                 "CREATE TABLE invoice(id INTEGER PRIMARY KEY, total)",
