@@ -76,8 +76,7 @@ public final class InternalTables {
      * @throws IllegalStateException if the file holds another database, or was written by a newer release
      */
     public static void prepare(WriteConnection writer, ClusterLimits limits) throws SQLException {
-        boolean ours = writer.number("SELECT count(*) FROM sqlite_schema WHERE name = '_lightraft_state'") > 0;
-        if (!ours) {
+        if (!hasTable(writer, "_lightraft_state")) {
             if (writer.number("SELECT count(*) FROM sqlite_schema") > 0) {
                 throw new IllegalStateException(
                         "the file is a SQLite database that Lightraft did not create; move it out of the"
@@ -99,6 +98,16 @@ public final class InternalTables {
             writer.commit();
         }
         checkFormat(writer.jdbc());
+        if (new Rules(version(writer.jdbc())).trackTrimmedTables() && !hasTable(writer, "_lightraft_trimmed")) {
+            // Early builds of version 6 lacked it. It decides no entry's result, so each node may add it by itself.
+            writer.begin();
+            FeedTables.createTrimmed(writer);
+            writer.commit();
+        }
+    }
+
+    private static boolean hasTable(WriteConnection writer, String name) throws SQLException {
+        return writer.number("SELECT count(*) FROM sqlite_schema WHERE name = '" + name + "'") > 0;
     }
 
     /**

@@ -257,6 +257,23 @@ class StateFormatTests {
         }
     }
 
+    @Test
+    void aDatabaseOfAnEarlyBuildWithVersion6GetsTheTableThatItLacks() throws Exception {
+        Map<String, String> complete;
+        Path file = directory.resolve("early.sqlite");
+        try (SqliteStateMachine machine = SqliteStateMachine.open(file, ClusterLimits.DEFAULT)) {
+            complete = tables(machine);
+        }
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+                java.sql.Statement statement = connection.createStatement()) {
+            statement.execute("DROP TABLE _lightraft_trimmed");
+        }
+
+        try (SqliteStateMachine machine = SqliteStateMachine.open(file, ClusterLimits.DEFAULT)) {
+            assertThat(tables(machine)).isEqualTo(complete);
+        }
+    }
+
     /** The leader of a new cluster says which rules all its nodes know. */
     @Test
     void aNewClusterWithANodeOfTheReleaseBeforeBeginsByItsRules() throws Exception {
