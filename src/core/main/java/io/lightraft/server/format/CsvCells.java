@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Formats the fields of CSV and TSV, with the quoting of RFC 4180. Quotes don't keep a spreadsheet from running a formula
  * or converting a number, so such text also gets a leading apostrophe.
  *
- * @param spreadsheet whether to protect text that looks like a number too, and not only formulas
+ * @param spreadsheet whether to protect formulas within a text too, and text that looks like a number. Otherwise
+ *     programs may read the file, and only a text that begins like a formula changes
  * @param exact whether to protect nothing
  */
 record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean exact) {
@@ -22,10 +23,6 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
 
     private static final String PADDING = "[\"\\p{Z}\\uFEFF\\x0B\\f]*+";
     private static final Pattern INNER_FORMULA = Pattern.compile(BEFORE_INNER_CELL + "(?=" + PADDING + "[=+\\-@＝＋－＠])");
-
-    /** Programs read plain CSV too, so a list's {@code - item} stays, unless it may call something. */
-    private static final Pattern INNER_FORMULA_EXCEPT_LISTS =
-            Pattern.compile(INNER_FORMULA.pattern() + "(?! *+[+-] [^(|!,;\\t\\r\\n]*+(?:[,;\\t\\r\\n]|\\z))");
 
     /** What a spreadsheet converts: numbers, amounts, times, dates such as 1-2 and MARCH1, truth values and errors. */
     private static final Pattern CONVERTED = Pattern.compile("(?i)\\s*+(true|false|#[a-z/0]++[!?]?|(?=\\D*+\\d)"
@@ -45,7 +42,7 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
             return nullValue.isEmpty() ? "" : quoted(nullValue);
         }
         String text = CellText.of(value);
-        if (!exact && value instanceof String) {
+        if (spreadsheet && !exact && value instanceof String) {
             text = withInnerFormulasProtected(text);
         }
         if (!exact && needsProtection(value, text)) {
@@ -61,8 +58,8 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
 
     /** A spreadsheet that expects another separator doesn't see where the field begins, and so ignores its quotes. */
     private String withInnerFormulasProtected(String text) {
-        Pattern formula = spreadsheet ? INNER_FORMULA : INNER_FORMULA_EXCEPT_LISTS;
-        return formula.matcher(text)
+        return INNER_FORMULA
+                .matcher(text)
                 .replaceAll(before -> before.group().equals(separator) && !separator.equals("\t") ? "$0" : "$0'");
     }
 

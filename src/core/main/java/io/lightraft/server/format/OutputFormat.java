@@ -3,7 +3,6 @@ package io.lightraft.server.format;
 import java.io.Writer;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An output mode with its options, as {@code .mode}, {@code .headers} and the like set them. Not thread-safe. */
@@ -12,10 +11,6 @@ public final class OutputFormat {
     /** Tells Excel that a file is UTF-8. */
     public static final char BYTE_ORDER_MARK = '\uFEFF';
 
-    /** Besides the table, which always escapes text. */
-    private static final Set<OutputMode> READ_BY_PEOPLE =
-            Set.of(OutputMode.LIST, OutputMode.LINE, OutputMode.MARKDOWN, OutputMode.HTML);
-
     private OutputMode mode = OutputMode.TABLE;
     private @Nullable Boolean headers;
     private String separator = mode.separator;
@@ -23,7 +18,6 @@ public final class OutputFormat {
     private @Nullable String nullValue;
     private String table = "table";
     private boolean exact;
-    private boolean mayBeTerminal;
 
     public OutputMode mode() {
         return mode;
@@ -75,11 +69,6 @@ public final class OutputFormat {
         table = name;
     }
 
-    /** Notes that the reader can't be asked whether it is a terminal. The formats that people read then escape text. */
-    public void mayBeTerminal() {
-        mayBeTerminal = true;
-    }
-
     /** Whether a file in this format begins with {@link #BYTE_ORDER_MARK}. */
     public boolean needsByteOrderMark() {
         return mode == OutputMode.EXCEL;
@@ -87,14 +76,6 @@ public final class OutputFormat {
 
     /** Returns the writer for a result with these columns. */
     public RowWriter open(Writer out, List<String> names) {
-        if (mayBeTerminal && !exact && READ_BY_PEOPLE.contains(mode)) {
-            return new HarmlessRows(
-                    writer(out, names.stream().map(CellText::harmless).toList()));
-        }
-        return writer(out, names);
-    }
-
-    private RowWriter writer(Writer out, List<String> names) {
         String shownNull = Objects.requireNonNullElse(nullValue, "NULL");
         String plainNull = Objects.requireNonNullElse(nullValue, "");
         List<String> header = headers() ? names : List.of();

@@ -100,13 +100,11 @@ final class QuerySession implements Runnable {
         this.out = new BufferedWriter(new OutputStreamWriter(watchedOutput, StandardCharsets.UTF_8));
         this.login = new SessionLogin(login, session, socket.getInetAddress().getHostAddress());
         ShellSettings settings = new ShellSettings(Duration.ofMillis(options.statementTimeoutMillis()));
-        ShellOutput output = new ShellOutput(out, out, true);
-        output.format().mayBeTerminal();
         this.shell = new QueryShell(
                 new EngineBackend(engine, session, status, settings::readOptions),
                 new NodeHost(this.login, out, () -> stopping),
                 settings,
-                output);
+                new ShellOutput(out, out, true));
         this.reader = new StatementReader(
                 options.maxStatementBytes(), memory, Duration.ofMillis(options.statementTimeoutMillis()), shell);
     }

@@ -43,29 +43,18 @@ class OutputFormatTests {
     }
 
     @Test
-    void noPartOfAFieldBecomesAFormulaWhereAnotherSeparatorIsExpected() throws IOException {
-        for (OutputMode mode : List.of(OutputMode.CSV, OutputMode.TSV, OutputMode.EXCEL)) {
-            assertThat(field(mode, false, "x;=1+1;-2+3\n\" @a\t+b\r- SUM(1)"))
-                    .isEqualTo("x;'=1+1;'-2+3\n'\" @a\t'+b\r'- SUM(1)");
-            assertThat(field(mode, false, "40.7;-74.0")).isEqualTo("40.7;-74.0");
-            assertThat(field(mode, true, "x;=1+1")).isEqualTo("x;=1+1");
-        }
-        assertThat(field(OutputMode.TSV, false, "x,=1")).isEqualTo("x,'=1");
-        assertThat(field(OutputMode.CSV, false, "x,=1\n- item")).isEqualTo("x,=1\n- item");
+    void forASpreadsheetNoPartOfAFieldBecomesAFormulaWhereAnotherSeparatorIsExpected() throws IOException {
+        assertThat(field(OutputMode.EXCEL, false, "x;=1+1;-2+3\n\" @a\t+b\r- SUM(1)"))
+                .isEqualTo("x;'=1+1;'-2+3\n'\" @a\t'+b\r'- SUM(1)");
+        assertThat(field(OutputMode.EXCEL, false, "40.7;-74.0")).isEqualTo("40.7;-74.0");
+        assertThat(field(OutputMode.EXCEL, true, "x;=1+1")).isEqualTo("x;=1+1");
     }
 
-    @Test
-    void overNcTheFormatsThatPeopleReadCannotControlATerminal() throws IOException {
-        format.mayBeTerminal();
-        format.headers(true);
-        for (OutputMode mode :
-                List.of(OutputMode.TABLE, OutputMode.LIST, OutputMode.LINE, OutputMode.MARKDOWN, OutputMode.HTML)) {
-            assertThat(print(mode, List.of("\u001b[2J"), row("\u001b]0;x")))
-                    .contains("x1b]0;x")
-                    .doesNotContain("\u001b");
-        }
-        assertThat(field(OutputMode.LIST, true, "\u001b")).isEqualTo("\u001b");
-        assertThat(field(OutputMode.CSV, false, "\u001b")).isEqualTo("\u001b");
+    @ParameterizedTest
+    @ValueSource(strings = {"x;=1+1", "x,=1", "call\n+49 170", "cc\t@ann", "ls\n-l\n- item (new)"})
+    void plainCsvChangesNothingWithinAText(String text) throws IOException {
+        assertThat(field(OutputMode.CSV, false, text)).isEqualTo(text);
+        assertThat(field(OutputMode.TSV, false, text)).isEqualTo(text);
     }
 
     @Test
@@ -86,7 +75,8 @@ class OutputFormatTests {
     @ValueSource(strings = {"=1+1", "+49 170", "-2+3", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "  =1", "＝1", "=\"a,b\""})
     void noTextBecomesAFormulaUnlessExactValuesAreAskedFor(String text) throws IOException {
         for (OutputMode mode : List.of(OutputMode.CSV, OutputMode.TSV, OutputMode.EXCEL)) {
-            assertThat(field(mode, false, text)).isEqualTo("'" + text.replaceAll("[\t\r\n]", "$0'"));
+            String rest = mode == OutputMode.EXCEL ? text.replaceAll("[\t\r\n]", "$0'") : text;
+            assertThat(field(mode, false, text)).isEqualTo("'" + rest);
             assertThat(field(mode, true, text)).isEqualTo(text);
         }
     }

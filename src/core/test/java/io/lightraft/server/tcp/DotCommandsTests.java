@@ -121,6 +121,19 @@ class DotCommandsTests extends ListenerTestSupport {
         }
     }
 
+    /** The node can't tell a terminal from a pipe, and programs read the other formats. */
+    @Test
+    void onlyTheTableEscapesControlCharacters() throws Exception {
+        String query = "SELECT 'a' || char(27, 31, 13) || 'b' AS text";
+        try (NcClient client = connect()) {
+            assertThat(client.ask(query)).contains("a\\x1b").doesNotContain("\u001b");
+            for (String mode : List.of("list", "line", "html", "csv", "tsv")) {
+                client.ask(".mode " + mode);
+                assertThat(client.ask(query)).as(mode).contains("a\u001b\u001f\rb");
+            }
+        }
+    }
+
     @Test
     void nodesShowsTheMembers() throws IOException {
         try (NcClient client = connect()) {
