@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.cli.Commands;
+import io.lightraft.cli.source.Shop.Customer;
 import io.lightraft.jdbc.OneNode;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.lang.reflect.Field;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,12 +17,16 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +42,10 @@ abstract class DatabaseImportTestBase {
     String sourceUrl;
 
     abstract String newDatabase() throws SQLException;
+
+    Map<String, String> settingsAfterImport() {
+        return Map.of();
+    }
 
     @BeforeEach
     void startEmpty() throws SQLException {
@@ -124,6 +134,48 @@ abstract class DatabaseImportTestBase {
         for (String row : rows("SELECT " + quoted + " FROM sample ORDER BY id")) {
             assertThat(row.split("\\|")).as(report).containsExactly(expected);
         }
+    }
+
+    @Test
+    void jpaApplicationGoesOnWithANewUrl() throws Exception {
+        String zone = ZoneId.systemDefault().getId();
+        Customer old;
+        try (SessionFactory shop = Shop.open(sourceUrl, "create-only", Map.of())) {
+            old = Shop.order(shop, "old@example.com", 60);
+        }
+
+        imported("--text", "customer.wei", "--zone", zone);
+
+        try (SessionFactory shop =
+                Shop.open(node.url + "?zone=" + zone.replace("+", "%2B"), "validate", settingsAfterImport())) {
+            Customer added = Shop.order(shop, "new@example.com", 60);
+            assertThat(added.id).isEqualTo(old.id + 1);
+            assertThat(rows("SELECT min(id) > " + old.latest.id + " FROM purchase WHERE customer_id = " + added.id))
+                    .containsExactly("1");
+            shop.inTransaction(session -> {
+                Customer read = session.find(Customer.class, old.id);
+                assertThat(read)
+                        .usingRecursiveComparison()
+                        .ignoringFields("latest")
+                        .isEqualTo(old);
+                assertThat(read.latest.coupons).hasSize(1);
+            });
+            Set<String> notComparable =
+                    Set.of("id", "email", "latest", "story", "photo", "settings", "nicknames", "history");
+            for (Field field : Customer.class.getDeclaredFields()) {
+                if (!notComparable.contains(field.getName())) {
+                    Object value = field.get(old);
+                    List<Long> found = shop.fromTransaction(session -> session.createQuery(
+                                    "select id from Customer where " + field.getName() + " = ?1", Long.class)
+                            .setParameter(1, value)
+                            .list());
+                    assertThat(found).as(field.getName()).containsExactlyInAnyOrder(old.id, added.id);
+                }
+            }
+        }
+        assertViolates("UNIQUE", "UPDATE customer SET email = 'same'");
+        assertViolates("FOREIGN KEY", "DELETE FROM purchase");
+        assertViolates("CHECK", "UPDATE customer SET numbered = 2");
     }
 
     @Test

@@ -67,11 +67,15 @@ class H2ImportTests extends DatabaseImportTestBase {
                 CREATE TABLE t(id bigint DEFAULT NEXT VALUE FOR numbers PRIMARY KEY, price numeric(9, 2) CHECK(price > 0),
                   changed timestamp DEFAULT localtimestamp ON UPDATE localtimestamp, u int, UNIQUE NULLS NOT DISTINCT(u));
                 CREATE ALIAS root FOR 'java.lang.Math.sqrt';
-                CREATE SCHEMA archive; CREATE TABLE archive.old(id int)""");
+                CREATE SCHEMA archive; CREATE TABLE archive.old(id int); CREATE TABLE bücher(id int)""");
 
         assertThat(imported())
                 .contains(
-                        "ON UPDATE LOCALTIMESTAMP of CHANGED", "function ROOT", "schema ARCHIVE", "NULLS NOT DISTINCT");
+                        "ON UPDATE LOCALTIMESTAMP of CHANGED",
+                        "function ROOT",
+                        "other spellings of BÜCHER.ID",
+                        "schema ARCHIVE",
+                        "NULLS NOT DISTINCT");
         imported("--schema", "ARCHIVE");
 
         assertThat(rows("INSERT INTO t DEFAULT VALUES RETURNING id, changed > '2020'"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +31,12 @@ class MariaDbImportTests extends DatabaseImportTestBase {
     @Override
     String newDatabase() throws SQLException {
         return server.newDatabase();
+    }
+
+    /** In MariaDB, Hibernate keeps arrays in JSON columns, which the import can't tell from others. */
+    @Override
+    Map<String, String> settingsAfterImport() {
+        return Map.of("hibernate.type.preferred_array_jdbc_type", "JSON_ARRAY");
     }
 
     @Test

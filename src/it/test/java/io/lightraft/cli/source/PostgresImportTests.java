@@ -2,6 +2,10 @@ package io.lightraft.cli.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+import jakarta.persistence.SequenceGenerator;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,6 +15,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.hibernate.SessionFactory;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.cfg.Configuration;
+import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +90,38 @@ class PostgresImportTests extends DatabaseImportTestBase {
                 inet          | '127.0.0.1/8'                          | '127.0.0.1/8'
                 int4range     | '[1,5)'                                | '[1,5)'
                 oid           | 4000000000                             | 4000000000""");
+    }
+
+    @Entity(name = "Member")
+    static class Member {
+        @Id
+        @GeneratedValue(generator = "members")
+        @SequenceGenerator(name = "members", sequenceName = "member_id_seq", allocationSize = 1)
+        Long id;
+
+        @JdbcTypeCode(SqlTypes.NAMED_ENUM)
+        Shop.Level level = Shop.Level.NEW;
+    }
+
+    @Test
+    void hibernateUsesSerialSequencesAndNamedEnums() throws SQLException {
+        inSource("""
+                CREATE TYPE level AS ENUM('NEW', 'GOLD'); CREATE TABLE member(id bigserial PRIMARY KEY, level level);
+                INSERT INTO member(level) VALUES('GOLD')""");
+
+        imported();
+
+        try (SessionFactory members = new Configuration()
+                .addAnnotatedClass(Member.class)
+                .setProperty("hibernate.connection.url", node.url)
+                .setProperty("hibernate.hbm2ddl.auto", "validate")
+                .buildSessionFactory()) {
+            members.inTransaction(session -> {
+                assertThat(session.find(Member.class, 1L).level).isEqualTo(Shop.Level.GOLD);
+                session.persist(new Member());
+            });
+        }
+        assertThat(rows("SELECT * FROM member")).containsExactly("1|GOLD", "2|NEW");
     }
 
     @Test

@@ -40,6 +40,7 @@ import org.hibernate.tool.schema.spi.TableMigrator;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
+import org.hibernate.type.descriptor.jdbc.VarcharJdbcType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,17 +61,20 @@ public class LightraftDialect extends Dialect {
             .split(" "));
 
     private final ConnectionTraits traits;
+    private final ExistingSchema existing;
     private final UuidType uuids = new UuidType();
 
     /** For applications that name the dialect, and don't let Hibernate read the database's metadata. */
     public LightraftDialect() {
         super(SQLITE);
         traits = ConnectionTraits.of(null);
+        existing = new ExistingSchema(null);
     }
 
     public LightraftDialect(DialectResolutionInfo info) {
         super(info);
         traits = ConnectionTraits.of(info.getDatabaseMetadata());
+        existing = new ExistingSchema(info.getDatabaseMetadata());
     }
 
     ConnectionTraits traits() {
@@ -99,7 +103,9 @@ public class LightraftDialect extends Dialect {
             return true;
         } else if (mapped == SqlTypes.UUID) {
             return isText(actual) || actual == SqlTypes.BLOB || SqlTypes.isBinaryType(actual);
-        } else if (isText(mapped) || SqlTypes.isTemporalType(mapped)) {
+        } else if (mapped == SqlTypes.CLOB && actual == SqlTypes.BLOB) {
+            return true; // PostgreSQL's large objects don't say whether they are text
+        } else if (mayBeStoredAsText(mapped)) {
             return isText(actual);
         }
         return isInteger(mapped) ? isInteger(actual) : SqlTypes.isBinaryType(mapped) && actual == SqlTypes.BLOB;
@@ -109,8 +115,18 @@ public class LightraftDialect extends Dialect {
         return SqlTypes.isIntegral(code) || code == SqlTypes.BOOLEAN;
     }
 
+    private static boolean mayBeStoredAsText(int code) {
+        return isText(code) || SqlTypes.isTemporalType(code) || SqlTypes.isNumericOrDecimal(code);
+    }
+
     private static boolean isText(int code) {
-        return SqlTypes.isCharacterOrClobType(code);
+        return SqlTypes.isCharacterOrClobType(code) || code == SqlTypes.LONG32VARCHAR;
+    }
+
+    /** Hibernate serializes arrays by default. Imported ones are JSON. */
+    @Override
+    public int getPreferredSqlTypeCodeForArray() {
+        return existing.hasJsonArrays() ? SqlTypes.JSON_ARRAY : super.getPreferredSqlTypeCodeForArray();
     }
 
     @Override
@@ -119,6 +135,10 @@ public class LightraftDialect extends Dialect {
         contributions.contributeJdbcType(BlobJdbcType.PRIMITIVE_ARRAY_BINDING);
         contributions.contributeJdbcType(ClobJdbcType.STRING_BINDING);
         contributions.contributeJdbcType(uuids);
+        contributions
+                .getTypeConfiguration()
+                .getJdbcTypeRegistry()
+                .addDescriptor(SqlTypes.NAMED_ENUM, VarcharJdbcType.INSTANCE); // PostgreSQL's enums
         contributions.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(uuids.columnType(this));
         DateTimeTypes.contribute(contributions, services, traits);
     }
@@ -153,7 +173,7 @@ public class LightraftDialect extends Dialect {
         }
         builder.setAutoQuoteKeywords(true);
         builder.applyReservedWords(RESERVED);
-        return builder.build();
+        return new ExistingSchema(metadata).withStoredNames(builder.build());
     }
 
     @Override

@@ -28,7 +28,9 @@ record ColumnType(ValueKind kind, String declared, String collation, int scale, 
     static final ColumnType INSTANT = of(ValueKind.INSTANT, "TIMESTAMP");
     static final ColumnType DATE_TIME = of(ValueKind.DATE_TIME, "TIMESTAMP");
     static final ColumnType ENUM = TEXT.remark("enums are text, which sorts alphabetically and accepts any value");
-    static final ColumnType ARRAY = TEXT.remark("arrays are JSON text");
+
+    /** The dialect for Hibernate knows arrays by this name. */
+    static final ColumnType ARRAY = of(ValueKind.TEXT, "JSON ARRAY TEXT").remark("arrays are JSON text");
 
     private static ColumnType of(ValueKind kind, String declared) {
         return new ColumnType(kind, declared, "", ANY_SCALE, "%s", "");

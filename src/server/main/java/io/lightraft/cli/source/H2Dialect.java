@@ -170,6 +170,9 @@ final class H2Dialect implements Dialect {
                   FROM information_schema.indexes WHERE table_schema = ? AND index_type_name = 'SPATIAL INDEX'
                 UNION SELECT table_name, CONCAT('NULLS NOT DISTINCT of ', index_name) FROM information_schema.indexes
                   WHERE table_schema = ? AND index_type_name = 'UNIQUE INDEX' AND nulls_distinct <> 'YES'
+                UNION SELECT table_name, CONCAT('other spellings of ', name, ' (SQLite ignores only the case of A to Z)')
+                  FROM (SELECT table_name, CONCAT(table_name, '.', column_name) AS name
+                    FROM information_schema.columns WHERE table_schema = ?) WHERE REGEXP_LIKE(name, '[\\p{Lu}&&[^A-Z]]')
                 ORDER BY 2""";
     }
 

@@ -1,0 +1,73 @@
+package io.lightraft.jdbc.hibernate;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.Map;
+import org.hibernate.JDBCException;
+import org.hibernate.engine.jdbc.env.spi.IdentifierHelper;
+import org.jspecify.annotations.Nullable;
+
+/** What the dialect must know about tables that were imported from another database. */
+final class ExistingSchema {
+
+    /** The type that the command {@code import} gives to array columns. */
+    private static final String JSON_ARRAY_TYPE = "JSON ARRAY TEXT";
+
+    /** The names of the tables as they are stored, by their names in lower case. */
+    private final Map<String, String> tableNames = new HashMap<>();
+
+    private boolean hasJsonArrays;
+
+    /** @param metadata null if Hibernate may not connect while it starts */
+    ExistingSchema(@Nullable DatabaseMetaData metadata) {
+        if (metadata == null) {
+            return;
+        }
+        String sql = "select name, instr(sql, '" + JSON_ARRAY_TYPE + "') > 0 from sqlite_schema where type = 'table'";
+        try (Statement query = metadata.getConnection().createStatement();
+                ResultSet row = query.executeQuery(sql)) {
+            while (row.next()) {
+                tableNames.put(lowerAscii(row.getString(1)), row.getString(1));
+                hasJsonArrays |= row.getBoolean(2);
+            }
+        } catch (SQLException e) {
+            throw new JDBCException("Could not read the tables of the Lightraft database", e);
+        }
+    }
+
+    boolean hasJsonArrays() {
+        return hasJsonArrays;
+    }
+
+    /**
+     * SQLite ignores the case of names, but Hibernate looks a table up by its exact spelling, and so would miss H2's
+     * CUSTOMER. The result is a proxy, because the interface differs between Hibernate's releases.
+     */
+    IdentifierHelper withStoredNames(IdentifierHelper standard) {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            try {
+                Object result = method.invoke(standard, arguments);
+                boolean isLookup = method.getName().equals("toMetaDataObjectName");
+                return isLookup && result instanceof String name
+                        ? tableNames.getOrDefault(lowerAscii(name), name)
+                        : result;
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        };
+        return (IdentifierHelper) Proxy.newProxyInstance(
+                IdentifierHelper.class.getClassLoader(), new Class<?>[] {IdentifierHelper.class}, handler);
+    }
+
+    private static String lowerAscii(String name) {
+        StringBuilder lower = new StringBuilder();
+        name.chars().forEach(c -> lower.append((char) (c >= 'A' && c <= 'Z' ? Character.toLowerCase(c) : c)));
+        return lower.toString();
+    }
+}
