@@ -68,7 +68,8 @@ class DiskFaultIT {
             int leader = cluster.leader();
             leaders.add(leader);
             disks.get(leader).fillUpTo(1 << 20);
-            await().atMost(TIMEOUT).until(() -> cluster.leader() != leader);
+            // A node with a full disk may win an election, and hands over afterwards.
+            await().atMost(TIMEOUT).until(() -> !leaders.contains(cluster.leader()));
             for (int i = 0; i < 20; i++) {
                 http.run("INSERT INTO t(filler) VALUES(hex(zeroblob(500)))");
                 acknowledged++;
