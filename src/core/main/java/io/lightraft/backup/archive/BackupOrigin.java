@@ -1,7 +1,7 @@
 package io.lightraft.backup.archive;
 
 import io.lightraft.sql.apply.DetachedState;
-import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.LineageTable;
 
 /**
  * The cluster and the release that wrote a backup file.
@@ -21,7 +21,7 @@ public record BackupOrigin(String cluster, String lineage, String release, Strin
 
     /** Whether the cluster began without data, and not by a restore or a recovery. */
     public boolean beganEmpty() {
-        return InternalTables.isFirstLineage(lineage);
+        return LineageTable.isFirst(lineage);
     }
 
     public boolean isSameCluster(BackupOrigin other) {

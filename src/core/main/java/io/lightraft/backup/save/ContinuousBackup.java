@@ -16,7 +16,7 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.log.LogStorage.CompactedException;
 import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.LineageTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -298,7 +298,7 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     private boolean saves(ReplicaStatus status) {
-        return status.role() == NodeRole.LEADER && status.ready() && !InternalTables.isIncomplete(state.lineage());
+        return status.role() == NodeRole.LEADER && status.ready() && !LineageTable.isIncomplete(state.lineage());
     }
 
     /** Whether this node has had no report from a saving leader for a while. */
@@ -332,7 +332,7 @@ public final class ContinuousBackup implements AutoCloseable {
     public void finish(Duration timeout) {
         NodeId leaderId = replica.status().leaderId();
         boolean isLeftToOthers = leaderId != null && !leaderId.equals(nodeId) && !savesLast;
-        if (isLeftToOthers || InternalTables.isIncomplete(state.lineage()) || isAllSaved()) {
+        if (isLeftToOthers || LineageTable.isIncomplete(state.lineage()) || isAllSaved()) {
             return;
         }
         savesLast = true;

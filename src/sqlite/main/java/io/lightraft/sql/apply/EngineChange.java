@@ -10,6 +10,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -60,7 +61,7 @@ final class EngineChange {
     static void apply(OpenDatabase database, int rules, String engines, EntryHeader header) throws SQLException {
         String record = record(rules, engines);
         boolean mayRebuild = hasFunctionsOf(new Rules(database.rulesVersion()), new Rules(rules))
-                || InternalTables.isIncomplete(database.lineage());
+                || LineageTable.isIncomplete(database.lineage());
         if (engines.isEmpty() || !mayRebuild || record.equals(recorded(database))) {
             return;
         }

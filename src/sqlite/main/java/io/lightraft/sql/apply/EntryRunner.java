@@ -19,6 +19,7 @@ import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.table.RunningHash;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -137,8 +138,8 @@ final class EntryRunner {
         if (command == null || header == null) {
             return null;
         }
-        if (InternalTables.isIncomplete(database.lineage())) {
-            InternalTables.complete(database.writer(), database.lineage(), header.seed());
+        if (LineageTable.isIncomplete(database.lineage())) {
+            LineageTable.complete(database.writer(), database.lineage(), header.seed());
         }
         IdempotencyKey key = command.key();
         long clockMillis = database.keys().advance(from.logClockMillis(), header.clockMillis());
@@ -213,7 +214,7 @@ final class EntryRunner {
         } else if (command instanceof Command.Register register) {
             InternalTables.register(writer, register.name(), register.value());
         } else if (command instanceof Command.RaiseRules raise) {
-            if (InternalTables.isIncomplete(database.lineage())) {
+            if (LineageTable.isIncomplete(database.lineage())) {
                 InternalTables.downgradeForNewCluster(writer, raise.version());
             }
             InternalTables.raise(writer, raise.version());

@@ -13,6 +13,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.table.RunningHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ final class OpenDatabase {
         keys = new IdempotencyStore(writer);
         state = InternalTables.readState(writer.jdbc());
         skips = new HashSet<>(writer.jdbc().queryForList("SELECT entry_index FROM _lightraft_skips", Long.class));
-        lineage = InternalTables.lineage(writer.jdbc());
+        lineage = LineageTable.latest(writer.jdbc());
         rulesVersion = InternalTables.version(writer.jdbc());
         readRegistry();
         readSchemaAnew();
@@ -146,8 +147,8 @@ final class OpenDatabase {
     /** Records the state that was just committed to the file. */
     void committed(AppliedState newState) {
         state = newState;
-        if (InternalTables.isIncomplete(lineage)) {
-            lineage = InternalTables.lineage(writer.jdbc());
+        if (LineageTable.isIncomplete(lineage)) {
+            lineage = LineageTable.latest(writer.jdbc());
         }
     }
 
@@ -156,7 +157,7 @@ final class OpenDatabase {
      * the command that names the rules. It must mean the same on a node of any release that replays the log.
      */
     void chooseFirstRules(Command command) throws SQLException {
-        boolean comesFirst = InternalTables.isIncomplete(lineage) && !(command instanceof Command.RaiseRules);
+        boolean comesFirst = LineageTable.isIncomplete(lineage) && !(command instanceof Command.RaiseRules);
         if (comesFirst && rulesVersion > Rules.UNTIL_NAMED.version()) {
             writer.begin();
             InternalTables.downgradeForNewCluster(writer, Rules.UNTIL_NAMED.version());
@@ -169,7 +170,7 @@ final class OpenDatabase {
     void bootstrap(AppliedPosition beginning) throws SQLException {
         writer.execute("PRAGMA synchronous = FULL");
         writer.begin();
-        bootstrap(beginning, InternalTables.firstLineage(beginning.confState()));
+        bootstrap(beginning, LineageTable.first(beginning.confState()));
         write(state.at(beginning, RunningHash.of(limits)), beginning);
         writer.execute("PRAGMA synchronous = NORMAL");
     }
@@ -182,7 +183,7 @@ final class OpenDatabase {
     }
 
     private void bootstrap(AppliedPosition beginning, UUID newLineage) throws SQLException {
-        InternalTables.begin(writer, beginning, newLineage);
+        LineageTable.begin(writer, beginning, newLineage);
         lineage = newLineage.toString();
     }
 

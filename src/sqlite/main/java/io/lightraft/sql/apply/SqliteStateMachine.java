@@ -26,6 +26,7 @@ import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.function.MathFingerprint;
 import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.LineageTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -107,7 +108,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
                 database::rulesVersion,
                 (version, engines) -> CommandCodec.encode(
                         new Command.RaiseRules(version, new Rules(version).recordEngines() ? engines : "")),
-                () -> InternalTables.isIncomplete(database.lineage()),
+                () -> LineageTable.isIncomplete(database.lineage()),
                 engines -> EngineChange.isRecorded(database, engines));
     }
 

@@ -8,17 +8,13 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.util.StringUtils;
 
 /**
  * Lightraft's own tables inside the database. They are written in the transaction of the entries that they describe,
@@ -66,7 +62,16 @@ public final class InternalTables {
             "UPDATE _lightraft_state SET applied_index=?, applied_term=?, conf_state=?, log_clock_millis=?,"
                     + " last_insert_rowid=?, rows_affected=?, last_sql_index=?, outcome_hash=? WHERE id=1";
 
-    private static final String INCOMPLETE = "-0000-000000000000";
+    /** The column of each setting of the cluster, by its name in lightraft.toml. */
+    private static final Map<String, String> COLUMNS = Map.of(
+            "steps", "_lightraft_state SET opcode_budget",
+            "returnedBytes", "_lightraft_state SET max_returned_bytes",
+            "statementBytes", "_lightraft_state SET max_statement_bytes",
+            "valueBytes", "_lightraft_state SET max_value_bytes",
+            "foreignKeys", "_lightraft_state SET foreign_keys",
+            "keyLifetimeMs", "_lightraft_key_limits SET lifetime_millis",
+            "changeKeepMs", "_lightraft_feed SET keep_millis",
+            "changeBytes", "_lightraft_feed SET max_bytes");
 
     private InternalTables() {}
 
@@ -93,7 +98,7 @@ public final class InternalTables {
             createNewIn4(writer);
             FeedTables.create(writer);
             FeedTables.createTrimmed(writer);
-            writer.execute(INSERT, Rules.NEWEST.version(), text(ConfState.EMPTY));
+            writer.execute(INSERT, Rules.NEWEST.version(), ConfStateText.format(ConfState.EMPTY));
             change(writer, limits.seed().settingsByName());
             writer.commit();
         }
@@ -210,7 +215,7 @@ public final class InternalTables {
                 (row, number) -> new AppliedState(
                         row.getLong("applied_index"),
                         row.getLong("applied_term"),
-                        confState(row.getString("conf_state")),
+                        ConfStateText.parse(row.getString("conf_state")),
                         row.getLong("log_clock_millis"),
                         row.getLong("last_insert_rowid"),
                         row.getLong("rows_affected"),
@@ -239,24 +244,17 @@ public final class InternalTables {
                         row.getBoolean("foreign_keys")));
     }
 
-    /** The column of each setting of the cluster, by its name in lightraft.toml. */
-    private static final Map<String, String> COLUMNS = Map.of(
-            "steps", "_lightraft_state SET opcode_budget",
-            "returnedBytes", "_lightraft_state SET max_returned_bytes",
-            "statementBytes", "_lightraft_state SET max_statement_bytes",
-            "valueBytes", "_lightraft_state SET max_value_bytes",
-            "foreignKeys", "_lightraft_state SET foreign_keys",
-            "keyLifetimeMs", "_lightraft_key_limits SET lifetime_millis",
-            "changeKeepMs", "_lightraft_feed SET keep_millis",
-            "changeBytes", "_lightraft_feed SET max_bytes");
-
     public static void change(WriteConnection writer, Map<String, Long> settings) throws SQLException {
         for (Map.Entry<String, Long> setting : settings.entrySet()) {
             String column = COLUMNS.get(setting.getKey());
-            if (column != null && (!column.startsWith("_lightraft_feed") || version(writer.jdbc()) >= 5)) {
+            if (column != null && hasTableOf(writer, column)) {
                 writer.execute("UPDATE " + column + " = ?", setting.getValue());
             }
         }
+    }
+
+    private static boolean hasTableOf(WriteConnection writer, String column) {
+        return !column.startsWith("_lightraft_feed") || new Rules(version(writer.jdbc())).haveChangeFeed();
     }
 
     public static void write(WriteConnection writer, AppliedState state) throws SQLException {
@@ -264,7 +262,7 @@ public final class InternalTables {
                 UPDATE,
                 state.index(),
                 state.term(),
-                text(state.confState()),
+                ConfStateText.format(state.confState()),
                 state.logClockMillis(),
                 state.lastInsertRowid(),
                 state.rowsAffected(),
@@ -298,70 +296,5 @@ public final class InternalTables {
                         row.getString(4),
                         row.getBoolean(5)));
         return new AppliedPosition(state.index(), state.term(), state.confState(), members);
-    }
-
-    /** Records the lineage of the cluster that begins with this state. */
-    public static void begin(WriteConnection writer, AppliedPosition beginning, UUID lineage) throws SQLException {
-        writer.execute(
-                "INSERT INTO _lightraft_recoveries VALUES(?, ?, ?)",
-                beginning.index(),
-                beginning.term(),
-                lineage.toString());
-    }
-
-    /**
-     * Returns a new cluster's lineage, equal on all its nodes: a hash of its first voters, followed by zeros that
-     * {@link #complete} replaces with a random number.
-     */
-    public static UUID firstLineage(ConfState beginning) {
-        byte[] voters = ids(beginning.voters()).getBytes(StandardCharsets.UTF_8);
-        return new UUID(UUID.nameUUIDFromBytes(voters).getMostSignificantBits(), 0);
-    }
-
-    /** Whether a lineage comes from {@link #firstLineage}. Those of restored and recovered clusters are random UUIDs. */
-    public static boolean isFirstLineage(String lineage) {
-        return lineage.matches("\\p{XDigit}{8}-\\p{XDigit}{4}-3.*");
-    }
-
-    public static boolean isIncomplete(String lineage) {
-        return lineage.endsWith(INCOMPLETE);
-    }
-
-    /**
-     * Completes the lineage with the seed of the cluster's first command. That distinguishes the cluster from one that
-     * the same nodes begin after losing their disks.
-     */
-    public static void complete(WriteConnection writer, String lineage, long seed) throws SQLException {
-        UUID complete = new UUID(UUID.fromString(lineage).getMostSignificantBits(), seed);
-        writer.execute("UPDATE _lightraft_recoveries SET lineage = ? WHERE lineage = ?", complete.toString(), lineage);
-    }
-
-    /** Returns the lineage that the cluster got at its latest beginning; see {@code Lineage}. */
-    public static String lineage(JdbcTemplate jdbc) {
-        List<String> latest = jdbc.queryForList(
-                "SELECT lineage FROM _lightraft_recoveries ORDER BY entry_index DESC LIMIT 1", String.class);
-        return latest.isEmpty() ? "original" : latest.get(0);
-    }
-
-    /** Formats a configuration as lists of Raft ids: {@code voters|learners|votersOutgoing|learnersNext|autoLeave}. */
-    public static String text(ConfState conf) {
-        return ids(conf.voters()) + "|" + ids(conf.learners()) + "|" + ids(conf.votersOutgoing()) + "|"
-                + ids(conf.learnersNext()) + "|" + conf.autoLeave();
-    }
-
-    public static ConfState confState(String text) {
-        String[] parts = text.split("\\|", -1);
-        return new ConfState(
-                ids(parts[0]), ids(parts[1]), ids(parts[2]), ids(parts[3]), Boolean.parseBoolean(parts[4]));
-    }
-
-    private static String ids(List<Long> ids) {
-        return StringUtils.collectionToCommaDelimitedString(ids);
-    }
-
-    private static List<Long> ids(String text) {
-        return Stream.of(StringUtils.commaDelimitedListToStringArray(text))
-                .map(Long::valueOf)
-                .toList();
     }
 }

@@ -25,7 +25,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteConnection;
-import io.lightraft.sql.table.InternalTables;
+import io.lightraft.sql.table.ConfStateText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -100,7 +100,7 @@ class StateFormatTests {
         now.put("results", Golden.hex(ResultCodec.encode(RESULTS, 1000)));
         now.put(
                 "conf-state",
-                InternalTables.text(new ConfState(List.of(1L, 2L), List.of(4L), List.of(3L), List.of(5L), true)));
+                ConfStateText.format(new ConfState(List.of(1L, 2L), List.of(4L), List.of(3L), List.of(5L), true)));
         try (SqliteStateMachine machine = open()) {
             now.putAll(tables(machine));
         }
@@ -210,7 +210,7 @@ class StateFormatTests {
         assertThat(CommandCodec.decode(ByteBuffer.wrap(first.bytes("transaction"))))
                 .isEqualTo(transaction(null));
         assertThat(ResultCodec.decode(first.bytes("results"))).isEqualTo(RESULTS);
-        assertThat(InternalTables.confState(first.text("conf-state")).votersOutgoing())
+        assertThat(ConfStateText.parse(first.text("conf-state")).votersOutgoing())
                 .containsExactly(3L);
     }
 
