@@ -199,7 +199,7 @@ export default function cluster(root) {
           }
         })
         await ask('admin/members?timeout=30s', { method: 'POST', body }).catch(e => {
-          content.querySelector('details').open ||= /Address/.test(e.message)
+          content.querySelector('details').open ||= e.status < 500 // an address may be missing
           throw e
         })
       }

@@ -42,7 +42,7 @@ function open(done) {
       const query = new URLSearchParams({ name: file.files[0].name })
       content.querySelectorAll('input, select').forEach(input => input !== file && input.value && query.set(input.name, input.value))
       const { tables, notes } = await ask(`db/import?${query}`, { method: 'POST', body: file.files[0] }).catch(e => {
-        options.open ||= e.message.includes(' --')
+        options.open ||= e.status < 500 // an option may help
         throw e.status ? e : new Error(`${e.message}. Check whether the rows were imported before retrying`)
       })
       done(tables[0].name).catch(() => {}) // the rows are in, even if they can’t be shown
