@@ -118,6 +118,11 @@ class HttpConfiguration {
         routes.addAll(HttpApi.routes(database, status, bodies, clients, backups, loads));
         BrowserGuard guard = new BrowserGuard(cluster.http().allowedOrigins(), cluster.httpHosts(), status);
         return new HttpListener(
-                node.http().host(), node.http().port(), node.id(), guard, login, clients, routes, clientTls);
+                new HttpListener.Binding(node.http().host(), node.http().port(), clientTls),
+                node.id(),
+                guard,
+                login,
+                clients,
+                routes);
     }
 }

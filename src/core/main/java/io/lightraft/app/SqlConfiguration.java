@@ -81,11 +81,12 @@ class SqlConfiguration {
         TransactionClient transactions =
                 new TransactionClient(node.id(), replica, server, peers, transactionThreads, readers);
         return new Database(
-                replica,
+                new Database.Cluster(
+                        replica,
+                        transactions,
+                        (peer, json, timeout) -> transport.call(peer, Claims.PATH, json, timeout),
+                        stateMachine.rules().inForce()),
                 readers,
-                transactions,
-                (peer, json, timeout) -> transport.call(peer, Claims.PATH, json, timeout),
-                stateMachine.rules().inForce(),
                 cluster.limits().transactions(),
                 requestLog);
     }

@@ -51,21 +51,26 @@ public final class Database implements SqlEngine {
     private final FeedReads feed;
 
     /**
-     * Creates the SQL engine of a replica.
+     * How the engine reaches the rest of the cluster.
      *
      * @param claims sends requests to the path {@link Claims#PATH} of another node
      * @param rulesVersion supplies the version of the rules that is in force on all nodes
+     */
+    public record Cluster(
+            Replicator<List<StatementResult>> replicator,
+            TransactionClient transactions,
+            PeerCalls claims,
+            IntSupplier rulesVersion) {}
+
+    /**
+     * Creates the SQL engine of a replica.
+     *
      * @param limits how long a statement may run by default, and how long a transaction may be idle
      * @param log records the requests of this node's clients
      */
-    public Database(
-            Replicator<List<StatementResult>> replicator,
-            ReaderPool readers,
-            TransactionClient client,
-            PeerCalls claims,
-            IntSupplier rulesVersion,
-            TransactionLimits limits,
-            RequestLog log) {
+    public Database(Cluster cluster, ReaderPool readers, TransactionLimits limits, RequestLog log) {
+        Replicator<List<StatementResult>> replicator = cluster.replicator();
+        TransactionClient client = cluster.transactions();
         requests = log;
         this.readers = readers;
         Duration work = Duration.ofMillis(limits.workMillis());
@@ -77,11 +82,11 @@ public final class Database implements SqlEngine {
                 drops,
                 new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())),
                 clusterSettings);
-        commands = new ClusterCommands(replicator, readers, rulesVersion, work);
+        commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
         Writes writes = new Writes(commands, new HeavyWrites(client, commands), readers, drops, checks);
         reads = new Reads(replicator, readers, commands, work);
         feed = new FeedReads(
-                replicator, readers, commands, new Claims(replicator::leadership, claims, System::nanoTime));
+                replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         router = new StatementRouter(reads, writes, transactions, feed, new Statistics(this));
         runner = new PlanRunner(router, reads, checks, drops);
         descriptions = new Descriptions(this, reads);

@@ -83,11 +83,12 @@ class SessionTransactionsTests {
         };
         Observation seen = new Observation();
         database = new Database(
-                seen,
+                new Database.Cluster(
+                        seen,
+                        new TransactionClient(HERE, seen, node.transactions, peers, threads, node.readers),
+                        peers,
+                        node.machine.rules().inForce()),
                 node.readers,
-                new TransactionClient(HERE, seen, node.transactions, peers, threads, node.readers),
-                peers,
-                node.machine.rules().inForce(),
                 TransactionLimits.DEFAULT,
                 new RequestLog(Duration.ZERO));
         node.commitElsewhere("CREATE TABLE t(a)");

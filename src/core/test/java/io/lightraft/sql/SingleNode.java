@@ -75,12 +75,18 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
         readers = new ReaderPool(machine, watchdog, readerCount);
         transactions = new TransactionServer(this, machine, watchdog, limits, 0);
         database = new Database(
-                this,
+                new Database.Cluster(
+                        this,
+                        new TransactionClient(
+                                NodeId.of(0),
+                                this,
+                                transactions,
+                                (peer, json, timeout) -> new byte[0],
+                                Runnable::run,
+                                readers),
+                        (peer, json, timeout) -> new byte[0],
+                        machine.rules().inForce()),
                 readers,
-                new TransactionClient(
-                        NodeId.of(0), this, transactions, (peer, json, timeout) -> new byte[0], Runnable::run, readers),
-                (peer, json, timeout) -> new byte[0],
-                machine.rules().inForce(),
                 limits,
                 requests);
     }

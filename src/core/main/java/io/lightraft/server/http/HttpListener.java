@@ -44,27 +44,27 @@ public final class HttpListener implements AutoCloseable {
     private final TomcatPort server;
 
     /**
-     * Creates the listener. It doesn't listen until {@link #start}.
+     * Where to listen.
      *
      * @param port 0 for any free port
-     * @param nodeId this node's id, for the log
-     * @param sql all routes except {@code /actuator} and {@code /admin}
      * @param tls encrypts the port; null for plain HTTP
      */
+    public record Binding(String host, int port, @Nullable Tls tls) {}
+
+    /**
+     * Creates the listener. It doesn't listen until {@link #start}.
+     *
+     * @param nodeId this node's id, for the log
+     * @param sql all routes except {@code /actuator} and {@code /admin}
+     */
     public HttpListener(
-            String host,
-            int port,
-            NodeId nodeId,
-            BrowserGuard guard,
-            Login login,
-            ClientWatch clients,
-            List<Route> sql,
-            @Nullable Tls tls)
+            Binding binding, NodeId nodeId, BrowserGuard guard, Login login, ClientWatch clients, List<Route> sql)
             throws IOException {
         routes = Stream.concat(sql.stream(), HttpApi.managementRoutes(management).stream())
                 .toList();
         front = new FrontServlet(nodeId, guard, new LoginGuard(login), routes);
-        server = new TomcatPort(host, port, HEAP_BYTES_PER_CONNECTION, HttpListener::configure);
+        server = new TomcatPort(binding.host(), binding.port(), HEAP_BYTES_PER_CONNECTION, HttpListener::configure);
+        Tls tls = binding.tls();
         if (tls != null) {
             tls.install(server.connector(), false);
             server.protocol().setFailedHandshakes(new RefusedCertificates()::handshakeFailed);

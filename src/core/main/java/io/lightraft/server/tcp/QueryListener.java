@@ -90,7 +90,9 @@ public final class QueryListener {
         server.bind(new InetSocketAddress(bindAddress, bindPort), BACKLOG);
         NodeId nodeId = status.get().nodeId();
         SessionThreads threads = new SessionThreads(nodeId);
-        acceptor = start(nodeId, "accept", () -> accept(nodeId, threads));
+        QuerySession.Shared shared =
+                new QuerySession.Shared(nodeId, engine, memory, status, options, login, refusedCertificates);
+        acceptor = start(nodeId, "accept", () -> accept(shared, threads));
         Thread unused = start(nodeId, "watchdog", this::watch);
         LOG.debug("Listening for nc clients on {}:{}", bindAddress, port());
     }
@@ -111,13 +113,13 @@ public final class QueryListener {
         return sessions.size();
     }
 
-    private void accept(NodeId nodeId, SessionThreads threads) {
+    private void accept(QuerySession.Shared shared, SessionThreads threads) {
         boolean failing = false;
         while (!isStopped()) {
             try {
                 Socket socket = server.accept();
                 failing = false;
-                admit(socket, nodeId, threads);
+                admit(socket, shared, threads);
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 // Usually out of file descriptors or threads. Sessions that end will free some.
                 if (!isStopped() && !failing) {
@@ -129,7 +131,7 @@ public final class QueryListener {
         }
     }
 
-    private void admit(Socket socket, NodeId nodeId, SessionThreads threads) throws IOException {
+    private void admit(Socket socket, QuerySession.Shared shared, SessionThreads threads) throws IOException {
         if (sessions.size() >= options.maxSessions()) {
             refuse(socket);
             return;
@@ -137,8 +139,7 @@ public final class QueryListener {
         try {
             // The session does the handshake, so that a client that stalls in it holds up nobody else.
             Socket talk = tls == null ? socket : tls.createSocket(socket, null, false);
-            QuerySession session = new QuerySession(
-                    socket, talk, nodeId, engine, memory, status, options, login, refusedCertificates, threads);
+            QuerySession session = new QuerySession(socket, talk, shared, threads);
             start(session, threads);
             if (isStopped()) {
                 session.stop();

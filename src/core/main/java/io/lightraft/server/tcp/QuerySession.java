@@ -69,44 +69,44 @@ final class QuerySession implements Runnable {
 
     private volatile boolean stopping;
 
-    /**
-     * Creates the session of an accepted connection.
-     *
-     * @param wire the TCP socket; it is closed when the session ends
-     * @param socket the TLS socket on top of {@code wire}, or {@code wire} itself without TLS
-     */
-    QuerySession(
-            Socket wire,
-            Socket socket,
+    /** What all sessions of a listener share. */
+    record Shared(
             NodeId nodeId,
             SqlEngine engine,
             RequestMemory memory,
             Supplier<ReplicaStatus> status,
             QueryListenerOptions options,
             Login login,
-            RefusedCertificates refusedCertificates,
-            SessionThreads threads)
-            throws IOException {
+            RefusedCertificates refusedCertificates) {}
+
+    /**
+     * Creates the session of an accepted connection.
+     *
+     * @param wire the TCP socket; it is closed when the session ends
+     * @param socket the TLS socket on top of {@code wire}, or {@code wire} itself without TLS
+     */
+    QuerySession(Socket wire, Socket socket, Shared shared, SessionThreads threads) throws IOException {
         socket.setTcpNoDelay(true);
         socket.setKeepAlive(true);
         socket.setSendBufferSize(SEND_BUFFER_BYTES);
         this.wire = wire;
         this.socket = socket;
-        this.nodeId = nodeId;
-        this.refusedCertificates = refusedCertificates;
+        this.nodeId = shared.nodeId();
+        this.refusedCertificates = shared.refusedCertificates();
         this.threads = threads;
-        this.engine = engine;
+        this.engine = shared.engine();
         this.watchedOutput = new WatchedOutput(socket.getOutputStream(), wire);
         this.out = new BufferedWriter(new OutputStreamWriter(watchedOutput, StandardCharsets.UTF_8));
-        this.login = new SessionLogin(login, session, socket.getInetAddress().getHostAddress());
-        ShellSettings settings = new ShellSettings(Duration.ofMillis(options.statementTimeoutMillis()));
+        this.login = new SessionLogin(
+                shared.login(), session, socket.getInetAddress().getHostAddress());
+        Duration timeout = Duration.ofMillis(shared.options().statementTimeoutMillis());
+        ShellSettings settings = new ShellSettings(timeout);
         this.shell = new QueryShell(
-                new EngineBackend(engine, session, status, settings::readOptions),
+                new EngineBackend(engine, session, shared.status(), settings::readOptions),
                 new NodeHost(this.login, out, () -> stopping),
                 settings,
                 new ShellOutput(out, out, true));
-        this.reader = new StatementReader(
-                options.maxStatementBytes(), memory, Duration.ofMillis(options.statementTimeoutMillis()), shell);
+        this.reader = new StatementReader(shared.options().maxStatementBytes(), shared.memory(), timeout, shell);
     }
 
     @Override
@@ -268,7 +268,8 @@ final class QuerySession implements Runnable {
     /** Whether the client is gone. The end of the input doesn't prove it: {@code nc -N} ends it and goes on reading. */
     private boolean hasLostClient(TcpConnections connections) {
         State state = connections.of(wire);
-        boolean asks = state == State.CLOSED || state == State.INPUT_ENDED && !asked;
+        boolean inputJustEnded = state == State.INPUT_ENDED && !asked;
+        boolean asks = state == State.CLOSED || inputJustEnded;
         asked |= asks;
         return asks && !watchedOutput.reachesClient();
     }

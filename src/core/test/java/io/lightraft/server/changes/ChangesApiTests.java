@@ -81,14 +81,12 @@ class ChangesApiTests {
         users.save("root", UserRole.ADMIN, "the-password", TIMEOUT);
         Login login = new Login(users);
         listener = new HttpListener(
-                "127.0.0.1",
-                0,
+                new HttpListener.Binding("127.0.0.1", 0, null),
                 NodeId.of(0),
                 new BrowserGuard(List.of(), List.of(), node::status),
                 login,
                 clients,
-                List.of(new ChangesApi(node.database.changes(), login, clients, STALL_TIME).route()),
-                null);
+                List.of(new ChangesApi(node.database.changes(), login, clients, STALL_TIME).route()));
         listener.start();
     }
 

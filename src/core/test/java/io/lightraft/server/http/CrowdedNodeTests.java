@@ -62,14 +62,12 @@ class CrowdedNodeTests {
                     new Backups(node.database, node.machine, directory),
                     new Loads(node.database, node.machine, directory, new DiskSpaceOnNodes(List::of))));
             HttpListener listener = new HttpListener(
-                    "127.0.0.1",
-                    0,
+                    new HttpListener.Binding("127.0.0.1", 0, null),
                     NodeId.of(0),
                     new BrowserGuard(List.of(), List.of("n"), status),
                     new Login(TestUsers.of(null)),
                     clients,
-                    routes,
-                    null);
+                    routes);
             listener.start();
             RawHttp http = new RawHttp(listener.port());
             String reader = baton(http.post("/v2/pipeline", "{}"));

@@ -84,14 +84,12 @@ abstract class HttpApiTestBase {
         routes = new ArrayList<>(routes);
         routes.add(new ChangesApi(node.database.changes(), nobody, clients).route());
         HttpListener listener = new HttpListener(
-                "127.0.0.1",
-                0,
+                new HttpListener.Binding("127.0.0.1", 0, null),
                 NodeId.of(0),
                 new BrowserGuard(List.of("https://app.example"), List.of("n"), status),
                 nobody,
                 clients,
-                routes,
-                null);
+                routes);
         listener.start();
         port = listener.port();
         AnnotationConfigWebApplicationContext management = new AnnotationConfigWebApplicationContext();

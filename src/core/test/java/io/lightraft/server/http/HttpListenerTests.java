@@ -31,8 +31,8 @@ class HttpListenerTests {
         List<Route> sql = List.of(new Route("/db/query*", UserRole.READ, NO_CONTENT));
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), new TestStatus());
         try (ClientWatch clients = new ClientWatch();
-                HttpListener listener =
-                        new HttpListener("127.0.0.1", 0, NodeId.of(0), guard, NOBODY, clients, sql, null)) {
+                HttpListener listener = new HttpListener(
+                        new HttpListener.Binding("127.0.0.1", 0, null), NodeId.of(0), guard, NOBODY, clients, sql)) {
             listener.start();
             RawHttp http = new RawHttp(listener.port());
             assertThat(http.get("/db/query?q=SELECT%201").status()).isEqualTo(204);
@@ -71,14 +71,12 @@ class HttpListenerTests {
                 }
             };
             try (HttpListener listener = new HttpListener(
-                    "127.0.0.1",
-                    0,
+                    new HttpListener.Binding("127.0.0.1", 0, null),
                     NodeId.of(0),
                     guard,
                     NOBODY,
                     clients,
-                    List.of(new Route("/slow", UserRole.READ, slow)),
-                    null)) {
+                    List.of(new Route("/slow", UserRole.READ, slow)))) {
                 listener.start();
                 try (Socket client = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
                     client.getOutputStream()

@@ -63,7 +63,8 @@ class LoginGuardTests extends HttpApiTestBase {
                 new Login(users));
         List<Route> all = new ArrayList<>(routes);
         all.addAll(hrana.routes());
-        listener = new HttpListener("127.0.0.1", 0, NodeId.of(0), guard, new Login(users), clients, all, null);
+        listener = new HttpListener(
+                new HttpListener.Binding("127.0.0.1", 0, null), NodeId.of(0), guard, new Login(users), clients, all);
         guarded.addAll(listener.routes());
         listener.start();
         GenericApplicationContext node = new GenericApplicationContext();

@@ -63,7 +63,12 @@ class RefusedCertificatesTests {
     private static HttpListener listener(TlsFiles files, ClientWatch clients) throws Exception {
         BrowserGuard guard = new BrowserGuard(List.of(), List.of(), new TestStatus());
         return new HttpListener(
-                "127.0.0.1", 0, NodeId.of(0), guard, new Login(TestUsers.of(null)), clients, List.of(), Tls.of(files));
+                new HttpListener.Binding("127.0.0.1", 0, Tls.of(files)),
+                NodeId.of(0),
+                guard,
+                new Login(TestUsers.of(null)),
+                clients,
+                List.of());
     }
 
     private static void refuseFiveTimes(TlsFiles node, SSLContext client, CapturedOutput log, int lines)

@@ -147,14 +147,12 @@ class RefusedRequestsTests {
         Login login = new Login(TestUsers.of("secret-of-admin"));
         ApiHandler write = new ApiHandler(Set.of("POST"), (request, query, response) -> {});
         HttpListener listener = new HttpListener(
-                "127.0.0.1",
-                0,
+                new HttpListener.Binding("127.0.0.1", 0, tls),
                 NodeId.of(0),
                 guard,
                 login,
                 clients,
-                List.of(new Route("/write", UserRole.WRITE, write)),
-                tls);
+                List.of(new Route("/write", UserRole.WRITE, write)));
         listener.start();
         return listener;
     }

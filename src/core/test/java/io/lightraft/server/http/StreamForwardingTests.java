@@ -65,14 +65,12 @@ class StreamForwardingTests {
                 new NodeClient(null),
                 new Login(TestUsers.of(null)));
         listener = new HttpListener(
-                "127.0.0.1",
-                0,
+                new HttpListener.Binding("127.0.0.1", 0, null),
                 NodeId.of(0),
                 new BrowserGuard(List.of(), List.of("db_1"), status),
                 new Login(TestUsers.of(null)),
                 clients,
-                hrana.routes(),
-                null);
+                hrana.routes());
         listener.start();
     }
 

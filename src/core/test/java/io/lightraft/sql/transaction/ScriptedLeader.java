@@ -72,17 +72,18 @@ final class ScriptedLeader implements AutoCloseable {
 
     private Database engine(NodeId node) {
         return new Database(
-                log,
-                readers,
-                new TransactionClient(
-                        node,
+                new Database.Cluster(
                         log,
-                        server,
-                        (peer, request, timeout) -> server.handle(node, request),
-                        Runnable::run,
-                        readers),
-                (peer, json, timeout) -> new byte[0],
-                machine.rules().inForce(),
+                        new TransactionClient(
+                                node,
+                                log,
+                                server,
+                                (peer, request, timeout) -> server.handle(node, request),
+                                Runnable::run,
+                                readers),
+                        (peer, json, timeout) -> new byte[0],
+                        machine.rules().inForce()),
+                readers,
                 TransactionLimits.DEFAULT,
                 new RequestLog(Duration.ZERO));
     }

@@ -34,7 +34,8 @@ class ConsolePagesTests {
         TestStatus status = new TestStatus();
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), status);
         Login login = new Login(TestUsers.of("first password"));
-        listener = new HttpListener("127.0.0.1", 0, NodeId.of(0), guard, login, clients, routes, null);
+        listener = new HttpListener(
+                new HttpListener.Binding("127.0.0.1", 0, null), NodeId.of(0), guard, login, clients, routes);
         listener.start();
     }
 

@@ -194,14 +194,12 @@ class RemoteCommandsTests extends HttpApiTestBase {
 
     private HttpListener listener(ClientWatch clients, TlsFiles pem, String password) throws Exception {
         return new HttpListener(
-                "127.0.0.1",
-                0,
+                new HttpListener.Binding("127.0.0.1", 0, Tls.of(pem)),
                 NodeId.of(0),
                 new BrowserGuard(List.of(), List.of(), status),
                 new Login(TestUsers.of(password)),
                 clients,
-                routes,
-                Tls.of(pem));
+                routes);
     }
 
     @Test
