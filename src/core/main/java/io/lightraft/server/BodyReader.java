@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** Reads the bodies of HTTP requests, limited by a maximum length and by the node's memory. Thread-safe. */
-public record BodyReader(int maxBytes, RequestMemory memory) {
+public final class BodyReader {
 
     /** Thrown when a request body is too long. The message names the limit. */
     public static final class BodyTooLongException extends RuntimeException {
@@ -20,6 +20,14 @@ public record BodyReader(int maxBytes, RequestMemory memory) {
     }
 
     private static final int CHUNK_BYTES = 64 << 10;
+
+    private final int maxBytes;
+    private final RequestMemory memory;
+
+    public BodyReader(int maxBytes, RequestMemory memory) {
+        this.maxBytes = maxBytes;
+        this.memory = memory;
+    }
 
     /** Returns a share of the node's memory for one body. Close it when the request is answered. */
     public RequestMemory.Share share(Duration timeout) {

@@ -15,7 +15,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Metrics of interactive transactions. They run on the leader, so only its values change. */
-public record TransactionMeters(TransactionServer transactions) implements MeterBinder {
+public final class TransactionMeters implements MeterBinder {
+
+    private final TransactionServer transactions;
+
+    public TransactionMeters(TransactionServer transactions) {
+        this.transactions = transactions;
+    }
 
     @Override
     public void bindTo(MeterRegistry registry) {

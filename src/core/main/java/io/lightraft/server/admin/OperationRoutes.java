@@ -17,7 +17,7 @@ import org.springframework.web.server.ResponseStatusException;
 import tools.jackson.databind.JsonNode;
 
 /** The calls below {@code /admin} that run the operations of {@link ClusterAdmin}. */
-record OperationRoutes(ClusterAdmin admin) {
+final class OperationRoutes {
 
     /** The other nodes have to learn of a skip, and write it to their disks. */
     private static final Duration SKIP_TIMEOUT = Duration.ofSeconds(30);
@@ -27,6 +27,12 @@ record OperationRoutes(ClusterAdmin admin) {
 
     private interface Change {
         MemberRequest of(AdminRequest request) throws IOException;
+    }
+
+    private final ClusterAdmin admin;
+
+    OperationRoutes(ClusterAdmin admin) {
+        this.admin = admin;
     }
 
     List<AdminRoute> all() {

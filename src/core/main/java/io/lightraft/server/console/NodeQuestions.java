@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Answers the questions that nodes ask each other for the console, as JSON: {@code {"question":"REPORT"}}. Thread-safe. */
-public record NodeQuestions(NodeReporter reporter, RequestLog requests) {
+public final class NodeQuestions {
 
     /** The path of these questions on the rpc port. */
     public static final String PATH = "/raft/console";
@@ -25,6 +25,14 @@ public record NodeQuestions(NodeReporter reporter, RequestLog requests) {
      * @param slowMillis the duration from which a statement counts as slow; null if none ever does
      */
     record SlowAnswer(@Nullable Long slowMillis, List<SlowStatement> statements) {}
+
+    private final NodeReporter reporter;
+    private final RequestLog requests;
+
+    public NodeQuestions(NodeReporter reporter, RequestLog requests) {
+        this.reporter = reporter;
+        this.requests = requests;
+    }
 
     byte[] ask(Question question) {
         return JsonMapper.shared().writeValueAsBytes(new Request(question));

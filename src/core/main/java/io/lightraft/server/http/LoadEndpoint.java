@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code POST /db/load}: loads a SQLite file, or SQL text, of any length. With {@code replace} it replaces the existing
  * tables.
  */
-record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endpoint {
+final class LoadEndpoint implements ApiHandler.Endpoint {
 
     /**
      * The header that reports what was repaired in the database, and which parts of it can't be used. It is a header
@@ -39,6 +39,14 @@ record LoadEndpoint(Loads loads, ClientWatch clients) implements ApiHandler.Endp
 
     private static final int MAX_HEADER_CHARS = 4_000;
     private static final ObjectWriter JSON = JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
+
+    private final Loads loads;
+    private final ClientWatch clients;
+
+    LoadEndpoint(Loads loads, ClientWatch clients) {
+        this.loads = loads;
+        this.clients = clients;
+    }
 
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {

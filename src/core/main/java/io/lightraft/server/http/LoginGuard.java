@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks the login of a request, by HTTP Basic or a Bearer token, and whether the user has the role that the path needs.
  */
-record LoginGuard(Login login) {
+final class LoginGuard {
 
     /** Logs a line for each admin call. */
     private static final Logger audit = LoggerFactory.getLogger("io.lightraft.audit");
@@ -24,6 +24,12 @@ record LoginGuard(Login login) {
      * must not open its own password dialog.
      */
     private static final String SCRIPT = "XMLHttpRequest";
+
+    private final Login login;
+
+    LoginGuard(Login login) {
+        this.login = login;
+    }
 
     /** Whether the request may go on. If not, it has already been answered. */
     boolean admits(HttpServletRequest request, HttpServletResponse response, UserRole needed) throws IOException {
