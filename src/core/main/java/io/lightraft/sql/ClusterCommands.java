@@ -147,7 +147,10 @@ public final class ClusterCommands {
             throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
         }
         // The first byte of a command is its format, which is also the first version of the rules that can read it.
-        if (rulesVersion.getAsInt() < bytes[0] || rulesVersion.getAsInt() < 2 && bytes.length > Command.PART_BYTES) {
+        int rules = rulesVersion.getAsInt();
+        boolean lacksFormat = rules < bytes[0];
+        boolean lacksParts = rules < 2 && bytes.length > Command.PART_BYTES;
+        if (lacksFormat || lacksParts) {
             throw new ReplicaException.Busy(
                     "a node of the cluster runs an older release that does not support this write. Nothing"
                             + " was done; upgrade all nodes, then retry.");

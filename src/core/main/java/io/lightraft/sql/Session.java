@@ -177,7 +177,8 @@ public final class Session {
      */
     void set(ParsedStatement statement, Settings ofCluster, boolean inTransaction) {
         Setting setting = statement.text().setting();
-        if (setting == null || inTransaction && setting == Setting.FOREIGN_KEYS) {
+        boolean isIgnored = inTransaction && setting == Setting.FOREIGN_KEYS;
+        if (setting == null || isIgnored) {
             return;
         }
         boolean on = statement.text().on();

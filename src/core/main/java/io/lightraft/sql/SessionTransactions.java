@@ -89,7 +89,7 @@ final class SessionTransactions {
                     answers.nothing(); // the leader hears of it with its first statement
                 } else {
                     open.failure = "BEGIN failed"; // cleared once it has begun
-                    send(call, open, step, answers);
+                    send(call, open, step, true, answers);
                 }
             }
             case COMMIT -> {
@@ -119,7 +119,7 @@ final class SessionTransactions {
                 answers.failed(SqlErrors.NOT_DONE, ROLLED_BACK + open.failure + AGAIN);
             }
         } else if (open.failure == null) {
-            send(call, open, step, answers);
+            send(call, open, step, false, answers);
         } else if (step.statements().get(0).control().kind() == Kind.COMMIT) {
             close(call.session());
             answers.failed(SqlErrors.NOT_DONE, ROLLED_BACK + open.failure + AGAIN);
@@ -130,9 +130,10 @@ final class SessionTransactions {
         }
     }
 
-    private void send(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
+    /** @param begins whether the step opens the transaction */
+    private void send(RequestContext call, OpenTransaction open, Step step, boolean begins, AnswerCounter answers)
+            throws IOException {
         Session session = call.session();
-        boolean begins = open.failure != null;
         TransactionReply reply;
         session.setCanceller(open.client::close);
         try {

@@ -63,7 +63,8 @@ public interface SqlEngine {
             boolean wasOpen = session.isInTransaction();
             failures.clear();
             run(session, statement, options, watched);
-            boolean stops = stopAtFailure || wasOpen && !session.isInTransaction();
+            boolean endedTransaction = wasOpen && !session.isInTransaction();
+            boolean stops = stopAtFailure || endedTransaction;
             if (failures.stream().anyMatch(code -> stops || SqlErrors.isOfLightraft(code))) {
                 return;
             }

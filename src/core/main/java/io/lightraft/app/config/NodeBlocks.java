@@ -24,7 +24,8 @@ final class NodeBlocks {
                     .host()
                     .equals(other.node.advertisedRpc().host());
             boolean anyAddress = at.isWildcard() || other.at.isWildcard();
-            return sameMachine && (at.isSameAs(other.at) || anyAddress && at.port() == other.at.port());
+            boolean overlaps = anyAddress && at.port() == other.at.port();
+            return sameMachine && (at.isSameAs(other.at) || overlaps);
         }
     }
 

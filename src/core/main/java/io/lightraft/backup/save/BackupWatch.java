@@ -158,20 +158,19 @@ final class BackupWatch {
     private void lookForPredecessor(Archive archive, Branch own) throws IOException {
         List<Branch> earlier = new BranchInfo(own, origin, null, null).predecessors(BranchInfo.readAll(place, archive));
         mayHavePredecessor = !earlier.isEmpty();
-        predecessor = earlier.isEmpty()
-                ? null
-                : warn(
-                        predecessor,
-                        "THIS CLUSTER BEGAN WITHOUT DATA, but " + place + " has an earlier backup of cluster "
-                                + origin.cluster() + ". If its disks were lost, stop the application and run restore"
-                                // Of several, the latest may be that of another cluster that came back empty.
-                                + (earlier.size() == 1
-                                        ? " --branch " + earlier.get(0).id() + ", which has writes up to "
-                                                + Instant.ofEpochMilli(
-                                                        earlier.get(0).latestMillis())
-                                        : ", which lists the " + earlier.size() + " earlier histories to choose from")
-                                + " (docs/backups.md). If the new start is intended, move the earlier folders away,"
-                                + " or back up to another location");
+        predecessor = earlier.isEmpty() ? null : warn(predecessor, beganWithoutData(earlier));
+    }
+
+    private String beganWithoutData(List<Branch> earlier) {
+        // Of several, the latest may be that of another cluster that came back empty.
+        String choice = earlier.size() == 1
+                ? " --branch " + earlier.get(0).id() + ", which has writes up to "
+                        + Instant.ofEpochMilli(earlier.get(0).latestMillis())
+                : ", which lists the " + earlier.size() + " earlier histories to choose from";
+        return "THIS CLUSTER BEGAN WITHOUT DATA, but " + place + " has an earlier backup of cluster "
+                + origin.cluster() + ". If its disks were lost, stop the application and run restore" + choice
+                + " (docs/backups.md). If the new start is intended, move the earlier folders away,"
+                + " or back up to another location";
     }
 
     /** Logs a warning unless it repeats the previous one, and returns it. */

@@ -149,7 +149,7 @@ public final class QueryShell implements StatementReader.Receiver {
     public void command(String command, int line) throws IOException {
         runPending();
         DotCommand typed = DotCommand.of(command);
-        if (isOver() || typed.needsLogin() && !isLoggedIn()) {
+        if (isOver() || (typed.needsLogin() && !isLoggedIn())) {
             return;
         }
         ResultPrinter table = new ResultPrinter(out, line);

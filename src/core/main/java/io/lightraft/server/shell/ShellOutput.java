@@ -170,7 +170,12 @@ public final class ShellOutput extends Writer {
     }
 
     void error(String message, int line) throws IOException {
-        error(source == null ? message : message + " (line " + line + (source.isEmpty() ? "" : " of " + source) + ")");
+        if (source == null) {
+            error(message);
+            return;
+        }
+        String ofFile = source.isEmpty() ? "" : " of " + source;
+        error(message + " (line " + line + ofFile + ")");
     }
 
     boolean showsErrorCodes() {

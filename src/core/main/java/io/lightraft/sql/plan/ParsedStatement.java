@@ -71,7 +71,8 @@ public record ParsedStatement(Statement statement, SqlText text) {
         for (Object value : statement.named().values()) {
             longestValue = Math.max(longestValue, length(value));
         }
-        if (length > longest || length > longest / 3 && text.sql().getBytes(StandardCharsets.UTF_8).length > longest) {
+        boolean mayBeTooLong = length > longest / 3; // a char takes up to three bytes
+        if (length > longest || (mayBeTooLong && text.sql().getBytes(StandardCharsets.UTF_8).length > longest)) {
             return refused("the statement is longer than " + longest + " bytes (statementBytes)");
         }
         return longestValue > limits.maxValueBytes()
@@ -150,9 +151,10 @@ public record ParsedStatement(Statement statement, SqlText text) {
     public Statement forSqlite(Settings ofSession) {
         String sql = statement.sql();
         Setting setting = sql.startsWith(PRAGMA) ? Setting.of(sql.substring(PRAGMA.length())) : null;
-        return setting == null || setting == Setting.CASE_SENSITIVE_LIKE // SQLite doesn't report this one either
-                ? statement
-                : Statement.of("SELECT " + (ofSession.has(setting) ? 1 : 0) + " AS " + setting.pragma());
+        if (setting == null || setting == Setting.CASE_SENSITIVE_LIKE) { // SQLite doesn't report this one either
+            return statement;
+        }
+        return Statement.of("SELECT " + (ofSession.has(setting) ? 1 : 0) + " AS " + setting.pragma());
     }
 
     /**

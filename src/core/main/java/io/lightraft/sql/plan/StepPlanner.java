@@ -77,13 +77,16 @@ public final class StepPlanner {
         if (now.mayWrite()
                 && !plan.answersString(at)
                 && line.stream().anyMatch(statement -> statement.kind() == Kind.TEMPORARY)
-                && StatementPlan.checked(line, now).stream().allMatch(ParsedStatement::fitsEntry)) {
-            return new Step(
-                    StepKind.ENTRY, Mode.UNTIL_FAILURE, line); // its temporary objects last as long as the entry
+                && fitOneEntry(line, now)) {
+            // Its temporary objects last as long as the entry.
+            return new Step(StepKind.ENTRY, Mode.UNTIL_FAILURE, line);
         }
-        Step together = statements.get(at).kind() == Kind.TEMPORARY
-                ? withTemporary(at, now)
-                : line.get(0).control().isBegin() ? wholeTransaction(line, now) : null;
+        Step together = null;
+        if (statements.get(at).kind() == Kind.TEMPORARY) {
+            together = withTemporary(at, now);
+        } else if (line.get(0).control().isBegin()) {
+            together = wholeTransaction(line, now);
+        }
         return together != null ? together : neighbours(at, now);
     }
 
@@ -107,11 +110,15 @@ public final class StepPlanner {
             end = names ? Math.max(end, i + 1) : end;
         }
         List<ParsedStatement> together = statements.subList(at, end);
-        return now.mayWrite()
-                        && end > (single ? at + 1 : at)
-                        && StatementPlan.checked(together, now).stream().allMatch(ParsedStatement::fitsEntry)
-                ? new Step(StepKind.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together)
-                : null;
+        int fewest = single ? 2 : 1;
+        if (!now.mayWrite() || together.size() < fewest || !fitOneEntry(together, now)) {
+            return null;
+        }
+        return new Step(StepKind.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together);
+    }
+
+    private static boolean fitOneEntry(List<ParsedStatement> statements, Situation now) throws IOException {
+        return StatementPlan.checked(statements, now).stream().allMatch(ParsedStatement::fitsEntry);
     }
 
     /**
@@ -176,10 +183,13 @@ public final class StepPlanner {
     }
 
     private static boolean goesWithOthers(ParsedStatement statement, Situation now) {
-        return now.isInTransaction()
-                ? statement.onlyReads() && (!statement.locks() || now.mayWrite())
-                        || statement.fitsEntry() && now.mayWrite()
-                : statement.kind() == Kind.WRITE && now.mayWrite();
+        if (!now.isInTransaction()) {
+            return statement.kind() == Kind.WRITE && now.mayWrite();
+        }
+        if (statement.onlyReads() && !statement.locks()) {
+            return true;
+        }
+        return (statement.onlyReads() || statement.fitsEntry()) && now.mayWrite();
     }
 
     private boolean isSetting(int statement) {

@@ -201,7 +201,12 @@ public final class CommandCodec {
             DataOutputStream out, Mode mode, SessionValues session, @Nullable IdempotencyKey key) throws IOException {
         Long rowid = session.rowid();
         Settings settings = session.settings();
-        out.writeByte((mode == Mode.ATOMIC ? ATOMIC : mode == Mode.UNTIL_FAILURE ? UNTIL_FAILURE : 0)
+        int modeFlag = switch (mode) {
+            case ATOMIC -> ATOMIC;
+            case UNTIL_FAILURE -> UNTIL_FAILURE;
+            case EACH -> 0;
+        };
+        out.writeByte(modeFlag
                 | (rowid != null ? HAS_ROWID : 0)
                 | (key != null ? HAS_KEY : 0)
                 | (session.changes() != 0 ? HAS_CHANGES : 0)
@@ -327,10 +332,14 @@ public final class CommandCodec {
         if (statements.size() == 1 && statements.get(0).sql().equals(HASH_CONTENT)) {
             return new Command.HashContent();
         }
-        Mode mode = (head.flags & ATOMIC) != 0
-                ? Mode.ATOMIC
-                : (head.flags & UNTIL_FAILURE) != 0 ? Mode.UNTIL_FAILURE : Mode.EACH;
-        return new Command.Write(statements, mode, head.session, head.key);
+        return new Command.Write(statements, mode(head.flags), head.session, head.key);
+    }
+
+    private static Mode mode(int flags) {
+        if ((flags & ATOMIC) != 0) {
+            return Mode.ATOMIC;
+        }
+        return (flags & UNTIL_FAILURE) != 0 ? Mode.UNTIL_FAILURE : Mode.EACH;
     }
 
     /** Reads a transaction of format 1, in which the moments of all statements came before the first. */

@@ -127,8 +127,8 @@ public final class SqlErrors {
     /** Whether every node gets this error from the same statement on the same data. */
     public static boolean isDeterministic(SQLException e) {
         int code = code(e);
-        return EXACT_RESULTS.contains(code)
-                || code >= 0 && RESULTS.contains(code & 0xFF) && !NEVER_RESULTS.contains(code);
+        boolean isResultByPrimaryCode = code >= 0 && RESULTS.contains(code & 0xFF) && !NEVER_RESULTS.contains(code);
+        return EXACT_RESULTS.contains(code) || isResultByPrimaryCode;
     }
 
     /** Whether SQLite can't parse the schema. SQLite may have written it that way itself, as for a table named IF. */
@@ -143,8 +143,8 @@ public final class SqlErrors {
 
     /** Whether SQLite found that pages of the file are not what it wrote. */
     public static boolean isDamagedFile(SQLException e) {
-        return isPrimary(e, NOT_A_DATABASE)
-                || isPrimary(e, CORRUPT) && code(e) != CORRUPT_VTAB && code(e) != CORRUPT_INDEX;
+        boolean hasCorruptPages = isPrimary(e, CORRUPT) && code(e) != CORRUPT_VTAB && code(e) != CORRUPT_INDEX;
+        return isPrimary(e, NOT_A_DATABASE) || hasCorruptPages;
     }
 
     public static StatementResult.Failed failed(SQLException e) {

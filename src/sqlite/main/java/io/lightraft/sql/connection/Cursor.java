@@ -106,9 +106,12 @@ public final class Cursor implements AutoCloseable {
     public static long size(@Nullable Object[] row) {
         long bytes = 0;
         for (Object value : row) {
-            bytes += value instanceof String text
-                    ? 8 + 2L * text.length()
-                    : value instanceof byte[] blob ? 8 + blob.length : 8;
+            bytes += 8;
+            if (value instanceof String text) {
+                bytes += 2L * text.length();
+            } else if (value instanceof byte[] blob) {
+                bytes += blob.length;
+            }
         }
         return bytes;
     }

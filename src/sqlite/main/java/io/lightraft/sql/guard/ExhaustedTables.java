@@ -118,7 +118,8 @@ final class ExhaustedTables {
         for (int i = 1; i < values.size(); i++) {
             boolean beginsValue =
                     values.get(i - 1).isOther('(') || values.get(i - 1).isOther(',');
-            if (values.get(i).isName() || isArithmetic(values.get(i)) && !beginsValue) {
+            boolean isOperator = isArithmetic(values.get(i)) && !beginsValue;
+            if (values.get(i).isName() || isOperator) {
                 return false;
             }
         }

@@ -288,7 +288,8 @@ public final class LongTexts {
      */
     public void allowLongPatterns(Statement statement, boolean keepsPlan) throws SQLException {
         takesPatterns = true;
-        if (isHarmless(statement) || keepsPlan && patterns(statement.sql()) > 1) {
+        boolean mayChangeOrder = keepsPlan && patterns(statement.sql()) > 1;
+        if (isHarmless(statement) || mayChangeOrder) {
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LIKE_PATTERN_LENGTH, LongTextFunctions.MAX_PATTERN);
         } else {
             LongTextFunctions.replaceLike(connection);

@@ -214,8 +214,10 @@ public final class IdempotencyStore {
             // The clock never goes back, so no forgotten key is younger than the oldest remaining one.
             String young = "SELECT ? > clock_millis OR number = 1 FROM " + table + " ORDER BY number LIMIT 1";
             String alive = "SELECT ? > log_clock_millis - lifetime_millis FROM _lightraft_state, _lightraft_key_limits";
-            if (!holds(connection, young, clockMillis)
-                    || table.equals(OF_CLIENTS) && !holds(connection, alive, clockMillis)) {
+            if (!holds(connection, young, clockMillis)) {
+                return false;
+            }
+            if (table.equals(OF_CLIENTS) && !holds(connection, alive, clockMillis)) {
                 return false;
             }
         }

@@ -121,9 +121,8 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
 
     /** Whether the statement changes the schema or the query planner's statistics. */
     public boolean changesSchema() {
-        return CHANGES_SCHEMA.contains(verb)
-                || isSchemaTable()
-                || table != null && table.regionMatches(true, 0, "sqlite_stat", 0, 11);
+        boolean isStatisticsTable = table != null && table.regionMatches(true, 0, "sqlite_stat", 0, 11);
+        return CHANGES_SCHEMA.contains(verb) || isSchemaTable() || isStatisticsTable;
     }
 
     public boolean isSchemaTable() {

@@ -123,7 +123,8 @@ public record StatementShape(String sql, boolean whole) {
             } else if (token.kind() == Kind.QUOTED) {
                 return text.charAt(token.start()) == '"' && isWhereAValueStands(token);
             }
-            return isNumber(token) && !isColumnNumber() || isBlob(token);
+            boolean isNumericValue = isNumber(token) && !isColumnNumber();
+            return isNumericValue || isBlob(token);
         }
 
         private boolean isNumber(Token token) {
@@ -145,7 +146,8 @@ public record StatementShape(String sql, boolean whole) {
         /** Whether a double-quoted token is a value, as in {@code a = "Bob"}, but not in {@code a = "t"."b"}. */
         private boolean isWhereAValueStands(Token token) {
             Token last = before;
-            if (last == null || token.end() < text.length() && text.charAt(token.end()) == '.') {
+            boolean isQualifier = token.end() < text.length() && text.charAt(token.end()) == '.';
+            if (last == null || isQualifier) {
                 return false;
             }
             boolean inList = listDepth >= 0 && depth == listDepth + 1 && (last.isOther('(') || last.isOther(','));
