@@ -95,7 +95,9 @@ final class BatchApplier {
                 database.chooseFirstRules(work.command());
             }
             boolean alone = needsOwnTransaction(work);
-            if (alone || !together.isEmpty() && !settings(together.get(0)).equals(settings(work))) {
+            boolean hasOtherSettings =
+                    !together.isEmpty() && !settings(together.get(0)).equals(settings(work));
+            if (alone || hasOtherSettings) {
                 apply(together, results);
                 together.clear();
             }
@@ -143,8 +145,9 @@ final class BatchApplier {
 
     private boolean needsOwnTransaction(DecodedEntry work) {
         Command command = work.command();
-        if (command instanceof Command.Write
-                || command instanceof Command.Transaction && !work.heads().isEmpty()) {
+        boolean isShortTransaction =
+                command instanceof Command.Transaction && !work.heads().isEmpty();
+        if (command instanceof Command.Write || isShortTransaction) {
             return database.hasDeferredKeys()
                     || settings(work).has(Setting.DEFER_FOREIGN_KEYS)
                     || work.affectsLaterEntries();
@@ -190,7 +193,8 @@ final class BatchApplier {
             hashes.hashContent(); // the nodes may have computed differently until now
         }
         // The version stays after TEMP objects, and after CREATE TABLE IF NOT EXISTS for a table that exists.
-        if (changedCluster || changedSchema && (schemaVersion < 0 || schemaVersion != schemaVersion(work))) {
+        boolean othersSeeNewSchema = changedSchema && (schemaVersion < 0 || schemaVersion != schemaVersion(work));
+        if (changedCluster || othersSeeNewSchema) {
             gate.nextGeneration(); // every concurrent transaction that has written conflicts
         }
     }
@@ -215,7 +219,7 @@ final class BatchApplier {
     /** Applies a batch in one transaction. */
     private Attempt transaction(List<DecodedEntry> batch) throws SQLException {
         DecodedEntry first = batch.get(0);
-        if (first.command() instanceof Command.Load load && first.refused().isEmpty()) {
+        if (first.command() instanceof Command.Load load && first.refusal().isEmpty()) {
             return load(first, load);
         }
         List<List<StatementResult>> done = new ArrayList<>(batch.size());
@@ -256,7 +260,7 @@ final class BatchApplier {
                 throw e;
             }
             database.writer().rollback();
-            batch.get(0).refused().addAll(Collections.nCopies(results.size(), SqlErrors.failed(e)));
+            batch.get(0).refuse(Collections.nCopies(results.size(), SqlErrors.failed(e)));
             return new RolledBack();
         }
         database.committed(next);
@@ -293,7 +297,7 @@ final class BatchApplier {
                         database, load, EntryRunner.forFeed(work, next.logClockMillis()))
                 .replacePresent(next, work.parts() == null ? null : work.parts().command());
         if (refusal != null) {
-            work.refused().add(refusal);
+            work.refuse(List.of(refusal));
             return new RolledBack();
         }
         gate.nextGeneration();
@@ -313,7 +317,8 @@ final class BatchApplier {
                     return transaction(batch);
                 } catch (SQLException e) {
                     boolean locked = SqlErrors.isPrimary(e, SqlErrors.BUSY);
-                    if (waiter == null || !locked && !SqlErrors.isDiskFull(e)) {
+                    boolean mayPass = locked || SqlErrors.isDiskFull(e);
+                    if (waiter == null || !mayPass) {
                         throw e;
                     }
                     String impediment = impediment(locked);

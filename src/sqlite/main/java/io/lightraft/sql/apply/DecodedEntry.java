@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An entry, its decoded command, and what earlier attempts to apply it have found. */
@@ -19,7 +20,7 @@ final class DecodedEntry {
     private final Command.@Nullable Assembled parts;
     private final List<SqlHead> heads = new ArrayList<>();
     private final Map<Integer, StatementResult.Failed> lost = new HashMap<>();
-    private final List<StatementResult> refused = new ArrayList<>();
+    private @Nullable List<StatementResult> refusal;
     private boolean affectsLaterEntries;
     private boolean fresh;
     private boolean givenUp;
@@ -71,9 +72,14 @@ final class DecodedEntry {
         return lost;
     }
 
-    /** Returns the results, once COMMIT has refused the whole entry; until then, an empty list. */
-    List<StatementResult> refused() {
-        return refused;
+    /** Returns the results of an entry that an earlier attempt has refused as a whole. */
+    Optional<List<StatementResult>> refusal() {
+        return Optional.ofNullable(refusal);
+    }
+
+    /** Makes the next attempt return these results, without running anything. */
+    void refuse(List<StatementResult> results) {
+        refusal = List.copyOf(results);
     }
 
     /**
@@ -100,6 +106,6 @@ final class DecodedEntry {
 
     void giveUp() {
         givenUp = true;
-        refused.add(RefusedStatements.failure(entry.index()));
+        refuse(List.of(RefusedStatements.failure(entry.index())));
     }
 }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applies one entry of the log to the database, within an open transaction. Confined to the apply worker. */
@@ -149,9 +150,10 @@ final class EntryRunner {
         if (first != null) {
             return CommandOutcome.of(forEach(command, first), from);
         }
-        CommandOutcome outcome = work.refused().isEmpty()
+        Optional<List<StatementResult>> refusal = work.refusal();
+        CommandOutcome outcome = refusal.isEmpty()
                 ? runCommand(work, command, header, from, clockMillis)
-                : new CommandOutcome(CommandOutcome.Kind.ANSWERED, work.refused(), from.lastInsertRowid(), 0);
+                : new CommandOutcome(CommandOutcome.Kind.ANSWERED, refusal.get(), from.lastInsertRowid(), 0);
         if (outcome.ran()) {
             database.executor().feed().endEntry();
         }

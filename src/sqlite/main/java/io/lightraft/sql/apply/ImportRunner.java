@@ -191,8 +191,8 @@ final class ImportRunner {
 
     /** Sets the entry's results, which the next attempt returns without running anything. Row 0 means no row. */
     private TransactionLost refuse(Failed failure, long row, long line) {
-        work.refused().add(new StatementResult.Rows(CULPRIT, List.of(List.of((long) stepNumber, row, line))));
-        work.refused().add(failure);
+        StatementResult culprit = new StatementResult.Rows(CULPRIT, List.of(List.of((long) stepNumber, row, line)));
+        work.refuse(List.of(culprit, failure));
         return new TransactionLost(stepNumber, failure);
     }
 }

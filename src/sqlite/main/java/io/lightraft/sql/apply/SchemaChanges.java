@@ -57,13 +57,13 @@ final class SchemaChanges {
     }
 
     /** Checks a statement that is about to run. Returns the failure to report, or null if it may run. */
-    StatementResult.@Nullable Failed complaint(String sql, SqlHead head, SchemaTraits traits) throws SQLException {
+    StatementResult.@Nullable Failed violation(String sql, SqlHead head, SchemaTraits traits) throws SQLException {
         if (!rules.checksSchemaChanges()) {
-            return rules.refusesLikeInSchema() ? complaintOfLike(sql, head) : null;
+            return rules.refusesLikeInSchema() ? violationOfLike(sql, head) : null;
         }
         if (head.isSchemaTable()) {
             VirtualTableRow row = VirtualTableRow.of(sql);
-            return row == null ? null : complaint(row);
+            return row == null ? null : violation(row);
         }
         // A write to rows was checked before it became an entry, but on a node that may have lagged.
         if (!ShadowTables.needsCheck(head, traits.ordinaryTables())) {
@@ -77,14 +77,14 @@ final class SchemaChanges {
      * Refuses LIKE in an index, as SQLite did under versions 2 and 3 of the rules, where every connection had set
      * case_sensitive_like. Returns null if the statement may run.
      */
-    private StatementResult.@Nullable Failed complaintOfLike(String sql, SqlHead head) throws SQLException {
+    private StatementResult.@Nullable Failed violationOfLike(String sql, SqlHead head) throws SQLException {
         if (!head.verb().equals("CREATE") || !AsciiCase.contains(sql, "like")) {
             return null;
         }
         List<String> on = List.copyOf(WrittenTables.of(sql));
         List<String> table = on.isEmpty() ? List.of() : writer.jdbc().queryForList(DEFINITION, String.class, on.get(0));
-        String complaint = LikeInSchema.complaint(table.isEmpty() ? null : table.get(0), sql);
-        return complaint == null ? null : new StatementResult.Failed(SqlErrors.ERROR, complaint);
+        String violation = LikeInSchema.complaint(table.isEmpty() ? null : table.get(0), sql);
+        return violation == null ? null : new StatementResult.Failed(SqlErrors.ERROR, violation);
     }
 
     /**
@@ -103,15 +103,15 @@ final class SchemaChanges {
         return head.isSchemaTable() && writer.settings().isWritableSchema() && VirtualTableRow.of(sql) != null;
     }
 
-    private static StatementResult.@Nullable Failed refusal(@Nullable String complaint) {
-        return complaint == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, complaint);
+    private static StatementResult.@Nullable Failed refusal(@Nullable String violation) {
+        return violation == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, violation);
     }
 
     /**
      * Checks a virtual table's row that is inserted into the schema. SQLite would report errors only when it next reads
      * the schema, and then to everybody.
      */
-    private StatementResult.@Nullable Failed complaint(VirtualTableRow row) throws SQLException {
+    private StatementResult.@Nullable Failed violation(VirtualTableRow row) throws SQLException {
         if (writer.number(EXISTS, row.name()) > 0) {
             return new StatementResult.Failed(SqlErrors.ERROR, "table " + row.name() + " already exists");
         }
@@ -136,7 +136,8 @@ final class SchemaChanges {
     StatementResult.@Nullable Failed finish(String sql, SqlHead head) throws SQLException {
         String table = head.table();
         boolean creates = head.verb().equals("CREATE");
-        if (table == null || !creates && !head.verb().equals("ALTER")) {
+        boolean defines = creates || head.verb().equals("ALTER");
+        if (table == null || !defines) {
             return null;
         }
         List<Token> tokens = SqlLexer.tokens(sql);

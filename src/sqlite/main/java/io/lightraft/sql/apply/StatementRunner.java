@@ -199,17 +199,17 @@ final class StatementRunner implements AutoCloseable {
     StatementResult execute(Statement statement, CachedStatement text, SqlHead head, Moment moment, int number)
             throws SQLException {
         StatementResult result;
-        String complaint;
+        String violation;
         try {
             result = checkAndRun(statement, text, head, moment, number);
         } finally {
-            complaint = largest == null ? null : largest.after();
+            violation = largest == null ? null : largest.after();
         }
-        if (complaint == null) {
+        if (violation == null) {
             return result;
         }
         mayHavePickedRowid = true;
-        return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
+        return new StatementResult.Failed(SqlErrors.REFUSED, violation);
     }
 
     private StatementResult checkAndRun(
@@ -230,9 +230,9 @@ final class StatementRunner implements AutoCloseable {
             if (refusal != null) {
                 return new StatementResult.Failed(SqlErrors.REFUSED, refusal);
             }
-            StatementResult complaint = complaint(statement, head);
-            if (complaint != null) {
-                return complaint;
+            StatementResult violation = violation(statement, head);
+            if (violation != null) {
+                return violation;
             }
             if (!isTransaction && rules.treatFullTextCallsAsHeavy() && traits.mayCallFullText(statement.sql(), head)) {
                 return TOO_HEAVY;
@@ -259,10 +259,10 @@ final class StatementRunner implements AutoCloseable {
     }
 
     /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
-    private StatementResult.@Nullable Failed complaint(Statement statement, SqlHead head) throws SQLException {
-        StatementResult.Failed complaint = schema.complaint(statement.sql(), head, traits);
-        if (complaint != null || largest == null) {
-            return complaint;
+    private StatementResult.@Nullable Failed violation(Statement statement, SqlHead head) throws SQLException {
+        StatementResult.Failed violation = schema.violation(statement.sql(), head, traits);
+        if (violation != null || largest == null) {
+            return violation;
         }
         String message = largest.before(head, statement);
         return message == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, message);
@@ -287,10 +287,10 @@ final class StatementRunner implements AutoCloseable {
                 writer.execute("PRAGMA writable_schema = 0");
             }
         }
-        StatementResult complaint = rules.checksSchemaChanges() && !(result instanceof StatementResult.Failed)
+        StatementResult violation = rules.checksSchemaChanges() && !(result instanceof StatementResult.Failed)
                 ? schema.finish(statement.sql(), head)
                 : null;
-        return complaint != null ? complaint : result;
+        return violation != null ? violation : result;
     }
 
     /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */
@@ -303,7 +303,7 @@ final class StatementRunner implements AutoCloseable {
             return TOO_HEAVY;
         }
         boolean hasSlowCalls = facts.hasSlowCalls(texts);
-        if (hasSlowCalls && (isTransaction || rules.protectFullTextBlocks() && !texts.isLimitSafe())) {
+        if (hasSlowCalls && !mayLimitLengths()) {
             texts.replaceFunctions(); // hitting the length limit would end the transaction, or damage an index
         } else if (hasSlowCalls) {
             if (texts.hasReplacedFunctions()) {
@@ -339,6 +339,10 @@ final class StatementRunner implements AutoCloseable {
             counts.runSavepointStatement(EntrySavepoint.ROLLBACK_TO);
         }
         return run(statement, text, head, false);
+    }
+
+    private boolean mayLimitLengths() throws SQLException {
+        return !isTransaction && (!rules.protectFullTextBlocks() || texts.isLimitSafe());
     }
 
     private void unlimit() throws SQLException {
@@ -412,9 +416,9 @@ final class StatementRunner implements AutoCloseable {
             counts.succeeded(head.countsRows());
         }
         StatementResult.Changed changed = new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
-        String complaint = largest == null ? OlderRowidCheck.complaint(writer, changed, head, statement) : null;
-        if (complaint != null) {
-            return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
+        String violation = largest == null ? OlderRowidCheck.complaint(writer, changed, head, statement) : null;
+        if (violation != null) {
+            return new StatementResult.Failed(SqlErrors.REFUSED, violation);
         }
         // ALTER TABLE ADD CHECK reports the column of a query that it runs internally.
         boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();
