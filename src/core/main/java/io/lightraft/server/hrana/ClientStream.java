@@ -137,7 +137,11 @@ public final class ClientStream {
 
     /** Notes that a statement has succeeded, to track whether the client has begun a transaction. */
     void succeeded(TransactionControl control) {
-        begun = control.isBegin() || begun && !control.ends();
+        if (control.isBegin()) {
+            begun = true;
+        } else if (control.ends()) {
+            begun = false;
+        }
     }
 
     /** Whether the client has a transaction to end, even if a failure has already rolled it back. */
@@ -177,13 +181,18 @@ public final class ClientStream {
         if (expiredError != null) {
             throw expiredError;
         }
-        String text = id == null ? sql : texts.get(id);
-        if (text == null || id != null && sql != null) {
+        if (id == null) {
+            if (sql == null) {
+                throw new HranaException(
+                        "the statement has neither sql nor sql_id. Send one of them.", "SQL_NOT_FOUND");
+            }
+            return sql;
+        }
+        String text = texts.get(id);
+        if (text == null || sql != null) {
             throw new HranaException(
-                    id == null
-                            ? "the statement has neither sql nor sql_id. Send one of them."
-                            : "sql_id " + id
-                                    + " is unknown, or was sent together with sql. Use store_sql first, and send only sql_id.",
+                    "sql_id " + id
+                            + " is unknown, or was sent together with sql. Use store_sql first, and send only sql_id.",
                     "SQL_NOT_FOUND");
         }
         return text;

@@ -41,12 +41,14 @@ public final class HranaApi implements AutoCloseable {
         streams = new ClientStreams(engine, node);
         frames = new FrameEndpoint(streams, status, leadership, bodies, clients, login);
         StreamForwarding forwarding = new StreamForwarding(status, nodes, clients);
+        Function<StreamHandler.Replies, HttpRequestHandler> handler =
+                replies -> new StreamHandler(replies, streams, forwarding, bodies, clients);
         HttpRequestHandler pipeline =
-                new StreamHandler(PipelineReply::new, "application/json", true, streams, forwarding, bodies, clients);
+                handler.apply(new StreamHandler.Replies(PipelineReply::new, "application/json", true));
         ReplyWriter.Kind lines = (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, leadership);
-        HttpRequestHandler cursor = new StreamHandler(lines, "text/plain", true, streams, forwarding, bodies, clients);
+        HttpRequestHandler cursor = handler.apply(new StreamHandler.Replies(lines, "text/plain", true));
         Function<ReplyWriter.Kind, HttpRequestHandler> once =
-                kind -> new StreamHandler(kind, "application/json", false, streams, forwarding, bodies, clients);
+                kind -> handler.apply(new StreamHandler.Replies(kind, "application/json", false));
         HttpRequestHandler simple = once.apply(SimpleReply::new);
         HttpRequestHandler execute =
                 once.apply((body, stream, baton, json) -> new Version1Reply(body, stream, json, false));

@@ -53,20 +53,20 @@ final class Json {
             }
             throw invalid("the body is JSON null instead of an object");
         } catch (JacksonException e) {
-            if (JsonErrors.isSyntaxError(e)) {
-                throw invalid("invalid JSON body" + JsonErrors.positionAndCause(e));
-            }
-            throw invalid(
-                    e.getCause() instanceof IllegalArgumentException ours
-                            ? String.valueOf(ours.getMessage())
-                            : e instanceof StreamConstraintsException
-                                    ? "the body is nested more than "
-                                            + LargeJson.FACTORY
-                                                    .streamReadConstraints()
-                                                    .getMaxNestingDepth()
-                                            + " deep, or has a number or a name that is too long"
-                                    : "the body is not a valid Hrana request" + place(e));
+            throw invalid(reason(e));
         }
+    }
+
+    private static String reason(JacksonException failure) {
+        if (JsonErrors.isSyntaxError(failure)) {
+            return "invalid JSON body" + JsonErrors.positionAndCause(failure);
+        } else if (failure.getCause() instanceof IllegalArgumentException ours) {
+            return String.valueOf(ours.getMessage());
+        } else if (failure instanceof StreamConstraintsException) {
+            int maxDepth = LargeJson.FACTORY.streamReadConstraints().getMaxNestingDepth();
+            return "the body is nested more than " + maxDepth + " deep, or has a number or a name that is too long";
+        }
+        return "the body is not a valid Hrana request" + place(failure);
     }
 
     private static HranaException invalid(String reason) {

@@ -20,19 +20,16 @@ import tools.jackson.core.exc.JacksonIOException;
 /**
  * Handles a {@code POST} to a Hrana stream: finds the stream, here or on another node, answers the request, and keeps the
  * stream for the next one.
- *
- * @param contentType the content type of the replies; clients compare the whole string
- * @param keepsStreams whether the replies have a baton, with which a client can continue its stream
  */
-record StreamHandler(
-        ReplyWriter.Kind kind,
-        String contentType,
-        boolean keepsStreams,
-        ClientStreams streams,
-        StreamForwarding forwarding,
-        BodyReader bodies,
-        ClientWatch clients)
-        implements HttpRequestHandler {
+final class StreamHandler implements HttpRequestHandler {
+
+    /**
+     * The form of a route's replies.
+     *
+     * @param contentType clients compare the whole string
+     * @param keepsStreams whether the replies have a baton, with which a client can continue its stream
+     */
+    record Replies(ReplyWriter.Kind kind, String contentType, boolean keepsStreams) {}
 
     /** Clients that are answered within this time are not checked for having hung up. */
     private static final long PATIENT_NANOS = 100_000_000;
@@ -43,6 +40,25 @@ record StreamHandler(
      * error status stops clients from going on outside the transaction that they believe is open.
      */
     private static final String V3_PREFIX = "/v3/";
+
+    private final Replies replies;
+    private final ClientStreams streams;
+    private final StreamForwarding forwarding;
+    private final BodyReader bodies;
+    private final ClientWatch clients;
+
+    StreamHandler(
+            Replies replies,
+            ClientStreams streams,
+            StreamForwarding forwarding,
+            BodyReader bodies,
+            ClientWatch clients) {
+        this.replies = replies;
+        this.streams = streams;
+        this.forwarding = forwarding;
+        this.bodies = bodies;
+        this.clients = clients;
+    }
 
     @Override
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
@@ -101,11 +117,12 @@ record StreamHandler(
     }
 
     private static int status(RuntimeException failure) {
-        return failure instanceof HranaException known
-                ? known.status()
-                : failure instanceof ReplicaException
-                        ? HttpServletResponse.SC_SERVICE_UNAVAILABLE
-                        : HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
+        if (failure instanceof HranaException known) {
+            return known.status();
+        }
+        return failure instanceof ReplicaException
+                ? HttpServletResponse.SC_SERVICE_UNAVAILABLE
+                : HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
     }
 
     private void answer(
@@ -113,16 +130,16 @@ record StreamHandler(
             throws IOException {
         User.applyTo(stream.session, request);
         stream.useKey(request.getHeader(RequestOptions.KEY_HEADER));
-        boolean closes = !keepsStreams || body.closes() || stream.isOver();
+        boolean closes = !replies.keepsStreams || body.closes() || stream.isOver();
         String nextBaton = streams.newBaton();
         boolean kept = false;
         long startNanos = System.nanoTime();
         Runnable answered = clients.watch(request, stream::cancel);
         try {
-            response.setContentType(contentType);
+            response.setContentType(replies.contentType);
             OutputStream out = response.getOutputStream();
             JsonGenerator json = Json.generator(out);
-            ReplyWriter reply = kind.to(body, stream, closes ? null : nextBaton, json);
+            ReplyWriter reply = replies.kind.to(body, stream, closes ? null : nextBaton, json);
             reply.writeResults();
             answered.run(); // before another request can use the stream
             if (stream.session.isInTransaction()
@@ -130,7 +147,8 @@ record StreamHandler(
                     && clients.isGone(request)) {
                 throw new IOException("the client disconnected, and its open transaction would block other writers");
             }
-            if (!closes || body.closesStatement() && stream.isInTransaction()) {
+            boolean transactionGoesOn = body.closesStatement() && stream.isInTransaction();
+            if (!closes || transactionGoesOn) {
                 streams.keep(nextBaton, stream);
                 kept = true;
             } else {

@@ -95,7 +95,7 @@ final class RequestRunner {
         Statements statements = new Statements(request.command());
         List<StatementResult> results = statements.results;
         try {
-            return run(request, statements, Deadline.in(request.timeout()));
+            return runStatements(request, statements, Deadline.in(request.timeout()));
         } catch (TransactionEndedException over) {
             if (over.conflict != null) {
                 leader.stats().conflict(over.conflict);
@@ -124,7 +124,7 @@ final class RequestRunner {
         }
     }
 
-    private TransactionReply run(TransactionRequest request, Statements statements, Deadline deadline)
+    private TransactionReply runStatements(TransactionRequest request, Statements statements, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         Locking locking = request.options().locking();
         concurrent |= request.options().concurrent() && stale == null;
@@ -181,9 +181,8 @@ final class RequestRunner {
             statements.answer(StatementResult.NOTHING);
             return;
         }
-        boolean writes = isControl(text)
-                ? text.control().isBegin()
-                : kept || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
+        boolean isLogged = kept || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
+        boolean writes = isControl(text) ? text.control().isBegin() : isLogged;
         if (live.lock() == null && (writes || live.isParked())) {
             if (concurrent && !kept && !statements.needsLock && canShare(statement, text, live.transcript())) {
                 runWithoutLock(statements, text, deadline);
@@ -216,14 +215,18 @@ final class RequestRunner {
 
     /** Whether a statement, and all before it, are cheap to repeat. */
     private static boolean canShare(Statement statement, SqlText text, Transcript transcript) {
-        boolean changesRows = text.head().countsRows() && !text.head().changesSchema()
-                || FeedPragma.of(text.head()) == FeedPragma.CONSUMED;
-        return (text.kind() == Kind.WRITE
-                        ? changesRows
-                        : text.kind() != Kind.TEMPORARY && !text.control().isBegin())
+        return isRepeatable(text)
                 && transcript.isRepeatable()
                 && !transcript.isExpensive()
                 && !Transcript.isLarge(statement);
+    }
+
+    private static boolean isRepeatable(SqlText text) {
+        if (text.kind() != Kind.WRITE) {
+            return text.kind() != Kind.TEMPORARY && !text.control().isBegin();
+        }
+        boolean changesOnlyRows = text.head().countsRows() && !text.head().changesSchema();
+        return changesOnlyRows || FeedPragma.of(text.head()) == FeedPragma.CONSUMED;
     }
 
     /** Runs the next statement of a concurrent transaction, unless it turns out to need the write lock. */
@@ -266,7 +269,7 @@ final class RequestRunner {
         Runnable endTiming = leader.stats().timeSharedRequest();
         try {
             leader.writer()
-                    .run(live, (connection, transcript) -> runShared(statements, connection, transcript), deadline);
+                    .run(live, (connection, transcript) -> runResumed(statements, connection, transcript), deadline);
             live.checkSize();
         } finally {
             endTiming.run();
@@ -274,8 +277,8 @@ final class RequestRunner {
         }
     }
 
-    /** Runs on the shared writer's thread, up to the first statement that needs the write lock. */
-    private static void runShared(Statements statements, TransactionConnection connection, Transcript transcript)
+    /** Runs statements during the transaction's turn on the shared writer, up to the first statement that needs the write lock. */
+    private static void runResumed(Statements statements, TransactionConnection connection, Transcript transcript)
             throws SQLException, TransactionLost {
         WorkLimit limit = new WorkLimit(MAX_SHARED_WORK);
         connection.stopWhen(limit);

@@ -281,8 +281,7 @@ final class ServedTransaction {
 
     /** Describes the transaction for operators. */
     Transaction describe(UUID id, TransactionStats.@Nullable Holder holder) {
-        State busy = runner.isWaiting() ? State.WAITING : State.RUNNING;
-        State state = committing ? State.COMMITTING : running == null ? State.IDLE : busy;
+        State state = state();
         long idleSinceNanos = usedNanos;
         long now = leader.time().nanoTime();
         return new Transaction(
@@ -295,6 +294,15 @@ final class ServedTransaction {
                 (now - startNanos) / 1_000_000,
                 state == State.IDLE ? (now - idleSinceNanos) / 1_000_000 : 0,
                 holder != null && holder.live() == live ? holder.heldMillis() : null);
+    }
+
+    private State state() {
+        if (committing) {
+            return State.COMMITTING;
+        } else if (running == null) {
+            return State.IDLE;
+        }
+        return runner.isWaiting() ? State.WAITING : State.RUNNING;
     }
 
     /** When its last request came or was answered. */

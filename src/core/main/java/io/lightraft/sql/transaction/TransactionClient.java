@@ -135,7 +135,8 @@ public final class TransactionClient implements TransactionEnvironment {
                 NodeId leader = leader();
                 boolean gone = leader == null ? withoutLeader.hasPassed() : !leader.equals(host);
                 // A former leader still answers CLOSE.
-                if (gone && request.kind() != TransactionRequest.Kind.CLOSE || deadline.hasPassed()) {
+                boolean mayStillAnswer = !gone || request.kind() == TransactionRequest.Kind.CLOSE;
+                if (!mayStillAnswer || deadline.hasPassed()) {
                     throw new IOException("node " + host + " did not answer", e);
                 }
             } catch (ExecutionException e) {

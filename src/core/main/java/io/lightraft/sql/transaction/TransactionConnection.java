@@ -180,7 +180,7 @@ final class TransactionConnection {
 
     /** Checks a write against the transaction's schema. Returns why it is refused, or null if it may run. */
     @Nullable
-    String complaint(String sql) throws SQLException {
+    String violation(String sql) throws SQLException {
         if (inserts == null) { // it has changed the schema, and may do so again or undo it
             ordinaryTables.clear();
         }

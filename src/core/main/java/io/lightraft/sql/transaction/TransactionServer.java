@@ -324,11 +324,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         Set<NodeId> gone = open.values().stream().anyMatch(ServedTransaction::holdsOthersUp) ? unreachable() : Set.of();
         open.forEach((name, served) -> {
             try {
-                String reason = fillsDisk && served.isWorking()
-                        ? "it would have filled the leader's disk"
-                        : served.holdsOthersUp() && gone.contains(served.origin)
-                                ? "the node that its client uses became unreachable while other writers were waiting"
-                                : served.overdue(now, limits, machine.writeGate()::isAwaited);
+                String reason = reasonToEnd(served, now, fillsDisk, gone);
                 if (reason != null) {
                     served.live.close(reason);
                 }
@@ -347,6 +343,15 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
         connections.shrink();
         machine.writeGate().setBlocker(WriteBlockers.find(open, watchdog, now));
+    }
+
+    private @Nullable String reasonToEnd(ServedTransaction served, long nowNanos, boolean fillsDisk, Set<NodeId> gone) {
+        if (fillsDisk && served.isWorking()) {
+            return "it would have filled the leader's disk";
+        } else if (served.holdsOthersUp() && gone.contains(served.origin)) {
+            return "the node that its client uses became unreachable while other writers were waiting";
+        }
+        return served.overdue(nowNanos, limits, machine.writeGate()::isAwaited);
     }
 
     /** A forgotten transaction is never appended; its session's node relies on that. */

@@ -62,7 +62,8 @@ public final class TransactionStats {
         boolean wasLocked = holder() != null;
         return () -> {
             Holder last = lastHolder;
-            if (wasLocked || last != null && last.sinceNanos - startNanos > 0) {
+            boolean wasLockedSince = last != null && last.sinceNanos - startNanos > 0;
+            if (wasLocked || wasLockedSince) {
                 lockWaits.add(System.nanoTime() - startNanos);
             }
         };

@@ -179,9 +179,9 @@ final class Transcript {
     StatementResult write(TransactionConnection connection, Statement statement, SqlText text, boolean hasLock)
             throws SQLException, TransactionLost {
         SqlHead head = text.head();
-        String complaint = ShadowTables.isSuspect(head) ? connection.complaint(statement.sql()) : null;
-        if (complaint != null) {
-            return new StatementResult.Failed(SqlErrors.REFUSED, complaint);
+        String violation = ShadowTables.isSuspect(head) ? connection.violation(statement.sql()) : null;
+        if (violation != null) {
+            return new StatementResult.Failed(SqlErrors.REFUSED, violation);
         }
         if (head.changesSchema()) {
             connection.willChangeSchema();

@@ -50,6 +50,9 @@ public record ClusterAddress(
     /** Describes the cluster without the credentials, so that it is safe to show. */
     @Override
     public String toString() {
-        return local != null ? "this process" : hosts + (tls == null ? "" : " with TLS");
+        if (local != null) {
+            return "this process";
+        }
+        return hosts + (tls == null ? "" : " with TLS");
     }
 }

@@ -117,15 +117,15 @@ final class JsonReply extends ReplyReader {
                 default -> json.value();
             }
         }
-        return value == null
-                ? null
-                : switch (type) {
-                    case "integer" -> Long.valueOf(value.toString());
-                    case "float" ->
-                        value instanceof Number number ? number.doubleValue() : Double.valueOf(value.toString());
-                    case "blob" -> Base64.getDecoder().decode(value.toString());
-                    default -> value.toString();
-                };
+        if (value == null) {
+            return null;
+        }
+        return switch (type) {
+            case "integer" -> Long.valueOf(value.toString());
+            case "float" -> value instanceof Number number ? number.doubleValue() : Double.valueOf(value.toString());
+            case "blob" -> Base64.getDecoder().decode(value.toString());
+            default -> value.toString();
+        };
     }
 
     private static Object valueOr(@Nullable Object value, Object otherwise) {

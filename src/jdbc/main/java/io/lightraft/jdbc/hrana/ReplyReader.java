@@ -46,8 +46,12 @@ public abstract class ReplyReader {
     public static long bytesOf(@Nullable Object[] row) {
         long bytes = 0;
         for (Object value : row) {
-            bytes += BYTES_OF_VALUE
-                    + (value instanceof String text ? text.length() : value instanceof byte[] blob ? blob.length : 0);
+            bytes += BYTES_OF_VALUE;
+            if (value instanceof String text) {
+                bytes += text.length();
+            } else if (value instanceof byte[] blob) {
+                bytes += blob.length;
+            }
         }
         return bytes;
     }

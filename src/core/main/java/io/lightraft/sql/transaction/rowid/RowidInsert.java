@@ -34,7 +34,8 @@ final class RowidInsert {
         List<InsertText.Value> values = text.values();
         List<String> listed = text.columns();
         boolean defaults = text.oneRow() && values.isEmpty();
-        List<String> columns = listed != null ? listed : defaults ? List.of() : table.columns();
+        List<String> implied = defaults ? List.of() : table.columns();
+        List<String> columns = listed != null ? listed : implied;
         int[] rowids = IntStream.range(0, columns.size())
                 .filter(i -> table.rowidNames().contains(columns.get(i)))
                 .toArray();

@@ -46,7 +46,8 @@ public final class TransactionRowids {
         long last = inserts.lastRowid(insert.table());
         Long reserved = owner.highestOfOthers(insert.table().name());
         long after = reserved == null ? last : Math.max(last, reserved);
-        if (hasLock && after == last || after >= Long.MAX_VALUE - 1) {
+        boolean sqliteMayChoose = hasLock && after == last;
+        if (sqliteMayChoose || after >= Long.MAX_VALUE - 1) {
             return null;
         }
         return new Choice(insert.with(statement, after + 1), insert.table().name(), after + 1);
