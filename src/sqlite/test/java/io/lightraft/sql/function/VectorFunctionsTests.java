@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
-/** The expected answers are those that libSQL 0.5.29 gives, except for the messages about a blob's length. */
+/**
+ * The expected answers come from running these inputs in libSQL 0.5.29. Two things differ from it: the messages about a
+ * blob's length, and that a negative zero keeps its sign as text.
+ */
 class VectorFunctionsTests {
 
     private Connection connection;
@@ -49,17 +52,45 @@ class VectorFunctionsTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            vector_extract(vector('[]'))                                    | []
-            vector_extract(vector(x''))                                     | []
-            vector_extract(vector(' [8 ,-4,  0.5 ] '))                      | [8,-4,0.5]
-            vector_extract(vector('[7300000000000]'))                       | [7.3e+12]
-            hex(vector('[2.718281828459045235360287]'))                     | 54F82D40
-            hex(vector32('[2.718281828459045235360287]'))                   | 54F82D40
-            hex(vector64('[2.718281828459045235360287]'))                   | 6957148B0ABF054002
-            vector_extract(x'54F82D40')                                     | [2.71828]
-            vector_extract(x'6957148B0ABF054002')                           | [2.71828]
+            vector32   | [ ]                              | []                         | ''
+            vector32   | [ -40.0 , 98.6,0.0625 ]          | [-40,98.6,0.0625]          | 000020C23333C5420000803D
+            vector32   | [6.02214076e23,-1.602176634e-19] | [6.02214e+23,-1.60218e-19] | 2E0CFF66D1263DA0
+            vector32   | [-2e-60,0,4e70]                  | [-0,0,Inf]                 | 00000080000000000000807F
+            vector64   | [ ]                              | []                         | 02
+            vector64   | [ -40.0 , 98.6,0.0625 ]          | [-40,98.6,0.0625]          | 00000000000044C06666666666A65840000000000000B03F02
+            vector64   | [6.02214076e23,-1.602176634e-19] | [6.02214e+23,-1.60218e-19] | 17C557CA85E1DF4453160C29DAA407BC02
+            vector64   | [-2e-60,0,4e70]                  | [-2e-60,0,4e+70]           | 26A6ACAA04B689B300000000000000003DC7DDD6BA2E974E02
+            vector16   | [ ]                              | []                         | 05
+            vector16   | [ -40.0 , 98.6,0.0625 ]          | [-40,98.625,0.0625]        | 00D12A56002C05
+            vector16   | [6.02214076e23,-1.602176634e-19] | [Inf,-0]                   | 007C008005
+            vector16   | [-2e-60,0,4e70]                  | [-0,0,Inf]                 | 00800000007C05
+            vectorb16  | [ ]                              | []                         | 06
+            vectorb16  | [ -40.0 , 98.6,0.0625 ]          | [-40,98.5,0.0625]          | 20C2C542803D06
+            vectorb16  | [6.02214076e23,-1.602176634e-19] | [6.02102e+23,-1.60089e-19] | FF663DA006
+            vectorb16  | [-2e-60,0,4e70]                  | [-0,0,Inf]                 | 00800000807F06
+            vector8    | [ ]                              | []                         | 0000000000000000000004
+            vector8    | [ -40.0 , 98.6,0.0625 ]          | [-40,98.6,0.22118]         | 00FF4A00BF240B3F000020C2000104
+            vector8    | [6.02214076e23,-1.602176634e-19] | [6.02214e+23,-1.60218e-19] | FF0000001D060063D1263DA0000204
+            vector1bit | [ ]                              | []                         | 001003
+            vector1bit | [ -40.0 , 98.6,0.0625 ]          | [-1,1,1]                   | 060D03
+            vector1bit | [6.02214076e23,-1.602176634e-19] | [1,-1]                     | 010E03
+            vector1bit | [-2e-60,0,4e70]                  | [-1,-1,1]                  | 040D03
+            """)
+    void storeAndReadEachFormat(String function, String given, String read, String hex) throws SQLException {
+        assertThat(first("hex(" + function + "(?))", given)).isEqualTo(hex);
+        assertThat(first("vector_extract(unhex(?))", hex)).isEqualTo(read);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hex(vector('[ -40.0 , 98.6,0.0625 ]'))                          | 000020C23333C5420000803D
+            hex(vector32(vector64('[9.80665,-3e55]')))                      | 0AE81C41000080FF
+            hex(vector64(vector32('[9.80665,-3e55]')))                      | 00000040019D2340000000000000F0FF02
+            hex(vector1bit(vector64('[5e-70,-8,0]')))                       | 010D03
+            hex(vector1bit('[5e-70,-8,0]'))                                 | 000D03
+            vector_extract(x'0000C8420000A0BE')                             | [100,-0.3125]
+            vector_extract(zeroblob(0))                                     | []
             vector_extract(vector(x'0000C8420000A0BE01'))                   | [100,-0.3125]
-            hex(vector64(vector32('[]')))                                   | 02
             hex(vector32(vector64('[3e-7,-2e-60,-4e70,6e12,0.375]')))       | B00FA13400000080000080FF7C9FAE540000C03E
             vector_extract(vector64('[3e-7,-2e-60,-4e70,6e12,0.375]'))      | [3e-07,-2e-60,-4e+70,6e+12,0.375]
             hex(vector1bit('[3e-7,2e-60,-4e70,6e12,0]'))                    | 090B03
@@ -74,7 +105,7 @@ class VectorFunctionsTests {
             vector_extract(vector8('[4.5,-18,0.7,26,3.1,-9]'))              | [4.43137,-18,0.635294,26,3.05098,-9.02745]
             hex(vector8(vector1bit('[6,-1,-8,2]')))                         | FF0000FF8180003C000080BF000004
             """)
-    void giveAndTakeTheFormatsOfLibsql(String expression, String wanted) throws SQLException {
+    void convertAndRoundAsLibsqlDoes(String expression, String wanted) throws SQLException {
         assertThat(first(expression)).isEqualTo(wanted);
     }
 
@@ -115,7 +146,7 @@ class VectorFunctionsTests {
             vector(0.25)                                                 | vector: unexpected value type: got FLOAT, expected TEXT or BLOB
             vector(42)                                                   | vector: unexpected value type: got INTEGER, expected TEXT or BLOB
             vector(NULL)                                                 | vector: unexpected value type: got NULL, expected TEXT or BLOB
-            vector('')                                                   | vector: must start with '['
+            vector('  ')                                                 | vector: must start with '['
             vector('north')                                              | vector: must start with '['
             vector('[6,7] 8')                                            | vector: non-space symbols after closing ']' are forbidden
             vector('[[6,7]')                                             | vector: invalid float at position 0: '[6'
@@ -131,7 +162,7 @@ class VectorFunctionsTests {
             vector(x'03')                                                | vector: a blob of 1 bytes can't be a float1bit vector
             vector(x'0102030404')                                        | vector: a blob of 5 bytes can't be a float8 vector
             """)
-    void complainAsLibsqlDoes(String expression, String message) {
+    void failAsLibsqlDoes(String expression, String message) {
         assertThatThrownBy(() -> first(expression)).hasMessageContaining("(" + message + ")");
     }
 
