@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs {@code BEGIN READONLY} transactions. Each holds a local reader, with one snapshot, from its first statement to
@@ -35,16 +34,16 @@ final class ReadOnlyTransactions {
     }
 
     /**
-     * Runs statements of an open transaction.
-     *
-     * @return null if they were run; otherwise why the transaction is over, in which case nothing was run
+     * Runs statements of an open transaction. If it has expired, none is run, and the transaction is ended and gets a
+     * {@link OpenTransaction#failure}.
      */
-    @Nullable
-    String run(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
+    void run(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         ReadConnection reader = open.reader == null ? borrowReader(call, open) : open.reader;
         if (!reader.lease.renew(call.work())) {
-            return reader.lease.whyEnded();
+            open.failure = reader.lease.whyEnded();
+            end(open);
+            return;
         }
         session.setCanceller(reader.lease::expire);
         try {
@@ -65,7 +64,6 @@ final class ReadOnlyTransactions {
             session.setCanceller(null);
             reader.lease.markIdle(idle);
         }
-        return null;
     }
 
     /** Whether a transaction runs on this node. The first call decides, and reserves one of the readers for it. */

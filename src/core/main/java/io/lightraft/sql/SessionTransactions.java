@@ -113,9 +113,8 @@ final class SessionTransactions {
             throw new IllegalStateException("no transaction is open");
         }
         if (open.failure == null && readOnly.tryRunLocally(open)) {
-            open.failure = readOnly.run(call, open, step, answers);
+            readOnly.run(call, open, step, answers);
             if (open.failure != null) {
-                readOnly.end(open);
                 answers.failed(SqlErrors.NOT_DONE, ROLLED_BACK + open.failure + AGAIN);
             }
         } else if (open.failure == null) {
