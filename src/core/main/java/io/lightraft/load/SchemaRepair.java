@@ -64,7 +64,7 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
         boolean isOnOwnTable = object.type() != SchemaObject.Type.VIEW && isReserved(object.table());
         if (namesReserved(name, object.sql()) && !isOnOwnTable) {
             leaveOut(type, name, "it refers to Lightraft's own tables");
-        } else if (hasVirtualTables && ShadowTables.complaint(connection, object.sql()) != null) {
+        } else if (hasVirtualTables && ShadowTables.violation(connection, object.sql()) != null) {
             leaveOut(type, name, "it modifies a shadow table of a virtual table");
         } else if (object.type() != SchemaObject.Type.INDEX) {
             checkWhatItReads(type, name, SqlText.parse(object.sql()));

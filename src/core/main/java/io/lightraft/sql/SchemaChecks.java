@@ -133,7 +133,7 @@ final class SchemaChecks {
         String sql = statement.statement().sql();
         return readers.read(
                         call,
-                        reader -> Optional.ofNullable(ShadowTables.complaint(reader.connection, sql, head, ordinary)))
+                        reader -> Optional.ofNullable(ShadowTables.violation(reader.connection, sql, head, ordinary)))
                 .orElse(null);
     }
 }

@@ -184,7 +184,7 @@ final class TransactionConnection {
         if (inserts == null) { // it has changed the schema, and may do so again or undo it
             ordinaryTables.clear();
         }
-        return ShadowTables.complaint(writer.connection(), sql, SqlHead.of(sql), ordinaryTables);
+        return ShadowTables.violation(writer.connection(), sql, SqlHead.of(sql), ordinaryTables);
     }
 
     /** Notes that what the connection knows of the schema will be no good any more, nor for the next transaction. */

@@ -70,7 +70,7 @@ final class SchemaChanges {
             return null;
         }
         SqlHead own = writer.cache().get(sql).head(); // this may be only a step of the client's statement
-        return refusal(ShadowTables.complaint(writer.connection(), sql, own, traits.ordinaryTables()));
+        return refusal(ShadowTables.violation(writer.connection(), sql, own, traits.ordinaryTables()));
     }
 
     /**
@@ -142,11 +142,11 @@ final class SchemaChanges {
         }
         List<Token> tokens = SqlLexer.tokens(sql);
         if (creates && tokens.get(1).isWord("VIRTUAL")) {
-            return refusal(ShadowTables.complaintOfNew(writer.connection(), table));
+            return refusal(ShadowTables.violationOfNew(writer.connection(), table));
         }
         if (!creates) {
             String last = tokens.get(tokens.size() - 1).text(); // the new name, if it was renamed
-            return refusal(ShadowTables.complaintOfNew(writer.connection(), last));
+            return refusal(ShadowTables.violationOfNew(writer.connection(), last));
         }
         numberColumns(sql, table, head.temporary() ? "temp" : "main");
         return null;

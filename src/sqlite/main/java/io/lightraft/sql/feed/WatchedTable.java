@@ -83,7 +83,7 @@ final class WatchedTable {
         String write = "DELETE FROM main." + Token.quoted(table.name());
         return table.isStoredTable()
                 && !AsciiCase.lower(table.name()).startsWith("sqlite_")
-                && ShadowTables.complaint(connection, write, SqlHead.of(write), new HashSet<>()) == null;
+                && ShadowTables.violation(connection, write, SqlHead.of(write), new HashSet<>()) == null;
     }
 
     private WatchedTable(String name, TableDefinition definition, Rules rules) {

@@ -102,7 +102,7 @@ public final class LargestRowid {
     public String after() {
         Watch ended = watch;
         watch = null;
-        return ended == null ? null : ended.complaint();
+        return ended == null ? null : ended.violation();
     }
 
     static String cantBeUsedIn(String table) {
@@ -206,7 +206,7 @@ public final class LargestRowid {
         }
 
         @Nullable
-        String complaint() {
+        String violation() {
             if (systemTable != null) {
                 return "a rowid above " + Rowids.MAX_IN_SYSTEM_TABLES + " can't be used in table \"" + systemTable
                         + "\": SQLite might then pick rowids at random, differently on each node; use a smaller one";

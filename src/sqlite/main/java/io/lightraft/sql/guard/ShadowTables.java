@@ -43,23 +43,23 @@ public final class ShadowTables {
     }
 
     /**
-     * Checks a statement like {@link #complaint(Connection, String)}, but looks each table up only once.
+     * Checks a statement like {@link #violation(Connection, String)}, but looks each table up only once.
      *
      * @param ordinary the tables known not to be shadow tables, to which this adds. Clear it when the schema changes
      */
-    public static @Nullable String complaint(Connection connection, String sql, SqlHead head, Set<String> ordinary)
+    public static @Nullable String violation(Connection connection, String sql, SqlHead head, Set<String> ordinary)
             throws SQLException {
         if (!needsCheck(head, ordinary)) {
             return null;
         }
-        String complaint = complaint(connection, sql, head);
-        if (complaint == null && !head.changesSchema()) {
+        String violation = violation(connection, sql, head);
+        if (violation == null && !head.changesSchema()) {
             ordinary.add(head.table());
         }
-        return complaint;
+        return violation;
     }
 
-    /** Whether {@link #complaint(Connection, String, SqlHead, Set)} would have to ask SQLite. */
+    /** Whether {@link #violation(Connection, String, SqlHead, Set)} would have to ask SQLite. */
     public static boolean needsCheck(SqlHead head, Set<String> ordinary) {
         return isSuspect(head) && (head.changesSchema() || !ordinary.contains(head.table()));
     }
@@ -67,11 +67,11 @@ public final class ShadowTables {
     /**
      * Checks a statement that is about to write. Returns an error message if it touches a shadow table, or else null.
      */
-    public static @Nullable String complaint(Connection connection, String sql) throws SQLException {
-        return complaint(connection, sql, SqlHead.of(sql));
+    public static @Nullable String violation(Connection connection, String sql) throws SQLException {
+        return violation(connection, sql, SqlHead.of(sql));
     }
 
-    private static @Nullable String complaint(Connection connection, String sql, SqlHead head) throws SQLException {
+    private static @Nullable String violation(Connection connection, String sql, SqlHead head) throws SQLException {
         if (!isSuspect(head)) {
             return null;
         }
@@ -97,7 +97,7 @@ public final class ShadowTables {
      *
      * @return an error message if an existing index or trigger touches its shadow tables, or else null
      */
-    public static @Nullable String complaintOfNew(Connection connection, String table) throws SQLException {
+    public static @Nullable String violationOfNew(Connection connection, String table) throws SQLException {
         Set<String> shadows = names(connection);
         shadows.removeIf(name -> !name.regionMatches(true, 0, table + "_", 0, table.length() + 1));
         if (shadows.isEmpty()) {
