@@ -55,12 +55,13 @@ class BackupConfiguration {
                         Duration.ofDays(config.keepDays()),
                         cluster.initialLimits()),
                 place(config),
-                cluster.name(),
-                node.id(),
-                replica,
-                stateMachine,
-                durableLog,
-                (peer, json, timeout) -> transport.call(peer, ContinuousBackup.REPORT_PATH, json, timeout),
+                new ContinuousBackup.Node(
+                        cluster.name(),
+                        node.id(),
+                        replica,
+                        stateMachine,
+                        durableLog,
+                        (peer, json, timeout) -> transport.call(peer, ContinuousBackup.REPORT_PATH, json, timeout)),
                 cluster.driver().snapshots(node.index()),
                 cluster.driver().restored(node.index()));
     }

@@ -76,7 +76,8 @@ class HttpConfiguration {
             ClientWatch clients,
             NodeClient nodes,
             Login login) {
-        return new HranaApi(node.id(), database, status, replicator::leadership, bodies, clients, nodes, login);
+        return new HranaApi(
+                new HranaApi.Node(node.id(), status, replicator::leadership), database, bodies, clients, nodes, login);
     }
 
     @Bean

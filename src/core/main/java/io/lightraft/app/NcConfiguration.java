@@ -38,8 +38,10 @@ class NcConfiguration {
             throws IOException {
         Limits limits = cluster.limits();
         return new QueryListener(
-                node.client().host(),
-                node.client().port(),
+                new QueryListener.Binding(
+                        node.client().host(),
+                        node.client().port(),
+                        clientTls == null ? null : clientTls.context().getSocketFactory()),
                 database,
                 memory,
                 replica::status,
@@ -49,7 +51,6 @@ class NcConfiguration {
                         CLIENT_WRITE_TIMEOUT_MILLIS,
                         limits.timeoutMs(),
                         SHUTDOWN_GRACE_MILLIS),
-                login,
-                clientTls == null ? null : clientTls.context().getSocketFactory());
+                login);
     }
 }

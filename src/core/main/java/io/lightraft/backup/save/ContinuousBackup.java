@@ -87,33 +87,27 @@ public final class ContinuousBackup implements AutoCloseable {
     /** Set when this node is stopping and will save the rest of the log, even if another node leads by then. */
     private volatile boolean savesLast;
 
+    /** The node whose log and database are saved. */
+    public record Node(
+            String cluster, NodeId id, Replica<?> replica, SqliteStateMachine state, DurableLog log, PeerCalls peers) {}
+
     /**
      * Creates a node's part in the backup; {@link #start} starts it.
      *
      * @param directory where copies of the database are made; emptied when the node starts
      * @param restored the file that {@code restore --node} leaves; it need not exist
      */
-    public ContinuousBackup(
-            BackupOptions options,
-            Place place,
-            String cluster,
-            NodeId nodeId,
-            Replica<?> replica,
-            SqliteStateMachine state,
-            DurableLog durableLog,
-            PeerCalls peers,
-            Path directory,
-            Path restored) {
-        this.replica = replica;
-        this.state = state;
+    public ContinuousBackup(BackupOptions options, Place place, Node node, Path directory, Path restored) {
+        this.replica = node.replica();
+        this.state = node.state();
         this.place = place;
-        this.nodeId = nodeId;
-        this.peers = peers;
+        this.nodeId = node.id();
+        this.peers = node.peers();
         this.disk = directory;
-        this.log = new NodeLog(replica, durableLog, state);
+        this.log = new NodeLog(replica, node.log(), state);
         this.firstApplied = replica.appliedIndex();
         this.copies = new CopyDispatcher(nodeId);
-        Supplier<BackupOrigin> origin = () -> BackupOrigin.here(cluster, state.lineage());
+        Supplier<BackupOrigin> origin = () -> BackupOrigin.here(node.cluster(), state.lineage());
         this.maker = new CopyMaker(
                 new CopyMaker.Source(state, state.file(), log, replica::quarantine, origin),
                 place,

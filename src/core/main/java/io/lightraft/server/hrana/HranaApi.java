@@ -23,24 +23,23 @@ public final class HranaApi implements AutoCloseable {
     private final List<Route> routes;
 
     /**
+     * This node, and its view of the cluster.
+     *
+     * @param leadership called after every transaction, so unlike {@code status} it must be cheap
+     */
+    public record Node(NodeId id, Supplier<ReplicaStatus> status, Supplier<Leadership> leadership) {}
+
+    /**
      * Creates the routes of a node.
      *
-     * @param node the index of this node
-     * @param leadership called after every transaction, so unlike {@code status} it must be cheap
      * @param nodes forwards requests whose streams are on other nodes
      */
     public HranaApi(
-            NodeId node,
-            SqlEngine engine,
-            Supplier<ReplicaStatus> status,
-            Supplier<Leadership> leadership,
-            BodyReader bodies,
-            ClientWatch clients,
-            NodeClient nodes,
-            Login login) {
-        streams = new ClientStreams(engine, node);
-        frames = new FrameEndpoint(streams, status, leadership, bodies, clients, login);
-        StreamForwarding forwarding = new StreamForwarding(status, nodes, clients);
+            Node node, SqlEngine engine, BodyReader bodies, ClientWatch clients, NodeClient nodes, Login login) {
+        Supplier<Leadership> leadership = node.leadership();
+        streams = new ClientStreams(engine, node.id());
+        frames = new FrameEndpoint(streams, node.status(), leadership, bodies, clients, login);
+        StreamForwarding forwarding = new StreamForwarding(node.status(), nodes, clients);
         Function<StreamHandler.Replies, HttpRequestHandler> handler =
                 replies -> new StreamHandler(replies, streams, forwarding, bodies, clients);
         HttpRequestHandler pipeline =

@@ -57,30 +57,34 @@ public final class QueryListener {
     private @Nullable Thread acceptor;
 
     /**
-     * Creates the listener. It doesn't listen until {@link #start}.
+     * Where to listen.
      *
-     * @param bindPort 0 for any free port; see {@link #port}
-     * @param status must know the node's id when {@link #start} is called
+     * @param port 0 for any free port; see {@link QueryListener#port}
      * @param tls encrypts the sessions; null for plain TCP
      */
+    public record Binding(String host, int port, @Nullable SSLSocketFactory tls) {}
+
+    /**
+     * Creates the listener. It doesn't listen until {@link #start}.
+     *
+     * @param status must know the node's id when {@link #start} is called
+     */
     public QueryListener(
-            String bindAddress,
-            int bindPort,
+            Binding binding,
             SqlEngine engine,
             RequestMemory memory,
             Supplier<ReplicaStatus> status,
             QueryListenerOptions options,
-            Login login,
-            @Nullable SSLSocketFactory tls)
+            Login login)
             throws IOException {
-        this.bindAddress = bindAddress;
-        this.bindPort = bindPort;
+        this.bindAddress = binding.host();
+        this.bindPort = binding.port();
         this.engine = engine;
         this.memory = memory;
         this.status = status;
         this.options = options;
         this.login = login;
-        this.tls = tls;
+        this.tls = binding.tls();
         this.server = new ServerSocket();
     }
 

@@ -45,10 +45,8 @@ class CrowdedNodeTests {
         try (SingleNode node = new SingleNode(directory, 4);
                 ClientWatch clients = new ClientWatch(WAITING);
                 HranaApi hrana = new HranaApi(
-                        NodeId.of(0),
+                        new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN),
                         node.database,
-                        status,
-                        () -> Leadership.UNKNOWN,
                         bodies,
                         clients,
                         new NodeClient(null),

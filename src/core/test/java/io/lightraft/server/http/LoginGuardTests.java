@@ -53,10 +53,8 @@ class LoginGuardTests extends HttpApiTestBase {
         }
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), status);
         hrana = new HranaApi(
-                NodeId.of(0),
+                new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN),
                 node.database,
-                status,
-                () -> Leadership.UNKNOWN,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,
                 new NodeClient(null),

@@ -56,10 +56,8 @@ class StreamForwardingTests {
         hungUp = CompletableFuture.runAsync(this::answerHalf);
         reachable(true);
         HranaApi hrana = new HranaApi(
-                NodeId.of(0),
+                new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN),
                 node.database,
-                status,
-                () -> Leadership.UNKNOWN,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,
                 new NodeClient(null),

@@ -105,8 +105,13 @@ public abstract class ListenerTestSupport {
     }
 
     QueryListener listen(QueryListenerOptions options, Login login, @Nullable SSLSocketFactory tls) throws IOException {
-        QueryListener listener =
-                new QueryListener("127.0.0.1", 0, engine, RequestMemory.ofHeap(1), () -> STATUS, options, login, tls);
+        QueryListener listener = new QueryListener(
+                new QueryListener.Binding("127.0.0.1", 0, tls),
+                engine,
+                RequestMemory.ofHeap(1),
+                () -> STATUS,
+                options,
+                login);
         listeners.add(listener);
         listener.start();
         return listener;

@@ -60,8 +60,9 @@ public final class PeerLink {
             LongSupplier epochs) {
         this.peer = peer;
         this.handler = handler;
+        StreamSender.Shared shared = new StreamSender.Shared(config, client, codec, handler, epochs);
         for (Lane lane : Lane.values()) {
-            senders.put(lane, new StreamSender(config, this, lane, client, codec, handler, epochs));
+            senders.put(lane, new StreamSender(shared, this, lane));
             heardAt.put(lane, new AtomicLong(System.nanoTime()));
         }
     }

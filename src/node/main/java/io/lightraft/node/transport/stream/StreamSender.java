@@ -61,22 +61,19 @@ final class StreamSender {
     /** The failure reasons that were logged since the last open stream. It is a set, as reasons may alternate. */
     private final Set<String> reported = new HashSet<>();
 
-    StreamSender(
-            TransportConfig config,
-            PeerLink link,
-            Lane lane,
-            OkHttpClient client,
-            FrameCodec codec,
-            FrameHandler handler,
-            LongSupplier epochs) {
-        this.config = config;
+    /** What the senders of all lanes share. */
+    record Shared(
+            TransportConfig config, OkHttpClient client, FrameCodec codec, FrameHandler handler, LongSupplier epochs) {}
+
+    StreamSender(Shared shared, PeerLink link, Lane lane) {
+        this.config = shared.config();
         this.link = link;
         this.lane = lane;
-        this.client = client;
-        this.handler = handler;
-        this.epochs = epochs;
+        this.client = shared.client();
+        this.handler = shared.handler();
+        this.epochs = shared.epochs();
         this.queue = new FrameQueue(config.maxQueuedFrames(), config.maxQueuedBytes());
-        this.body = new StreamBody(config, codec, handler, queue, link, lane, this::accepted);
+        this.body = new StreamBody(config, shared.codec(), handler, queue, link, lane, this::accepted);
         this.thread = new Thread(
                 this::run, "n" + config.nodeId() + "-send-" + link.peer().nodeId() + "-" + lane.label());
         this.thread.setDaemon(true);
@@ -256,7 +253,8 @@ final class StreamSender {
         queue.clear();
         failures++;
         if (isNew(failure.reason())) {
-            if (failure.refused() && (lane == Lane.CONTROL || failure.status() != PeerRefusedException.NOT_A_MEMBER)) {
+            boolean repeatsControlLane = lane != Lane.CONTROL && failure.status() == PeerRefusedException.NOT_A_MEMBER;
+            if (failure.refused() && !repeatsControlLane) {
                 log.warn(
                         "Node {} refused the Raft stream ({}): {}",
                         link.peer().nodeId(),
