@@ -92,8 +92,8 @@ public final class PeerLink {
     }
 
     void delivered(Frame frame) {
-        if (frame instanceof Frame.Proposals
-                || frame instanceof Frame.Raft raft && raft.message() instanceof Message.ReadIndex) {
+        boolean isRead = frame instanceof Frame.Raft raft && raft.message() instanceof Message.ReadIndex;
+        if (frame instanceof Frame.Proposals || isRead) {
             asked();
         }
     }
