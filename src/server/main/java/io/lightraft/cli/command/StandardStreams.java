@@ -1,6 +1,9 @@
 package io.lightraft.cli.command;
 
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.Writer;
@@ -11,13 +14,20 @@ import java.util.List;
 import org.jline.terminal.spi.SystemStream;
 import org.jline.terminal.spi.TerminalProvider;
 
-/** The streams that commands print to. A terminal gets no control characters from data; a file or pipe gets each byte. */
+/** The streams of commands. A terminal gets no control characters from data; a file or pipe gets each byte. */
 public final class StandardStreams {
+
+    private static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
     private static final int OUTPUT = 1;
     private static final int ERRORS = 2;
 
     private StandardStreams() {}
+
+    /** After each read, {@code System.in} asks how much more is available. A pipe into Wine answers with an error. */
+    public static InputStream input() {
+        return IS_WINDOWS ? new FileInputStream(FileDescriptor.in) : System.in;
+    }
 
     public static PrintStream output() {
         return isTerminal(OUTPUT) ? new TerminalStream(terminal(OUTPUT, System.out), false) : System.out;
@@ -28,7 +38,7 @@ public final class StandardStreams {
     }
 
     private static Writer terminal(int number, PrintStream stream) {
-        return System.getProperty("os.name").startsWith("Windows")
+        return IS_WINDOWS
                 ? WindowsConsole.writer(number == ERRORS)
                 : new OutputStreamWriter(stream, StandardCharsets.UTF_8);
     }

@@ -1,6 +1,7 @@
 package io.lightraft.cli.remote;
 
 import io.lightraft.backup.dump.DatabaseSnapshot;
+import io.lightraft.cli.command.StandardStreams;
 import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeResponse;
 import io.lightraft.jdbc.hrana.ServerError;
@@ -200,7 +201,7 @@ public final class ImportCommand extends FileCommand {
         url.append("?progress");
         options.forEach((name, value) -> url.append(parameter(name, value)));
         if (file.toString().equals(STANDARD_INPUT)) {
-            return upload(node, url, System.in, -1, progress);
+            return upload(node, url, StandardStreams.input(), -1, progress);
         } else if (Files.isDirectory(file)) {
             throw new IOException(file + " is a directory");
         } else if (!Files.isRegularFile(file)) {

@@ -2,6 +2,7 @@ package io.lightraft.cli.shell;
 
 import io.lightraft.app.config.StartupException;
 import io.lightraft.cli.command.ExitCode;
+import io.lightraft.cli.command.StandardStreams;
 import io.lightraft.cli.command.TerminalStream;
 import io.lightraft.cli.remote.RemoteCommand;
 import io.lightraft.server.format.OutputMode;
@@ -134,7 +135,7 @@ public final class SqlCommand extends RemoteCommand {
         QueryShell shell = client.shell();
         shell.stopAtFirstError();
         if (texts.isEmpty()) {
-            client.run(System.in);
+            client.run(StandardStreams.input());
         }
         try (StatementReader reader = ClientShell.reader(shell)) {
             for (String text : texts) {
