@@ -121,8 +121,9 @@ record Schema(Map<String, Definition> definitions, Map<String, Table> tables, Ma
         List<Token> tokens = SqlLexer.tokens(table.sql());
         List<String> shadows = allShadows.stream().filter(table::ownsShadow).toList();
         String content = option(tokens, "content");
-        Kind kind = content == null ? Kind.VIRTUAL : content.isEmpty() ? Kind.OPAQUE : Kind.TEXT_INDEX;
-        if (shadows.isEmpty() || (kind == Kind.VIRTUAL && option(tokens, "languageid") != null)) {
+        Kind kind = content == null ? Kind.VIRTUAL : Kind.TEXT_INDEX;
+        boolean hidesLanguage = content == null && option(tokens, "languageid") != null;
+        if (shadows.isEmpty() || "".equals(content) || hidesLanguage) {
             kind = Kind.OPAQUE;
         }
         List<Column> columns = List.of();

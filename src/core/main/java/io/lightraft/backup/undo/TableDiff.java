@@ -149,7 +149,11 @@ final class TableDiff {
     /** Writes the values of some expressions for each row {@code r} of a group, as a list of literals. */
     void write(Rows rows, List<String> expressions, RowWriter writer) throws SQLException, IOException {
         String from = from(rows);
-        long size = rows == Rows.DELETED ? deleted : rows == Rows.INSERTED ? inserted : updated;
+        long size = switch (rows) {
+            case DELETED -> deleted;
+            case BEFORE_UPDATE, AFTER_UPDATE -> updated;
+            case INSERTED -> inserted;
+        };
         if (size == 0) {
             return;
         }

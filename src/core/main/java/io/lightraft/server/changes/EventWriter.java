@@ -58,7 +58,8 @@ final class EventWriter {
         text(json, "code", code);
         boolean temporary = status == HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         // An EventSource gives up for good at any status but 200.
-        if (begun || events && temporary) {
+        boolean shouldReconnect = events && temporary;
+        if (begun || shouldReconnect) {
             send("error", null, json);
             return;
         }

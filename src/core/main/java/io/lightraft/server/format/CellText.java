@@ -56,7 +56,10 @@ public final class CellText {
 
     /** Formats a REAL for SQL and JSON. They have no word for infinity, but read a number that is too large as it. */
     static String ofNumber(double real) {
-        return Double.isInfinite(real) ? (real > 0 ? "9e999" : "-9e999") : ofReal(real);
+        if (Double.isInfinite(real)) {
+            return real > 0 ? "9e999" : "-9e999";
+        }
+        return ofReal(real);
     }
 
     /** Formats a REAL as SQLite does, with the fewest digits that parse back to the same number. */
@@ -146,7 +149,7 @@ public final class CellText {
             }
             int codePoint = text.codePointAt(position);
             int end = position + Character.charCount(codePoint);
-            if (codePoint == '\n' || codePoint == '\r' && end < text.length() && text.charAt(end) == '\n') {
+            if (codePoint == '\n' || text.startsWith("\r\n", position)) {
                 position = codePoint == '\n' ? end : end + 1;
                 return width;
             }

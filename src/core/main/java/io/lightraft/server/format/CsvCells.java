@@ -6,12 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Formats the fields of CSV and TSV, with the quoting of RFC 4180. Quotes don't keep a spreadsheet from running a formula
  * or converting a number, so such text also gets a leading apostrophe.
- *
- * @param spreadsheet whether to protect formulas within a text too, and text that looks like a number. Otherwise
- *     programs may read the file, and only a text that begins like a formula changes
- * @param exact whether to protect nothing
  */
-record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean exact) {
+final class CsvCells {
 
     /** Spreadsheets keep 15 significant digits. */
     private static final long MAX_SPREADSHEET_INTEGER = 999_999_999_999_999L;
@@ -36,6 +32,25 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
     /** Text that an import could take for a number or a blob, or split at a separator that it detects. */
     private static final Pattern MISREAD = Pattern.compile(
             "\\A(?:[-+\u2212]?(?:[.,]?\\d[\\d.,'\u2019\\h]*+(?:[eE][-+]?\\d++)?|Inf)|[xX]'\\p{XDigit}*+')\\z|[,;|]");
+
+    private final String separator;
+    private final String nullValue;
+    private final boolean spreadsheet;
+    private final boolean exact;
+
+    /**
+     * Creates the formatter for one result.
+     *
+     * @param spreadsheet whether to also protect formulas within a text, and text that looks like a number. Otherwise a
+     *     program may be reading, and only text that begins like a formula changes
+     * @param exact whether to protect nothing
+     */
+    CsvCells(String separator, String nullValue, boolean spreadsheet, boolean exact) {
+        this.separator = separator;
+        this.nullValue = nullValue;
+        this.spreadsheet = spreadsheet;
+        this.exact = exact;
+    }
 
     String of(@Nullable Object value) {
         if (value == null) {
@@ -70,21 +85,30 @@ record CsvCells(String separator, String nullValue, boolean spreadsheet, boolean
         if (value instanceof Double number) {
             return number == Double.NEGATIVE_INFINITY;
         }
-        return FORMULA.matcher(text).lookingAt()
-                || spreadsheet
-                        && CONVERTED.matcher(text).matches()
-                        && !ISO_DATE.matcher(text).matches();
+        if (FORMULA.matcher(text).lookingAt()) {
+            return true;
+        }
+        return spreadsheet
+                && CONVERTED.matcher(text).matches()
+                && !ISO_DATE.matcher(text).matches();
+    }
+
+    private String quoted(String text) {
+        return needsQuotes(text) ? inQuotes(text) : text;
     }
 
     /** Empty text is quoted, which tells it from NULL. So is text with any of the separators that readers guess. */
-    private String quoted(String text) {
-        boolean quotes = text.isEmpty() || text.startsWith(" ") || text.endsWith(" ") || text.contains(separator);
-        boolean tabs = separator.equals("\t");
-        for (int i = 0; i < text.length() && !quotes; i++) {
-            char c = text.charAt(i);
-            quotes = c == '"' || c < ' ' || !tabs && (c == ',' || c == ';');
+    private boolean needsQuotes(String text) {
+        if (text.isEmpty() || text.startsWith(" ") || text.endsWith(" ") || text.contains(separator)) {
+            return true;
         }
-        return quotes ? inQuotes(text) : text;
+        String special = separator.equals("\t") ? "\"" : "\",;";
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || special.indexOf(text.charAt(i)) >= 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String inQuotes(String text) {

@@ -164,7 +164,10 @@ final class ChangeLog {
         long maxBytes = writer.limits().changeBytes();
         long expiredBefore = logMillis - writer.limits().changeKeepMillis();
         boolean full = totalBytes - trimmedBytes > maxBytes;
-        if (newestNumber == trimmedNumber || !full && !isExpired(trimmedNumber + 1, oldestMillis, expiredBefore)) {
+        if (newestNumber == trimmedNumber) {
+            return;
+        }
+        if (!full && !isExpired(trimmedNumber + 1, oldestMillis, expiredBefore)) {
             return;
         }
         long keptBytes = full ? maxBytes - maxBytes / SLACK_DIVISOR : maxBytes;
@@ -177,7 +180,8 @@ final class ChangeLog {
                 oldestMillis = change.getLong(3);
                 boolean due = totalBytes - trimmedBytes > keptBytes
                         || isExpired(trimmedNumber + 1, oldestMillis, expiredBefore);
-                if (!due || trimmedNumber >= lastNumber && trimmedBytes >= lastBytes) {
+                boolean hasDoneItsShare = trimmedNumber >= lastNumber && trimmedBytes >= lastBytes;
+                if (!due || hasDoneItsShare) {
                     break;
                 }
                 trimmedNumber = change.getLong(1);

@@ -157,9 +157,7 @@ public final class ChangeRecorder implements AutoCloseable {
         log.beginTransaction();
         appendTableEvents(current, affected);
         boolean fits = capture.forEachChange((layout, before, after) -> {
-            Change.Op op =
-                    before.length == 0 ? Change.Op.CREATE : after.length == 0 ? Change.Op.DELETE : Change.Op.UPDATE;
-            log.append(current, op, layout, before, after);
+            log.append(current, operation(before, after), layout, before, after);
             return !log.isTransactionOversized();
         });
         if (!fits) {
@@ -168,6 +166,13 @@ public final class ChangeRecorder implements AutoCloseable {
             appendTableEvents(current, affected);
         }
         forgetTransaction();
+    }
+
+    private static Change.Op operation(byte[] before, byte[] after) {
+        if (before.length == 0) {
+            return Change.Op.CREATE;
+        }
+        return after.length == 0 ? Change.Op.DELETE : Change.Op.UPDATE;
     }
 
     private void appendTableEvents(Entry current, List<Watch> affected) throws SQLException {

@@ -91,11 +91,15 @@ final class WatchedSchema {
 
     /** Catches up with changes, and with rollbacks of them. */
     void refresh() throws SQLException {
-        if (stale || versions != null && !versions.equals(versions())) {
+        if (stale || hasOtherVersions()) {
             read();
             stale = false;
             versions = versions();
         }
+    }
+
+    private boolean hasOtherVersions() throws SQLException {
+        return versions != null && !versions.equals(versions());
     }
 
     boolean mayNeedRefresh() {

@@ -99,8 +99,8 @@ final class WatchedTable {
         UniqueIndex primary = definition.primaryIndex();
         String rowid = definition.rowidNames().stream().findFirst().orElse(null);
         keyHasDefault = primary != null && keyColumns.stream().anyMatch(column -> column.nullReplacement() != null);
-        resetsOnly = definition.hasRowid() && rowid == null
-                || String.join("", columnNames()).length() > MAX_NAMES_CHARS;
+        boolean hidesRowid = definition.hasRowid() && rowid == null;
+        resetsOnly = hidesRowid || String.join("", columnNames()).length() > MAX_NAMES_CHARS;
         keyLayout = new Change.Layout(name, key, stored);
         rowidLayout = rowid == null
                 ? keyLayout

@@ -55,7 +55,10 @@ public record FeedEvent(
 
     /** Returns the values of {@link #COLUMNS}. */
     public @Nullable Object[] row() {
-        Long flag = last == null ? null : Long.valueOf(last ? 1 : 0);
+        Long flag = null;
+        if (last != null) {
+            flag = last ? 1L : 0L;
+        }
         return new @Nullable Object[] {position, index, time, flag, table, op, key, before, after, columns};
     }
 

@@ -159,7 +159,7 @@ public final class FeedReader implements AutoCloseable {
         if (standby) {
             return FeedEvent.progress("standby", null, null);
         }
-        String from = query.consumer() == null ? null : stored == null ? "-" : stored.toString();
+        String from = query.consumer() == null ? null : Objects.toString(stored, "-");
         return FeedEvent.progress("position", position().toString(), from);
     }
 
