@@ -11,6 +11,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.criteria.CriteriaBuilder;
 import jakarta.persistence.criteria.CriteriaQuery;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.UUID;
@@ -138,6 +139,22 @@ class UuidTests {
         try (SessionFactory db = units.open("none", Map.of(SETTING, "BINARY"), Account.class)) {
             db.inTransaction(
                     session -> assertThat(session.find(Account.class, FIRST)).isNotNull());
+        }
+    }
+
+    @Test
+    void nativeQueriesReadTheTypesThatSqliteDoesNotKnow() throws SQLException {
+        units.sql("CREATE TABLE t(id uuid, bytes uuid, document jsonb, address inet, price money)");
+        units.sql("INSERT INTO t VALUES (?, " + FIRST_AS_BYTES + ", '{}', '::1', 2.5)", SECOND);
+        try (SessionFactory db = units.open("create", Account.class)) {
+            db.inTransaction(session -> {
+                session.persist(new Account());
+                session.flush();
+
+                assertThat(session.createNativeQuery("select a.id as account, t.* from Account a, t", Object[].class)
+                                .getSingleResult())
+                        .containsExactly(FIRST, SECOND, FIRST, "{}", "::1", new BigDecimal("2.5"));
+            });
         }
     }
 

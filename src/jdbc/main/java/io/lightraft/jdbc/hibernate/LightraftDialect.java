@@ -40,7 +40,9 @@ import org.hibernate.tool.schema.spi.TableMigrator;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.VarcharJdbcType;
+import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,6 +131,14 @@ public class LightraftDialect extends Dialect {
         return existing.hasJsonArrays() ? SqlTypes.JSON_ARRAY : super.getPreferredSqlTypeCodeForArray();
     }
 
+    /** A native query returns a UUID from such a column, as on other databases. */
+    @Override
+    public JdbcType resolveSqlTypeDescriptor(String name, int code, int precision, int scale, JdbcTypeRegistry types) {
+        return "uuid".equalsIgnoreCase(name)
+                ? uuids
+                : super.resolveSqlTypeDescriptor(name, code, precision, scale, types);
+    }
+
     @Override
     public void contributeTypes(TypeContributions contributions, ServiceRegistry services) {
         super.contributeTypes(contributions, services);
@@ -183,7 +193,11 @@ public class LightraftDialect extends Dialect {
 
     @Override
     public String trimPattern(TrimSpec side, boolean isWhitespace) {
-        String function = side == TrimSpec.LEADING ? "ltrim" : side == TrimSpec.TRAILING ? "rtrim" : "trim";
+        String function = switch (side) {
+            case LEADING -> "ltrim";
+            case TRAILING -> "rtrim";
+            case BOTH -> "trim";
+        };
         return function + (isWhitespace ? "(?1)" : "(?1,?2)");
     }
 

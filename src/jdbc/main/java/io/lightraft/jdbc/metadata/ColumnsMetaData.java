@@ -100,10 +100,21 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
         if (type.name().isEmpty()) {
             return type.jdbcType(sample.value(column));
         }
-        // A UNION has the declared type of its first query, whatever the others return.
         int declared = type.jdbcType(null);
+        if (declared == Types.NUMERIC && !type.name().equals("NUMERIC")) {
+            return typeOfUnknownName(type, sample.value(column));
+        }
+        // A UNION has the declared type of its first query, whatever the others return.
         boolean integer = declared == Types.INTEGER || declared == Types.BIGINT;
         return integer && sample.value(column) instanceof Double ? Types.DOUBLE : declared;
+    }
+
+    /** SQLite counts names such as UUID and JSON as numeric, but a framework would then read their values as numbers. */
+    private static int typeOfUnknownName(DeclaredType type, @Nullable Object value) {
+        if (value instanceof String || value instanceof byte[]) {
+            return type.jdbcType(value);
+        }
+        return type.name().matches("UUID|JSONB?") ? Types.VARCHAR : Types.NUMERIC;
     }
 
     @Override
@@ -117,21 +128,22 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
     public String getColumnClassName(int column) throws SQLException {
         DeclaredType type = declared(column);
         Object value = Conversions.byType(type, sample.value(column), moments);
-        return value != null
-                ? value instanceof byte[] ? "[B" : value.getClass().getName()
-                : switch (type.jdbcType(null)) {
-                    case Types.BOOLEAN -> "java.lang.Boolean";
-                    case Types.TINYINT, Types.SMALLINT, Types.INTEGER -> "java.lang.Integer";
-                    case Types.BIGINT -> "java.lang.Long";
-                    case Types.REAL, Types.FLOAT, Types.DOUBLE -> "java.lang.Double";
-                    case Types.DATE -> "java.sql.Date";
-                    case Types.TIME -> "java.sql.Time";
-                    case Types.TIMESTAMP -> "java.sql.Timestamp";
-                    case Types.CHAR, Types.VARCHAR, Types.CLOB -> "java.lang.String";
-                    case Types.BLOB, Types.BINARY, Types.VARBINARY -> "[B";
-                    case Types.DECIMAL -> "java.math.BigDecimal";
-                    default -> type.name().isEmpty() ? "java.lang.Object" : "java.math.BigDecimal";
-                };
+        if (value != null) {
+            return value.getClass().getName();
+        }
+        return switch (type.name().isEmpty() ? Types.NUMERIC : getColumnType(column)) {
+            case Types.BOOLEAN -> "java.lang.Boolean";
+            case Types.TINYINT, Types.SMALLINT, Types.INTEGER -> "java.lang.Integer";
+            case Types.BIGINT -> "java.lang.Long";
+            case Types.REAL, Types.FLOAT, Types.DOUBLE -> "java.lang.Double";
+            case Types.DATE -> "java.sql.Date";
+            case Types.TIME -> "java.sql.Time";
+            case Types.TIMESTAMP -> "java.sql.Timestamp";
+            case Types.CHAR, Types.VARCHAR, Types.CLOB -> "java.lang.String";
+            case Types.BLOB, Types.BINARY, Types.VARBINARY -> "[B";
+            case Types.DECIMAL -> "java.math.BigDecimal";
+            default -> type.name().isEmpty() ? "java.lang.Object" : "java.math.BigDecimal";
+        };
     }
 
     @Override
