@@ -68,6 +68,24 @@ class ChangesAsOnH2Tests {
             ~ dropTable: {@ tableName: team}
             """;
 
+    private static final String TEXTS = """
+            createTable: {@ tableName: event, columns: [{column: {name: id, type: uuid}}, {column: {name: at, type: datetime}}, {column: {name: done, type: boolean}}, {column: {name: note, type: varchar(40)}}]}
+            insert: {@ tableName: event, columns: [{column: {name: id, value: 0000000A-0000-0000-0000-00000000000B}}, {column: {name: at, value: '2026-01-02T03:04:05.5'}}, {column: {name: done, value: 'true'}}, {column: {name: note, value: 'true'}}]}
+            ? sqlCheck: {expectedResult: 1, sql: "select count(*) from event where done = true and at = '2026-01-02 03:04:05.500'"}
+            update: {@ tableName: event, columns: [{column: {name: at, value: '2026-01-03'}}, {column: {name: done, value: 'FALSE'}}, {column: {name: note, value: 0000000A-0000-0000-0000-00000000000B}}]}
+            ? sqlCheck: {expectedResult: 1, sql: "select count(*) from event where done = false and at >= '2026-01-03 00:00:00.000'"}
+            loadData: {@ tableName: event, file: upper.csv}
+            loadUpdateData: {@ tableName: event, primaryKey: id, file: upper.csv}
+            """;
+
+    private static final String REFERENCES = """
+            createTable: {@ tableName: event, columns: [{column: {name: team, type: int, constraints: {foreignKeyName: fk_a, references: public.team(id), deleteCascade: true}}}]}
+            addColumn: {@ tableName: event, columns: [{column: {name: other, type: int, constraints: {foreignKeyName: fk_b, references: public.team(id)}}}]}
+            sql: {sql: 'insert into event values (1, 2), (2, 2)'}
+            ~ sql: {sql: 'insert into event values (1, 9)'}
+            delete: {@ tableName: team, where: id = 1}
+            """;
+
     private static final String COLUMNS = """
             addColumn: {@ tableName: member, columns: [{column: {name: c, type: int, value: 4}}, {column: {name: group, type: int, defaultValueNumeric: 5}}]}
             renameColumn: {@ tableName: member, oldColumnName: c, newColumnName: d}
@@ -186,6 +204,7 @@ class ChangesAsOnH2Tests {
         Files.writeString(
                 folder.resolve("events.csv"),
                 "id,at,done,order\n" + new UUID(1, 2) + ",2026-03-15T10:00:00.5,false,1.5\n");
+        Files.writeString(folder.resolve("upper.csv"), "id\n0000000C-0000-0000-0000-00000000000D\n");
         Files.writeString(folder.resolve("more.sql"), "update member set a = 'f' where id = 4;\n");
     }
 
@@ -288,6 +307,31 @@ class ChangesAsOnH2Tests {
     @ValueSource(strings = {"", "public"})
     void columns(String schema) throws Exception {
         assertSameAsH2(COLUMNS, schema);
+    }
+
+    @Test
+    void textsTakeTheTypeOfTheirColumn() throws Exception {
+        assertSameAsH2(TEXTS, "public");
+    }
+
+    @Test
+    void uuidsBecomeBytesInAColumnThatHoldsBytes() throws Exception {
+        String changes = """
+                sql: {sql: 'create table event(id text primary key); insert into event values (zeroblob(16))'}
+                insert: {tableName: event, columns: [{column: {name: id, value: 0000000a-0000-0000-0000-00000000000b}}]}
+                loadData: {tableName: event, file: upper.csv}
+                loadUpdateData: {tableName: event, primaryKey: id, file: upper.csv}
+                createView: {viewName: kind, selectQuery: select hex(id) from event}
+                """;
+
+        assertThat(outcome(node.url, lines(changes, "")))
+                .contains("kind[00000000000000000000000000000000, 0000000A00000000000000000000000B,"
+                        + " 0000000C00000000000000000000000D]");
+    }
+
+    @Test
+    void referencesThatNameTheSchema() throws Exception {
+        assertSameAsH2(REFERENCES, "public");
     }
 
     @Test

@@ -1,11 +1,9 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.keys.ConnectionQuery;
 import io.lightraft.jdbc.keys.TableKeys;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
 import org.hibernate.engine.jdbc.spi.JdbcServices;
@@ -28,25 +26,7 @@ final class StartupConnection implements TableKeys.Query, AutoCloseable {
         if (connection == null) {
             connection = connections.obtainConnection();
         }
-        try (PreparedStatement query = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                query.setString(i + 1, values[i]);
-            }
-            return rows(query.executeQuery());
-        }
-    }
-
-    private static List<@Nullable Object[]> rows(ResultSet result) throws SQLException {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        int width = result.getMetaData().getColumnCount();
-        while (result.next()) {
-            @Nullable Object[] row = new Object[width];
-            for (int i = 0; i < width; i++) {
-                row[i] = result.getObject(i + 1);
-            }
-            rows.add(row);
-        }
-        return rows;
+        return new ConnectionQuery(connection).run(sql, values);
     }
 
     @Override

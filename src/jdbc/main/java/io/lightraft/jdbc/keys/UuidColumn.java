@@ -80,7 +80,7 @@ public record UuidColumn(Set<UuidForm> stored, UuidForm declared) {
     }
 
     /** Returns the form in which to send a parameter for this column. */
-    UuidForm form() {
+    public UuidForm form() {
         if (stored.isEmpty()) {
             return declared;
         }

@@ -73,7 +73,13 @@ public final class AlterGenerator extends LightraftGenerator {
         }
     }
 
-    private record Alteration(LightraftDatabase database) {
+    private static final class Alteration {
+
+        private final LightraftDatabase database;
+
+        Alteration(LightraftDatabase database) {
+            this.database = database;
+        }
 
         List<String> of(AbstractSqlStatement statement) {
             if (statement instanceof AddColumnStatement add) {
@@ -148,11 +154,12 @@ public final class AlterGenerator extends LightraftGenerator {
 
         /** SQLite's ADD COLUMN refuses these, at least if the table has rows. */
         private static boolean needsRebuild(AddColumnStatement add) {
+            boolean referencesByDefault = add.getDefaultValue() != null
+                    && add.getConstraints().stream().anyMatch(ForeignKeyConstraint.class::isInstance);
             return add.isPrimaryKey()
                     || add.isAutoIncrement()
                     || add.getDefaultValue() instanceof DatabaseFunction
-                    || add.getDefaultValue() != null
-                            && add.getConstraints().stream().anyMatch(ForeignKeyConstraint.class::isInstance);
+                    || referencesByDefault;
         }
 
         private void addColumn(TableDefinition table, AddColumnStatement add) {
@@ -179,7 +186,8 @@ public final class AlterGenerator extends LightraftGenerator {
                     String target = key.getReferences() != null
                             ? key.getReferences()
                             : target(key.getReferencedTableName(), key.getReferencedColumnNames());
-                    column.add(named(key.getForeignKeyName()) + "REFERENCES " + target
+                    column.add(named(key.getForeignKeyName())
+                            + ColumnSql.withoutReferencedSchema("REFERENCES " + target)
                             + (key.isDeleteCascade() ? " ON DELETE CASCADE" : "")
                             + (key.isInitiallyDeferred() ? " DEFERRABLE INITIALLY DEFERRED" : ""));
                 }

@@ -9,6 +9,7 @@ import liquibase.database.Database;
 import liquibase.datatype.DataTypeFactory;
 import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.DateTimeType;
+import liquibase.datatype.core.UUIDType;
 import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.statement.DatabaseFunction;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class ColumnSql {
 
     private static final Pattern UNDEFINED_PROPERTY = Pattern.compile("\\$\\{\\w+}");
+    private static final Pattern QUALIFIED_REFERENCE =
+            Pattern.compile("(?i)(\\bREFERENCES\\s+)(?:\\w+\\.|\"[^\"]+\"\\.)+");
 
     private ColumnSql() {}
 
@@ -24,11 +27,19 @@ final class ColumnSql {
         return type == null ? "" : type(DataTypeFactory.getInstance().fromDescription(type, database), database);
     }
 
-    /** Liquibase would make a timestamp TEXT, and the driver would then report and return it as a string. */
+    /** Liquibase would make timestamps and UUIDs plain TEXT, and nothing could tell them from strings. */
     static String type(LiquibaseDataType type, Database database) {
-        return type instanceof DateTimeType
-                ? "TIMESTAMP"
-                : accepted(type.toDatabaseDataType(database).toString());
+        if (type instanceof DateTimeType) {
+            return "TIMESTAMP";
+        } else if (type instanceof UUIDType) {
+            return "UUID TEXT"; // the second word keeps SQLite from converting digits to a number
+        }
+        return accepted(type.toDatabaseDataType(database).toString());
+    }
+
+    /** Drops the schema from {@code REFERENCES public.team(id)}. */
+    static String withoutReferencedSchema(String constraint) {
+        return QUALIFIED_REFERENCE.matcher(constraint).replaceFirst("$1");
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Objects;
 import liquibase.database.Database;
 import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.DateTimeType;
+import liquibase.datatype.core.UUIDType;
 import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.statement.AbstractSqlStatement;
@@ -80,7 +81,8 @@ public final class CreateGenerator extends LightraftGenerator {
             String name = create.getColumns().get(i);
             LiquibaseDataType type = create.getColumnTypes().get(name);
             // A type may end in constraints, which the column has taken apart already.
-            if (type != null && (type instanceof DateTimeType || column.type.startsWith("${"))) {
+            boolean hasOwnName = type instanceof DateTimeType || type instanceof UUIDType;
+            if (type != null && (hasOwnName || column.type.startsWith("${"))) {
                 column.type = ColumnSql.type(type, database);
             }
             if (create.getDefaultValue(name) instanceof DatabaseFunction function) {
@@ -98,7 +100,7 @@ public final class CreateGenerator extends LightraftGenerator {
             ColumnSql.autoincrement(table, column);
             after.addAll(ColumnSql.startWith(create.getTableName(), generated.getStartWith()));
         }
-        table.constraints.replaceAll(key -> Constraint.of(key.sql()
+        table.constraints.replaceAll(key -> Constraint.of(ColumnSql.withoutReferencedSchema(key.sql())
                 .replaceFirst("^CONSTRAINT null ", "")
                 .replaceFirst(" INITIALLY DEFERRED( DEFERRABLE)?$", " DEFERRABLE INITIALLY DEFERRED")));
         after.add(0, table.toString());

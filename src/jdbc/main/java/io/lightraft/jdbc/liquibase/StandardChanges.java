@@ -139,8 +139,12 @@ public final class StandardChanges {
         /** Stores dates as written, like {@code insert}. As parameters they would be shifted by the JVM's offset. */
         @Override
         protected SqlStatement[] generateStatementsFromRows(Database database, List<LoadDataRowConfig> rows) {
-            if (database instanceof LightraftDatabase lightraft && lightraft.writesDatesAsText()) {
-                rows.forEach(row -> row.getColumns().forEach(value -> writeDateAsText(value, database)));
+            if (database instanceof LightraftDatabase lightraft) {
+                ColumnValues values = new ColumnValues(lightraft, getTableName());
+                rows.forEach(row -> row.getColumns().forEach(values::markUuid));
+                if (lightraft.writesDatesAsText()) {
+                    rows.forEach(row -> row.getColumns().forEach(value -> writeDateAsText(value, database)));
+                }
             }
             return super.generateStatementsFromRows(database, rows);
         }

@@ -29,6 +29,7 @@ public final class UpsertGenerator extends LightraftGenerator {
             LightraftDatabase database,
             SqlGeneratorChain<AbstractSqlStatement> standard) {
         InsertOrUpdateStatement row = (InsertOrUpdateStatement) statement;
+        new ColumnValues(database, row.getTableName()).convert(row.getColumnValues());
         List<String> key = key(row);
         StringJoiner columns = new StringJoiner(", ");
         StringJoiner values = new StringJoiner(", ");

@@ -1,0 +1,94 @@
+package io.lightraft.jdbc.liquibase;
+
+import io.lightraft.jdbc.keys.ConnectionQuery;
+import io.lightraft.jdbc.keys.UuidColumn;
+import io.lightraft.jdbc.value.DeclaredType;
+import io.lightraft.jdbc.value.UuidForm;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import liquibase.change.core.LoadDataChange.LOAD_DATA_TYPE;
+import liquibase.change.core.LoadDataColumnConfig;
+import liquibase.exception.UnexpectedLiquibaseException;
+import liquibase.statement.DatabaseFunction;
+
+/**
+ * Converts the texts of a changelog to the types of a table's columns, as other databases do by themselves. SQLite would
+ * store {@code value="true"} as a text, which no query for a boolean finds.
+ */
+final class ColumnValues {
+
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    private static final Pattern TRUE = Pattern.compile("(?i)true|t|yes|y");
+    private static final Pattern FALSE = Pattern.compile("(?i)false|f|no|n");
+    private static final Pattern DATE_TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d:\\d\\d)(?:\\.(\\d{1,3}))?)?");
+
+    private final LightraftDatabase database;
+    private final String table;
+    private final Map<String, Optional<UuidForm>> uuidForms = new HashMap<>();
+
+    ColumnValues(LightraftDatabase database, String table) {
+        this.database = database;
+        this.table = table;
+    }
+
+    /** Converts the values of a statement in place. */
+    void convert(Map<String, Object> row) {
+        row.replaceAll((column, value) -> value instanceof String text ? converted(column, text) : value);
+    }
+
+    /** Marks a UUID that is sent as a parameter, so that the driver gives it the form of its column. */
+    void markUuid(LoadDataColumnConfig value) {
+        String text = value.getValue();
+        if (text != null && uuidForm(value.getName(), text).isPresent()) {
+            value.setType(LOAD_DATA_TYPE.UUID);
+        }
+    }
+
+    /** Looks at the text first, because most values need no query for their column. */
+    private Object converted(String column, String text) {
+        boolean isTrue = TRUE.matcher(text).matches();
+        if ((isTrue || FALSE.matcher(text).matches()) && type(column).jdbcType(null) == Types.BOOLEAN) {
+            return isTrue;
+        }
+        Matcher time = DATE_TIME.matcher(text);
+        if (time.matches() && type(column).jdbcType(null) == Types.TIMESTAMP) {
+            String clock = time.group(2) == null ? "00:00:00" : time.group(2);
+            String millis = time.group(3) == null ? "000" : (time.group(3) + "00").substring(0, 3);
+            return time.group(1) + " " + clock + "." + millis;
+        }
+        Optional<UuidForm> form = uuidForm(column, text);
+        return form.isPresent() ? new DatabaseFunction(form.get().literal(UUID.fromString(text))) : text;
+    }
+
+    /** Returns empty unless the text is a UUID, and the column is declared for UUIDs or holds them as bytes. */
+    private Optional<UuidForm> uuidForm(String column, String text) {
+        return UUID_TEXT.matcher(text).matches()
+                ? uuidForms.computeIfAbsent(column, this::readUuidForm)
+                : Optional.empty();
+    }
+
+    private Optional<UuidForm> readUuidForm(String column) {
+        try {
+            return UuidColumn.read(new ConnectionQuery(database.jdbc()), table, column, 1)
+                    .map(UuidColumn::form)
+                    .filter(form ->
+                            form == UuidForm.BYTES || type(column).name().startsWith("UUID"));
+        } catch (SQLException e) {
+            throw new UnexpectedLiquibaseException("Could not read the schema: " + e.getMessage(), e);
+        }
+    }
+
+    private DeclaredType type(String column) {
+        String sql = "SELECT type FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE";
+        return DeclaredType.of(TableRebuild.query(database, sql, table, column).stream()
+                .findFirst()
+                .orElse(null));
+    }
+}
