@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.jdbc.OneNode;
 import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.Date;
 import java.util.List;
 import java.util.TimeZone;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.CreationTimestamp;
+import org.hibernate.annotations.CurrentTimestamp;
+import org.hibernate.annotations.SourceType;
+import org.hibernate.annotations.UpdateTimestamp;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -33,6 +40,24 @@ class CurrentTimeTests {
         OffsetDateTime zoned =
                 OffsetDateTime.now(TimeZone.getDefault().toZoneId()).minusMinutes(1);
         Date legacy = Date.from(moment);
+    }
+
+    @Entity(name = "Note")
+    static class Note {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        Long id;
+
+        String text;
+
+        @CurrentTimestamp
+        LocalDateTime wall;
+
+        @UpdateTimestamp(source = SourceType.DB)
+        Instant moment;
+
+        @CreationTimestamp(source = SourceType.DB)
+        LocalDate created;
     }
 
     private static final List<String> CONDITIONS = List.of(
@@ -84,6 +109,29 @@ class CurrentTimeTests {
             assertThat(hql(db, "select hour(current_timestamp) - hour(local datetime)"))
                     .containsExactly(0);
             assertRecent(((Date) hql(db, "select current_timestamp").get(0)).toInstant());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Asia/Tokyo, ''", "America/New_York, ?zone=Australia/Sydney", "Asia/Tokyo, ?dates=millis"})
+    @ResourceLock(Resources.GLOBAL) // changes the default time zone
+    void inAttributesThatTheDatabaseGenerates(String zone, String properties) {
+        TimeZone.setDefault(TimeZone.getTimeZone(zone));
+        try (SessionFactory db = new Units(node.url + properties).open("create", Note.class)) {
+            Note inserted = new Note();
+            db.inTransaction(session -> session.persist(inserted));
+            Note updated = db.fromTransaction(session -> {
+                Note note = session.find(Note.class, inserted.id);
+                note.text = "changed";
+                return note;
+            });
+
+            for (Note note : List.of(inserted, updated)) {
+                assertRecent(note.moment);
+                assertRecent(note.wall.atZone(TimeZone.getDefault().toZoneId()).toInstant());
+            }
+            assertThat(hql(db, "select id from Note where created = date " + inserted.wall.toLocalDate()))
+                    .hasSize(1);
         }
     }
 

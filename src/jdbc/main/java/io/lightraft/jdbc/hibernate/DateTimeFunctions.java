@@ -25,17 +25,28 @@ import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Chooses the SQL for a call of a date function, by the types of its arguments and by how their values are stored.
- *
- * @param jdbcZone the value of {@code hibernate.jdbc.time_zone}
- * @param clockType the type like which the current time is written; null for the type of the function that asks for it
- */
-record DateTimeFunctions(
-        ConnectionTraits traits,
-        @Nullable TimeZone jdbcZone,
-        JdbcMapping localDateTime,
-        @Nullable JdbcMapping clockType) {
+/** Chooses the SQL for a call of a date function, by the types of its arguments and by how their values are stored. */
+final class DateTimeFunctions {
+
+    private final ConnectionTraits traits;
+    private final @Nullable TimeZone jdbcZone;
+    private final JdbcMapping localDateTime;
+    private final @Nullable JdbcMapping clockType;
+
+    /**
+     * @param jdbcZone the value of {@code hibernate.jdbc.time_zone}
+     * @param clockType the type like which the current time is written; null for the type of the function that asks for it
+     */
+    DateTimeFunctions(
+            ConnectionTraits traits,
+            @Nullable TimeZone jdbcZone,
+            JdbcMapping localDateTime,
+            @Nullable JdbcMapping clockType) {
+        this.traits = traits;
+        this.jdbcZone = jdbcZone;
+        this.localDateTime = localDateTime;
+        this.clockType = clockType;
+    }
 
     /** Returns the functions for values that are compared or combined, and so must be in one zone. */
     DateTimeFunctions among(List<? extends SqlAstNode> values) {
@@ -123,6 +134,11 @@ record DateTimeFunctions(
         return stored((kind == null ? Kind.TIMESTAMP : kind).of("'now',?"), call);
     }
 
+    /** Returns the SQL for the current date or time as a column stores it, for statements that can take no parameter. */
+    String nowLike(Expression column, Kind kind) {
+        return stored(kind.of("'now'," + DateTimeSql.offset(zone(mapping(column)), Instant.now())), column);
+    }
+
     /** Returns the modifier that turns the cluster's clock, which is UTC, into the zone in which a type is stored. */
     String offset(FunctionExpression call) {
         return zone(storedType(call)).getRules().getOffset(Instant.now()).getTotalSeconds() + " seconds";
@@ -159,13 +175,7 @@ record DateTimeFunctions(
             return null;
         }
         Object given = literal.getLiteralValue();
-        Timestamp moment = given instanceof LocalDateTime local
-                ? Timestamp.valueOf(local)
-                : given instanceof LocalDate date
-                        ? Timestamp.valueOf(date.atStartOfDay())
-                        : given instanceof Timestamp same
-                                ? same
-                                : given instanceof Date date ? new Timestamp(date.getTime()) : null;
+        Timestamp moment = asTimestamp(given);
         if (moment == null || type.getJdbcJavaType().isInstance(given) || kind(other) == Kind.TIME) {
             return null;
         }
@@ -173,6 +183,17 @@ record DateTimeFunctions(
         return kind(other) == Kind.TIMESTAMP || needsTimeOfDay(other, value)
                 ? new JdbcLiteral<>(target.getJdbcJavaType().wrap(moment, null), target)
                 : null;
+    }
+
+    private static @Nullable Timestamp asTimestamp(@Nullable Object value) {
+        if (value instanceof LocalDateTime local) {
+            return Timestamp.valueOf(local);
+        } else if (value instanceof LocalDate date) {
+            return Timestamp.valueOf(date.atStartOfDay());
+        } else if (value instanceof Timestamp same) {
+            return same;
+        }
+        return value instanceof Date date ? new Timestamp(date.getTime()) : null;
     }
 
     private Operand operand(List<? extends SqlAstNode> arguments, int number) {

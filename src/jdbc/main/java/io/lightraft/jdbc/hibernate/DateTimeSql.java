@@ -1,5 +1,10 @@
 package io.lightraft.jdbc.hibernate;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +17,9 @@ import java.util.regex.Pattern;
  * Units are the names of Hibernate's {@code TemporalUnit}.
  */
 final class DateTimeSql {
+
+    /** Five years of daylight saving time. */
+    private static final int OFFSET_CHANGES = 10;
 
     enum Kind {
         DATE("%Y-%m-%d", "date", 10),
@@ -139,6 +147,30 @@ final class DateTimeSql {
             case "NANOSECOND", "NATIVE" -> "(" + seconds + "*" + BILLION + "+" + to.nanos() + "-" + from.nanos() + ")";
             default -> throw unsupported("timestampdiff", unit);
         };
+    }
+
+    /**
+     * Returns the modifier that turns the clock from UTC into a zone. Hibernate keeps a statement for as long as the
+     * application runs, so it covers the zone's next changes of offset.
+     */
+    static String offset(ZoneId zone, Instant from) {
+        ZoneRules rules = zone.getRules();
+        StringBuilder cases = new StringBuilder();
+        Instant since = from;
+        for (int i = 0; i < OFFSET_CHANGES; i++) {
+            ZoneOffsetTransition next = rules.nextTransition(since);
+            if (next == null) {
+                break;
+            }
+            cases.append(" when unixepoch()<" + next.toEpochSecond() + " then " + modifier(next.getOffsetBefore()));
+            since = next.getInstant();
+        }
+        String last = modifier(rules.getOffset(since));
+        return cases.isEmpty() ? last : "case" + cases + " else " + last + " end";
+    }
+
+    private static String modifier(ZoneOffset offset) {
+        return "'" + offset.getTotalSeconds() + " seconds'";
     }
 
     static String truncate(String unit, Operand value) {

@@ -41,6 +41,7 @@ import org.hibernate.sql.ast.tree.select.SelectStatement;
 import org.hibernate.sql.ast.tree.update.Assignment;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.sql.exec.spi.JdbcParameterBindings;
+import org.hibernate.sql.model.ast.ColumnWriteFragment;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -137,6 +138,18 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
             super.visitSelfRenderingExpression(expression);
         } else {
             render(pattern, call.getArguments());
+        }
+    }
+
+    /** For {@code @CurrentTimestamp}, the dialect is asked for the time without being told the attribute's type. */
+    @Override
+    public void visitColumnWriteFragment(ColumnWriteFragment value) {
+        boolean isNow = value.getFragment().equals(getDialect().currentTimestamp());
+        DateTimeSql.Kind kind = isNow ? DateTimeFunctions.kind(value) : null;
+        if (kind == null) {
+            super.visitColumnWriteFragment(value);
+        } else {
+            appendSql(dates.nowLike(value, kind));
         }
     }
 
