@@ -24,7 +24,8 @@ final class CastWarnings {
         Tokens tokens = new Tokens(sql);
         for (int i = 0; i < tokens.size(); i++) {
             boolean startsType = tokens.is(i, "AS") && tokens.is(tokens.parent(i) - 1, "CAST");
-            if (startsType && !replacement(tokens.word(i + 1)).isEmpty()) {
+            boolean ofNull = tokens.is(i - 1, "NULL") && tokens.is(i - 2, "(");
+            if (startsType && !ofNull && !replacement(tokens.word(i + 1)).isEmpty()) {
                 report(withoutLiterals(tokens), tokens.word(i + 1));
                 return;
             }
@@ -36,8 +37,9 @@ final class CastWarnings {
         return switch (type) {
             case "DATE" -> "Write date(x)";
             case "TIME", "TIMETZ" -> "Write time(x)";
-            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" -> "Write datetime(x), or leave out the cast";
-            case "UUID" -> "Leave out the cast";
+            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "DATETIME2" -> "Write datetime(x), or leave out the cast";
+            case "INTERVAL" -> "Write a modifier, as in datetime(x, '-1 day')";
+            case "UUID", "JSON", "JSONB", "BYTEA" -> "Leave out the cast";
             case "BOOLEAN", "BOOL" -> "Write a comparison, such as x <> 0";
             default -> "";
         };

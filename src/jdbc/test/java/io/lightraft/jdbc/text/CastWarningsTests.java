@@ -27,7 +27,18 @@ class CastWarningsTests {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"date", "TIME", "timestamp(6) with time zone", "timestamptz", "datetime", "uuid", "Boolean"})
+            strings = {
+                "date",
+                "TIME",
+                "timestamp(6) with time zone",
+                "timestamptz",
+                "datetime",
+                "interval",
+                "uuid",
+                "Boolean",
+                "jsonb",
+                "bytea"
+            })
     void aStatementIsReportedOnceAndWithoutItsValues(String type) {
         String sql = "SELECT Cast /* two */ (f(a) AS " + type + "), cast(b AS date) FROM t WHERE name = ";
 
@@ -42,6 +53,7 @@ class CastWarningsTests {
     void otherCastsAndOtherUsesOfTheWordsAreNot() {
         assertThat(warnings(
                         "SELECT CAST(date AS TEXT) AS date, 'cast(a as date)' -- cast(a as date)",
+                        "SELECT CAST(NULL AS timestamp)",
                         "SELECT CAST((SELECT a AS date) AS INTEGER) FROM broadcast AS time"))
                 .isEmpty();
     }
