@@ -52,6 +52,8 @@ class ConnectionUrlTests {
                 "//h/&token=s3cret",
                 "//h/?user=a;password=s3cret",
                 "//h/?begin=auto?password=s3cret",
+                "//h/?password:s3cret",
+                "//h/?user=a;pass=s3cret",
                 "//u:s3cret@h/",
                 "//u:s3cret,a@h/",
                 "//u:a/s3cret@h/",

@@ -29,7 +29,9 @@ public final class ConnectionUrl {
     private static final int DEFAULT_PORT = 4001;
 
     /** A secret that follows a wrong separator, and so has become a part of something else. */
-    private static final Pattern MISPLACED_SECRET = Pattern.compile("(?i).(password|pwd|token)\\s*=");
+    private static final Pattern MISPLACED_SECRET = Pattern.compile("(?i).(password|pass|pwd|token)\\s*=");
+
+    private static final Pattern SECRET_WITHOUT_EQUALS = Pattern.compile("(?i)(password|token)\\W");
 
     private final String text;
     private final Map<Property, String> values = new EnumMap<>(Property.class);
@@ -99,6 +101,9 @@ public final class ConnectionUrl {
                 if (property == null && afterSecret) { // it may be the rest of the secret
                     throw invalid("Unknown connection property after the password or token. Check its name, or write"
                             + " %26 for an & in the secret");
+                } else if (property == null
+                        && SECRET_WITHOUT_EQUALS.matcher(name).find()) {
+                    throw invalidSeparator();
                 } else if (property == null) {
                     throw Property.unknown(name);
                 }
@@ -175,8 +180,12 @@ public final class ConnectionUrl {
     /** Fails without quoting the part of the URL, as later messages would. */
     private static void refuseMisplacedSecret(String part) throws SQLException {
         if (MISPLACED_SECRET.matcher(part).find()) {
-            throw invalid("Invalid separator in the JDBC URL. Write properties as in /?user=NAME&password=PASSWORD");
+            throw invalidSeparator();
         }
+    }
+
+    private static SQLException invalidSeparator() {
+        return invalid("Invalid separator in the JDBC URL. Write properties as in /?user=NAME&password=PASSWORD");
     }
 
     /** Returns the URL without its password and token. Frameworks write it to their logs. */
