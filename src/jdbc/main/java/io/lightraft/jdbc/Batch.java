@@ -65,9 +65,9 @@ final class Batch {
                     .findFirst()
                     .ifPresent(transaction::willControl);
             boolean wasOpen = transaction.isOpen();
-            Risk risk = !wasOpen
-                    ? reads ? Risk.NONE : Risk.SEPARATE_WRITES
-                    : change != null ? Risk.COMMITS : Risk.IN_TRANSACTION;
+            Risk ifOpen = change != null ? Risk.COMMITS : Risk.IN_TRANSACTION;
+            Risk ifNotOpen = reads ? Risk.NONE : Risk.SEPARATE_WRITES;
+            Risk risk = wasOpen ? ifOpen : ifNotOpen;
             boolean isOpen = send(
                     texts.size(), begins, kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access, risk);
             transaction.updateFromNode(isOpen, change, failure);
@@ -126,10 +126,12 @@ final class Batch {
     private static long chars(BoundStatement statement) {
         long chars = statement.sql().length();
         for (Object value : statement.values()) {
-            chars += 40
-                    + (value instanceof String text
-                            ? text.length()
-                            : value instanceof byte[] bytes ? bytes.length * 4L / 3 : 0);
+            chars += 40;
+            if (value instanceof String text) {
+                chars += text.length();
+            } else if (value instanceof byte[] bytes) {
+                chars += bytes.length * 4L / 3;
+            }
         }
         return chars;
     }

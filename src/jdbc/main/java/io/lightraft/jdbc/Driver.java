@@ -86,7 +86,8 @@ public final class Driver implements java.sql.Driver {
 
     @Override
     public DriverPropertyInfo[] getPropertyInfo(String url, @Nullable Properties info) throws SQLException {
-        ConnectionUrl given = acceptsURL(url) ? new ConnectionUrl(url, info == null ? new Properties() : info) : null;
+        Properties overrides = info == null ? new Properties() : info;
+        ConnectionUrl given = acceptsURL(url) ? new ConnectionUrl(url, overrides) : null;
         List<DriverPropertyInfo> all = new ArrayList<>();
         Arrays.stream(Property.values())
                 .forEach(property ->

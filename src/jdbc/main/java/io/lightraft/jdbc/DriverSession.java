@@ -160,8 +160,8 @@ final class DriverSession {
                 transaction.willControl(statement.sql());
             }
             Risk risk = risk(statement.parsed(), kind);
-            boolean mayChange = transaction.isChangedBy(kind)
-                    || readOnly && autoCommit && kind != SqlKind.READ && !transaction.isOpen();
+            boolean isWrapped = readOnly && autoCommit && kind != SqlKind.READ && !transaction.isOpen();
+            boolean mayChange = transaction.isChangedBy(kind) || isWrapped;
             try {
                 ReplyReader reply = reply(statement, kind, risk, call, begins);
                 IncomingRows incoming = new IncomingRows(this, reply, mayChange ? kind : null, risk);
@@ -197,7 +197,8 @@ final class DriverSession {
 
     private ReplyReader reply(BoundStatement statement, SqlKind kind, Risk risk, Call call, boolean begins)
             throws SQLException {
-        if (transaction.isOpen() || kind == SqlKind.CONTROL || kind == SqlKind.SAVEPOINT && !begins) {
+        boolean beginsItself = kind == SqlKind.SAVEPOINT && !begins;
+        if (transaction.isOpen() || kind == SqlKind.CONTROL || beginsItself) {
             return sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
         } else if (begins && statement.needsTransaction()) {
             // BeginModes treats all savepoints as the same statement, whatever their names.

@@ -75,10 +75,12 @@ final class Errors {
         return switch (name) {
             case "CONSTRAINT" -> constraint(message, error.extendedCode());
             case "NO_LEADER", "NODE_STOPPED" -> new SQLTransientConnectionException(message, "08001");
-            case "BUSY", "LOCKED", ServerError.STREAM_EXPIRED ->
-                error.isConflict()
+            case "BUSY", "LOCKED", ServerError.STREAM_EXPIRED -> {
+                int busyCode = code == 0 ? BUSY : code;
+                yield error.isConflict()
                         ? new ConflictException(message)
-                        : new SQLTransactionRollbackException(message, "40001", code == 0 ? BUSY : code);
+                        : new SQLTransactionRollbackException(message, "40001", busyCode);
+            }
             case "OUTCOME_UNKNOWN" -> unknown(message, null);
             case "INTERRUPT" -> new SQLTimeoutException(message, "57014", code);
             case "READONLY", "AUTH" -> new SQLException(message, "25006", code);

@@ -174,7 +174,11 @@ final class Tokens {
             Token token = tokens.get(i);
             token.edited = true;
             token.output = i == first ? text : "";
-            token.spaceBefore = i > first ? "" : token.spaceBefore.isEmpty() && i > 0 ? " " : token.spaceBefore;
+            if (i > first) {
+                token.spaceBefore = "";
+            } else if (token.spaceBefore.isEmpty() && i > 0) {
+                token.spaceBefore = " ";
+            }
             token.suffix = i < last ? "" : token.suffix;
         }
         if (last + 1 < size() && get(last + 1).spaceBefore.isEmpty() && !is(last + 1, ")", ",")) {

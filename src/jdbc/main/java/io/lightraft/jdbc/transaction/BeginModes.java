@@ -59,6 +59,10 @@ public final class BeginModes {
         supportedFromNanos = clock.getAsLong();
     }
 
+    private static boolean nestsWithoutConflicts(TransactionKind kind) {
+        return kind.nests() && !kind.hasConflictedRecently();
+    }
+
     /**
      * Chooses the mode of a transaction. May wait to see what another one with the same first statement does.
      *
@@ -68,11 +72,11 @@ public final class BeginModes {
         int key = Pragmas.withoutPositions(firstSql).hashCode();
         TransactionKind kind = kind(key);
         boolean probe = kind.isContended();
-        if (isRetry(key) || probe && !kind.claimProbe()) {
+        if (isRetry(key) || (probe && !kind.claimProbe())) {
             return new Choice(key, kind, BeginMode.IMMEDIATE, false);
         }
         boolean supported = clock.getAsLong() - supportedFromNanos >= 0;
-        if (supported && (concurrent || kind.nests() && !kind.hasConflictedRecently())) {
+        if (supported && (concurrent || nestsWithoutConflicts(kind))) {
             return new Choice(key, kind, BeginMode.CONCURRENT, probe);
         }
         SqlKind first = ParsedSql.of(firstSql).kind();
