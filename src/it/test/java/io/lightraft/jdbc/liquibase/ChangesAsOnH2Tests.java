@@ -74,6 +74,9 @@ class ChangesAsOnH2Tests {
             ? sqlCheck: {expectedResult: 1, sql: "select count(*) from event where done = true and at = '2026-01-02 03:04:05.500'"}
             update: {@ tableName: event, columns: [{column: {name: at, value: '2026-01-03'}}, {column: {name: done, value: 'FALSE'}}, {column: {name: note, value: 0000000A-0000-0000-0000-00000000000B}}]}
             ? sqlCheck: {expectedResult: 1, sql: "select count(*) from event where done = false and at >= '2026-01-03 00:00:00.000'"}
+            addColumn: {@ tableName: event, columns: [{column: {name: since, type: date, defaultValueComputed: now()}}]}
+            ? sqlCheck: {expectedResult: 10, sql: 'select length(cast(since as varchar)) from event'}
+            dropColumn: {@ tableName: event, columnName: since}
             loadData: {@ tableName: event, file: upper.csv}
             loadUpdateData: {@ tableName: event, primaryKey: id, file: upper.csv}
             """;

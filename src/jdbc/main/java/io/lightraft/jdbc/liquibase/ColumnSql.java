@@ -62,6 +62,9 @@ final class ColumnSql {
         DataTypeFactory types = DataTypeFactory.getInstance();
         if (value instanceof DatabaseFunction function) {
             String sql = database.generateDatabaseFunctionValue(function);
+            if ("date".equalsIgnoreCase(type) && sql.equalsIgnoreCase("CURRENT_TIMESTAMP")) {
+                return "DEFAULT CURRENT_DATE"; // with a time of day, it would equal no date
+            }
             return sql.regionMatches(true, 0, "GENERATED ", 0, 10) ? sql : "DEFAULT (" + sql + ")";
         }
         return "DEFAULT "

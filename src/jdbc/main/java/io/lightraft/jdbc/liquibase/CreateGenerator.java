@@ -87,7 +87,7 @@ public final class CreateGenerator extends LightraftGenerator {
             }
             if (create.getDefaultValue(name) instanceof DatabaseFunction function) {
                 column.constraints.removeIf(constraint -> !constraint.kind().matches("NOT|PRIMARY"));
-                column.add(ColumnSql.defaultClause(function, null, database));
+                column.add(ColumnSql.defaultClause(function, column.type, database));
             }
         }
         for (AutoIncrementConstraint generated : create.getAutoIncrementConstraints()) {

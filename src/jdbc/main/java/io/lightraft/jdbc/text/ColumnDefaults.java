@@ -35,9 +35,24 @@ public final class ColumnDefaults {
         boolean isParenthesized = tokens.is(first, "(");
         String written = tokens.source(isParenthesized ? new Range(first + 1, last - 1) : new Range(first, last));
         Optional<String> translated = function(written);
+        boolean isNow = translated.equals(Optional.of(now)) || written.equalsIgnoreCase("CURRENT_TIMESTAMP");
+        if (isNow && isInDateColumn(tokens, first)) {
+            translated = Optional.of("CURRENT_DATE"); // with a time of day, it would equal no date
+        }
         if (translated.isPresent() || isCall) {
             tokens.replace(first, last, "(" + translated.orElse(written) + ")");
         }
+    }
+
+    private static boolean isInDateColumn(Tokens tokens, int token) {
+        int level = tokens.parent(token);
+        for (int i = token; i >= 0; i--) {
+            boolean separates = tokens.is(i, ",", "COLUMN") && tokens.parent(i) == level;
+            if (separates || i == level) {
+                return tokens.is(i + 2, "DATE");
+            }
+        }
+        return false;
     }
 
     /** Returns SQLite's form of an expression, if that is one call of a function that it lacks. */
