@@ -9,10 +9,12 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import jakarta.persistence.UniqueConstraint;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -55,6 +57,36 @@ class StartupTests {
         long id;
     }
 
+    @Entity(name = "Invoice")
+    @Table(
+            schema = "shop",
+            uniqueConstraints =
+                    @UniqueConstraint(
+                            name = "one_number",
+                            columnNames = {"year", "number"}))
+    static class Invoice {
+        @Id
+        long id;
+
+        int year;
+        int number;
+    }
+
+    @Entity(name = "Receipt")
+    @Table(
+            schema = "archive",
+            uniqueConstraints =
+                    @UniqueConstraint(
+                            name = "one_number",
+                            columnNames = {"year", "number"}))
+    static class Receipt {
+        @Id
+        long id;
+
+        int year;
+        int number;
+    }
+
     @Entity(name = "Stamped")
     static class Stamped {
         @Id
@@ -68,6 +100,9 @@ class StartupTests {
 
         @Column(columnDefinition = "timestamp default localtimestamp")
         Instant seen;
+
+        @ColumnDefault("now()")
+        LocalDate opened;
 
         @ColumnDefault("gen_random_uuid()")
         UUID token;
@@ -116,6 +151,18 @@ class StartupTests {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"create", "update"})
+    void uniqueKeysOfOneNameInTwoSchemasBothHold(String action) {
+        units.open(action, Invoice.class, Receipt.class).close();
+
+        for (String table : List.of("Invoice", "Receipt")) {
+            assertThatThrownBy(
+                            () -> units.sql("INSERT INTO " + table + "(id, year, number) VALUES (1, 1, 1), (2, 1, 1)"))
+                    .hasMessageContaining("UNIQUE");
+        }
+    }
+
     @Test
     void twoUnitsCannotHaveOneTableInDifferentSchemas() {
         SessionFactory first = units.open("update", Map.of(DEFAULT_SCHEMA, "north"), Plain.class);
@@ -155,6 +202,8 @@ class StartupTests {
                             .isBetween(
                                     Instant.now().minusSeconds(600),
                                     Instant.now().plusSeconds(600)));
+            assertThat(units.sql("SELECT id FROM Stamped WHERE opened = ?", row.opened))
+                    .containsExactly("1");
             assertThat(row.token.version()).isEqualTo(4);
             assertThat(row.label).isEqualTo("NOW()");
         }

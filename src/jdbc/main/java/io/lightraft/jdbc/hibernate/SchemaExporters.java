@@ -156,8 +156,20 @@ final class SchemaExporters {
         @Override
         public String getAlterTableToAddUniqueKeyCommand(
                 UniqueKey key, Metadata metadata, SqlStringGenerationContext context) {
-            return "create unique index " + name(key.getName(), metadata, context) + " on "
+            // Tables of different schemas may use one name, and SQLite would refuse the second key.
+            String index = sharesName(key, metadata)
+                    ? "if not exists "
+                            + name("`" + key.getTable().getName() + "_" + key.getName() + "`", metadata, context)
+                    : name(key.getName(), metadata, context);
+            return "create unique index " + index + " on "
                     + context.format(key.getTable().getQualifiedTableName()) + " " + names(key.getColumns(), context);
+        }
+
+        private static boolean sharesName(UniqueKey key, Metadata metadata) {
+            return metadata.collectTableMappings().stream()
+                    .filter(table -> !table.equals(key.getTable()))
+                    .flatMap(table -> table.getUniqueKeys().values().stream())
+                    .anyMatch(other -> key.getName().equalsIgnoreCase(other.getName()));
         }
 
         /** Hibernate asks for this before it adds a missing key. An index of that name would be another table's. */
