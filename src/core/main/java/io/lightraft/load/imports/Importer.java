@@ -35,7 +35,7 @@ public final class Importer {
     private static final int COPIES_ON_DISK = 3;
 
     private static final Pattern JSON_START = Pattern.compile(
-            "(\\s|//[^\r\n]*+|/\\*(?s:.*?)\\*/)*+(\\{\\s*[\"'}/]|\\[\\s*([\\[{\\]/]|(\"[^\"]*\"|-?[\\d.]+)\\s*[,\\]]))");
+            "(\\s|//[^\r\n]*+|/\\*(?s:.*?)\\*/)*+(\\{\\s*[\"'}/]|\\[\\s*([\\[{\\]/]|(\"[^\"]*\"|-?[\\d.]+|null)\\s*[,\\]]))");
 
     private final Loads node;
     private final ImportOptions options;

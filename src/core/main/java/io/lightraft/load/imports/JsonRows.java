@@ -24,10 +24,16 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The rows of a JSON file: the elements of an array, or a sequence of values (NDJSON). A row is an object, whose keys
- * are the columns, or else an array.
+ * The rows of a JSON file: the elements of an array, a sequence of values (NDJSON), or the members of an object. A row
+ * is an object, whose keys are the columns, or else an array.
  */
 final class JsonRows implements RowSource {
+
+    /** At the end of {@code --key}, makes a row of each member of the object there. */
+    static final String EACH_KEY = "*";
+
+    private static final String KEY_COLUMN = "key";
+    private static final String VALUE_COLUMN = "value";
 
     private final TextFile file;
     private final ImportOptions options;
@@ -44,7 +50,9 @@ final class JsonRows implements RowSource {
     private boolean awaitsHeader;
     private boolean foundKey;
     private long rows;
+    private long skippedNulls;
     private boolean hasNestedValues;
+    private boolean hasMembersAsRows;
 
     /** Whether the numbers or strings of an array were taken for rows. */
     private boolean hasBareValues;
@@ -87,17 +95,28 @@ final class JsonRows implements RowSource {
 
     @Override
     public List<String> notes() {
-        return rows == 1 && hasNestedValues && !isSequence
-                ? List.of(
-                        "the file is one row, whose objects and arrays were stored as JSON text. To import the rows in"
-                                + " one of them, name it with --key.")
-                : List.of();
+        if (skippedNulls > 0) {
+            return List.of("null in place of a row was skipped, " + skippedNulls + " in all.");
+        }
+        if (rows != 1 || isSequence || hasMembersAsRows || positions.isEmpty()) {
+            return List.of();
+        }
+        String nested = hasNestedValues
+                ? " Its objects and arrays were stored as JSON text; to import the rows in one, name it with --key."
+                : "";
+        return List.of("the file is one row. " + rowPerKeyAdvice() + "." + nested);
+    }
+
+    private String rowPerKeyAdvice() {
+        String prefix = options.key == null ? "" : options.key + ".";
+        return "For a row per key, use --key \"" + prefix + EACH_KEY + "\"";
     }
 
     @Override
     public void read(Handler handler) throws IOException {
         awaitsHeader = options.header == Header.YES;
         rows = 0;
+        skippedNulls = 0;
         hasBareValues = false;
         parse(in -> {
             String key = options.key;
@@ -120,8 +139,11 @@ final class JsonRows implements RowSource {
     }
 
     private boolean topLevel(JsonParser in, Handler handler) throws IOException {
-        boolean namesColumnsByPosition = options.header == Header.YES || options.header == Header.NO;
-        return isSequence && namesColumnsByPosition ? row(in, handler) : rows(in, handler);
+        return isSequence && namesColumnsByPosition() ? row(in, handler) : rows(in, handler);
+    }
+
+    private boolean namesColumnsByPosition() {
+        return options.header == Header.YES || options.header == Header.NO;
     }
 
     /** Follows a path of keys from the current value. In an array, a number is a position; a key applies to all. */
@@ -130,7 +152,7 @@ final class JsonRows implements RowSource {
         if (in.isExpectedStartObjectToken()) {
             for (String name; continues && (name = in.nextName()) != null; ) {
                 in.nextToken();
-                continues = member(name, path, in, handler);
+                continues = path.equals(EACH_KEY) ? memberAsRow(name, in, handler) : member(name, path, in, handler);
             }
         } else if (in.isExpectedStartArrayToken()) {
             boolean isPosition = path.matches("(?s)\\d+(\\..*)?");
@@ -153,6 +175,30 @@ final class JsonRows implements RowSource {
         return true;
     }
 
+    /** The member's name goes into the first column, which a key of the same name in the row doesn't overwrite. */
+    private boolean memberAsRow(String name, JsonParser in, Handler handler) throws IOException {
+        foundKey = true;
+        hasMembersAsRows = true;
+        if (names.isEmpty()) {
+            names.add(KEY_COLUMN);
+        }
+        long line = line(in);
+        @Nullable Object[] values = in.isExpectedStartObjectToken() ? byName(in) : inValueColumn(in);
+        values[0] = Typed.text(checked(name, in));
+        rows++;
+        return handler.row(line, values);
+    }
+
+    private @Nullable Object[] inValueColumn(JsonParser in) {
+        if (in.hasToken(JsonToken.VALUE_NULL)) {
+            return new Object[names.size()];
+        }
+        int position = position(VALUE_COLUMN, in);
+        @Nullable Object[] values = new Object[names.size()];
+        values[position] = value(in);
+        return values;
+    }
+
     /** Reads the row or the array of rows at which the parser stands. Returns whether to continue. */
     private boolean rows(JsonParser in, Handler handler) throws IOException {
         if (!in.isExpectedStartArrayToken()) {
@@ -167,6 +213,10 @@ final class JsonRows implements RowSource {
     }
 
     private boolean row(JsonParser in, Handler handler) throws IOException {
+        if (in.hasToken(JsonToken.VALUE_NULL) && !namesColumnsByPosition()) {
+            skippedNulls++;
+            return true;
+        }
         long line = line(in);
         boolean isObject = in.isExpectedStartObjectToken();
         @Nullable Object[] values = isObject ? byName(in) : byPosition(in);
@@ -188,14 +238,13 @@ final class JsonRows implements RowSource {
         @Nullable Object[] values = new Object[names.size()];
         long chars = 0;
         for (String key; (key = in.nextName()) != null; ) {
-            int position = positions.computeIfAbsent(key, name -> names.size());
-            if (position == names.size()) {
-                checkColumns(position, in);
-                names.add(checked(key, in));
+            int position = position(key, in);
+            if (position >= values.length) {
                 values = Arrays.copyOf(values, names.size());
             }
             if (values[position] != null) {
-                throw new ImportException(line(in), "the key " + shown(key) + " appears twice in one object");
+                throw new ImportException(
+                        line(in), "the key " + shown(key) + " appears twice in one object. Remove one");
             }
             in.nextToken();
             Object value = value(in);
@@ -205,8 +254,22 @@ final class JsonRows implements RowSource {
         return values;
     }
 
+    /** Returns the column of a key, which is added if it is new. */
+    private int position(String key, JsonParser in) {
+        int position = positions.computeIfAbsent(key, name -> names.size());
+        if (position == RowFile.MAX_COLUMNS) {
+            String advice = hasMembersAsRows
+                    ? "If the rows are further down, write the keys above them before the " + EACH_KEY + " of --key"
+                    : rowPerKeyAdvice();
+            throw new ImportException(line(in), "the file has more than " + position + " different keys. " + advice);
+        } else if (position == names.size()) {
+            names.add(checked(key, in));
+        }
+        return position;
+    }
+
     private @Nullable Object[] byPosition(JsonParser in) {
-        if (!positions.isEmpty() || (options.header != Header.YES && options.header != Header.NO)) {
+        if (!positions.isEmpty() || !namesColumnsByPosition()) {
             throw noObject(in);
         } else if (!in.isExpectedStartArrayToken()) {
             hasBareValues |= in.streamReadContext().inArray();
@@ -215,7 +278,12 @@ final class JsonRows implements RowSource {
         List<Object> values = new ArrayList<>();
         long chars = 0;
         while (in.nextToken() != JsonToken.END_ARRAY) {
-            checkColumns(values.size(), in);
+            if (values.size() == RowFile.MAX_COLUMNS) {
+                throw new ImportException(
+                        line(in),
+                        "the row has more than " + values.size()
+                                + " values. If each of them is a row, name their array with --key, or use --format json");
+            }
             Object value = value(in);
             chars = addLength(chars, value, in);
             values.add(value);
@@ -285,12 +353,6 @@ final class JsonRows implements RowSource {
         return text.toString();
     }
 
-    private void checkColumns(int position, JsonParser in) {
-        if (position == RowFile.MAX_COLUMNS) {
-            throw new ImportException(line(in), "the file has more than " + position + " different keys or columns");
-        }
-    }
-
     private long addLength(long chars, Object value, JsonParser in) {
         long sum = chars + (value instanceof Typed typed ? typed.written().length() : 0);
         checkLength(sum, in);
@@ -300,7 +362,9 @@ final class JsonRows implements RowSource {
     private void checkLength(long chars, JsonParser in) {
         if (chars > limit.size()) {
             throw new ImportException(
-                    line(in), limit.exceeded() + ". If it holds an array of rows, name that with --key");
+                    line(in),
+                    limit.exceeded() + ". If it holds an array of rows, name that with --key"
+                            + (hasMembersAsRows ? "" : ". " + rowPerKeyAdvice()));
         }
     }
 

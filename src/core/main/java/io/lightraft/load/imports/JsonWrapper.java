@@ -1,44 +1,74 @@
 package io.lightraft.load.imports;
 
-import static io.lightraft.load.imports.ImportException.shown;
-
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/** Looks for the rows in a file like {@code {"result": {"records": [...]}}}, which could be one row or many. */
+/**
+ * Looks for the rows in a file that is one object, and so could be one row or many. They may be in an array, as in
+ * {@code {"result": {"records": [...]}}}, or each under its id, as in {@code {"17": {...}, "18": {...}}}.
+ */
 final class JsonWrapper {
 
+    /** An object may hold rows by their ids if at least this share of its values are objects. */
+    private static final double MIN_SHARE_OF_OBJECTS = 0.9;
+
+    /** An array's path, or the prefix that the paths of an object's members share. */
+    private record Candidate(String path, long rows) {}
+
     private final JsonParser in;
-    private @Nullable String longestPath;
-    private long longestRows;
+    private @Nullable Candidate longestArray;
+    private @Nullable Candidate largestObject;
 
     private JsonWrapper(JsonParser in) {
         this.in = in;
     }
 
-    /** Refuses a file that is one object with an array of rows in it, at any depth. */
+    /** Refuses a file that is one object with rows in it, at any depth. */
     static void refuse(JsonParser in) {
         if (in.nextToken() != JsonToken.START_OBJECT) {
             return;
         }
         JsonWrapper search = new JsonWrapper(in);
         search.inObject("");
-        String path = search.longestPath;
-        if (path != null && in.nextToken() == null) {
-            throw new ImportException("the file is one object, with an array of rows under " + shown(path)
-                    + ". Use --key \"" + path + "\" to import those, or --format ndjson to import it as one row");
+        List<String> advice = search.advice();
+        if (!advice.isEmpty() && in.nextToken() == null) {
+            throw new ImportException("the file is one object, which may hold many rows. Use "
+                    + String.join(", ", advice) + ", or --format ndjson to import it as one row");
         }
     }
 
+    private List<String> advice() {
+        List<String> advice = new ArrayList<>();
+        Candidate array = longestArray;
+        Candidate object = largestObject;
+        if (array != null) {
+            advice.add("--key \"" + array.path + "\" for the rows of that array");
+        }
+        if (object != null && (array == null || object.rows > array.rows || array.path.startsWith(object.path))) {
+            advice.add("--key \"" + object.path + JsonRows.EACH_KEY + "\" for a row per key");
+        }
+        return advice;
+    }
+
     private void inObject(String prefix) {
+        long values = 0;
+        long objects = 0;
         for (String key; (key = in.nextName()) != null; ) {
             JsonToken token = in.nextToken();
+            values += token == JsonToken.VALUE_NULL ? 0 : 1;
             if (token == JsonToken.START_OBJECT) {
+                objects++;
                 inObject(prefix + key + ".");
             } else if (token == JsonToken.START_ARRAY) {
                 inArray(prefix + key);
             }
+        }
+        boolean mayHoldRows = objects > 1 && objects >= MIN_SHARE_OF_OBJECTS * values;
+        if (mayHoldRows && (largestObject == null || objects >= largestObject.rows)) {
+            largestObject = new Candidate(prefix, objects);
         }
     }
 
@@ -48,9 +78,8 @@ final class JsonWrapper {
             rows += in.currentToken().isStructStart() ? 1 : 0;
             in.skipChildren();
         }
-        if (rows > longestRows) {
-            longestPath = path;
-            longestRows = rows;
+        if (rows > 0 && (longestArray == null || rows > longestArray.rows)) {
+            longestArray = new Candidate(path, rows);
         }
     }
 }

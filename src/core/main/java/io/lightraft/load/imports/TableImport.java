@@ -180,7 +180,8 @@ final class TableImport {
     private void addColumns() {
         List<String> names = source.names();
         if (names.size() > RowFile.MAX_COLUMNS) {
-            throw new ImportException("the file has more than " + RowFile.MAX_COLUMNS + " columns");
+            throw new ImportException("the file has more than " + RowFile.MAX_COLUMNS
+                    + " columns, which no table can have. Check --delimiter and --skip, or split the file");
         }
         if (names.stream().mapToLong(String::length).sum() > MAX_HEADER_CHARS) {
             throw new ImportException("the names of the columns are longer than " + MAX_HEADER_CHARS
@@ -254,7 +255,9 @@ final class TableImport {
         String problem = column.name.isEmpty()
                 ? "a column of the file has no name: " + column.profile.first(Trait.ANY)
                 : "table " + shown(table) + " has no column " + shown(column.name);
-        boolean mayBeData = options.header == ImportOptions.Header.MATCH && source.syntax() != Syntax.JSON;
+        boolean isHeaderGuessed =
+                options.header == ImportOptions.Header.MATCH || options.header == ImportOptions.Header.DETECT;
+        boolean mayBeData = isHeaderGuessed && source.syntax() != Syntax.JSON;
         return new ImportException(problem + ". The table's columns are: " + String.join(", ", target.insertableNames())
                 + ". Use --ignore-unknown to leave it out, or --table NAME for a new table"
                 + (mayBeData ? ". If the first row is data, use --no-header" : ""));

@@ -30,7 +30,7 @@ final class UnevenRow {
         boolean followsData =
                 layout.sample().stream().skip(hasHeader ? 1 : 0).anyMatch(record -> record.line < row.line);
         long linesToEnd = file.lastLineWithText() - row.line + 1;
-        String footer = linesToEnd <= MAX_FOOTER_LINES && followsData && endsTable(rest)
+        String footer = followsData && endsTable(rest, linesToEnd)
                 ? "If the table ends before " + row.shown() + ", use --skip-last " + linesToEnd
                 : null;
         boolean isLikeData = !row.followsBlankLine && resemblesEarlierRows();
@@ -75,10 +75,16 @@ final class UnevenRow {
         return null;
     }
 
-    /** Whether a blank line sets the row apart, or no regular row follows it. */
-    private boolean endsTable(CsvParser rest) throws IOException {
+    /** Whether a blank line sets a few last lines apart, or no regular row follows. */
+    private boolean endsTable(CsvParser rest, long linesToEnd) throws IOException {
+        boolean isNearEnd = linesToEnd <= MAX_FOOTER_LINES;
+        if (row.followsBlankLine && isNearEnd) {
+            return true;
+        } else if (!row.followsBlankLine && !isNearEnd) {
+            return false;
+        }
         try {
-            for (CsvRecord next; !row.followsBlankLine && (next = rest.next()) != null; ) {
+            for (CsvRecord next; (next = rest.next()) != null; ) {
                 if (!next.isBlank() && next.fits(layout.first())) {
                     return false;
                 }

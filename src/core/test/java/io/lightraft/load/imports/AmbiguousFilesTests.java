@@ -6,12 +6,15 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a file doesn't prove is asked for, and the option that the refusal names gets the file in. */
 class AmbiguousFilesTests extends ImportTestBase {
@@ -57,6 +60,7 @@ class AmbiguousFilesTests extends ImportTestBase {
                         "--skip-last 2",
                         "skip-last=2",
                         PAID),
+                arguments(PAYMENTS + "\n" + "Small print\n".repeat(40), "--skip-last 40", "skip-last=40", PAID),
                 arguments("a,b,c\n1,2\n3,4,5\n", "--ragged", "ragged=", "1,2,NULL / 3,4,5"),
                 arguments("a,b\n1,2\n3,4,5\n6,7\n", "--ragged", "ragged=", "1,2,NULL / 3,4,5 / 6,7,NULL"),
                 arguments("a,n\n\"the \"Swan\" Inn\"\",1\n", "--quote loose", "quote=loose", "'the \"Swan\" Inn\"',1"),
@@ -67,9 +71,33 @@ class AmbiguousFilesTests extends ImportTestBase {
                         "'say \"hi\", \"Al\"',1"),
                 arguments(
                         "{\"r\":{\"n\":[{}],\"a.b\":[{\"x\":1},{\"x\":2}]}}", "--key \"r.a.b\"", "key=r.a.b", "1 / 2"),
+                arguments(
+                        json("{'u1':{'x':1},'u2':{'x':2},'u3':null}"),
+                        "--key \"*\"",
+                        "key=*",
+                        "'u1',1 / 'u2',2 / 'u3',NULL"),
+                arguments(
+                        json("{'n':2,'users':{'7':{'key':'a'},'9':{'key':'b'}}}"),
+                        "--key \"users.*\"",
+                        "key=users.*",
+                        "'7','a' / '9','b'"),
+                arguments(
+                        json("{'u1':{'x':[{},{},{}]},'u2':{'x':[]}}"),
+                        "--key \"*\"",
+                        "key=*",
+                        "'u1','[{},{},{}]' / 'u2','[]'"),
+                arguments(
+                        json("{'a':{'x':1},'b':{'x':2}}"),
+                        "--format ndjson",
+                        "format=ndjson",
+                        "'{\"x\":1}','{\"x\":2}'"),
                 arguments("[{\"page\":1},[{\"x\":1},{\"x\":2}]]", "--key 1", "key=1", "1 / 2"),
                 arguments("[[\"a\",\"b\"],[1,\"x\"]]", "--header", "header=true", "1,'x'"),
                 arguments("[[1,\"x\"],[2,null]]", "--no-header", "header=false", "1,'x' / 2,NULL"));
+    }
+
+    private static String json(String withApostrophes) {
+        return withApostrophes.replace('\'', '"');
     }
 
     @ParameterizedTest(name = "{index}: {2}")
@@ -113,7 +141,9 @@ class AmbiguousFilesTests extends ImportTestBase {
                 arguments(PAYMENTS + ",,\n,,\n", "line 4 and 1 more"),
                 arguments("n,a\n1,t\n2,f\n", "BOOLEAN"),
                 arguments("a,n\nx,1\ny,2\nz,\\N\n", "--null '\\N'"),
-                arguments("{\"a\":{\"x\":1},\"b\":{\"x\":2}}", "one row"));
+                arguments(json("[null,{'x':1},null,{'x':2}]"), "null in place of a row was skipped, 2 in all"),
+                arguments(json("{'AD':'Andorra','AE':'Emirates'}"), "--key \"*\""),
+                arguments(json("[{'a':{'x':1},'b':{'x':2}}]"), "--key \"*\""));
     }
 
     @ParameterizedTest(name = "{1}")
@@ -170,6 +200,39 @@ class AmbiguousFilesTests extends ImportTestBase {
         imported(file, "header=false", "format=ndjson");
 
         assertThat(rows()).isEqualTo("1,2 / 3,4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "[7]", "{\"x\":7}"})
+    void moreKeysThanColumnsBecomeRows(String value) throws IOException {
+        String file = IntStream.range(0, 2_500)
+                .mapToObj(i -> "\"id" + i + "\":" + value)
+                .collect(Collectors.joining(",", "{", "}"));
+        assertRefused(file, "--key \"*\"");
+        assertThatThrownBy(() -> imported("{\"data\":" + file + "}", "key=data"))
+                .hasMessageContaining("--key \"data.*\"");
+
+        imported(file, "key=*");
+
+        assertThat(rows("SELECT count(DISTINCT key), max(key) FROM t")).isEqualTo("2500,'id999'");
+    }
+
+    @Test
+    void aRowsOwnKeyAndValueAreKeptBesideThoseOfTheObject() throws IOException {
+        imported(json("{'a':{'value':1,'key':'own'},'b':2}"), "key=*");
+
+        assertThat(rows("SELECT key, key_2, value FROM t")).isEqualTo("'a','own',1 / 'b',NULL,2");
+    }
+
+    @Test
+    void aFirstRowThatNamesAColumnByChanceMayBeData() throws IOException {
+        sql.run("CREATE TABLE t(day, payee, fee)");
+        String file = "2024-05-01,Fee,7.5\n";
+        assertRefused(file, "--no-header");
+
+        imported(file, "header=false");
+
+        assertThat(rows()).isEqualTo("'2024-05-01','Fee',7.5");
     }
 
     @Test

@@ -147,7 +147,8 @@ public final class ImportCommand extends FileCommand {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "The JSON key that holds the array of rows, such as result.records.")
+            description =
+                    "The JSON key that holds the array of rows, such as result.records; users.* for a row per key.")
     void key(String key) {
         parameters.put("key", key);
     }
