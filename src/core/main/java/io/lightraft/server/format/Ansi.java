@@ -14,7 +14,7 @@ public final class Ansi {
     }
 
     public static String error(String message, boolean coloured) {
-        String line = "Error: " + CellText.onOneLine(message);
+        String line = "Error: " + CellText.onOneLine(message).strip();
         return coloured ? RED + line + RESET + "\n" : line + "\n";
     }
 }

@@ -100,10 +100,11 @@ public final class CellText {
         return width;
     }
 
-    static String onOneLine(String text) {
+    /** Escapes what could control a terminal, and replaces line breaks by spaces. */
+    public static String onOneLine(String text) {
         StringWriter out = new StringWriter();
         try {
-            new CellText(text.replaceAll("\\R", " ").strip()).writeLine(out);
+            new CellText(text.replaceAll("\\R", " ")).writeLine(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package io.lightraft.cli.remote;
 
+import io.lightraft.server.format.CellText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,13 +35,13 @@ public final class ImportReport {
         if (isDryRun()) {
             lines.add("Dry run: nothing was changed, and constraints were not checked.");
         }
-        return lines.stream().map(ImportReport::printable).toList();
+        return lines.stream().map(CellText::onOneLine).toList();
     }
 
     public List<String> notes() {
         return answer.path("notes")
                 .valueStream()
-                .map(note -> printable("note: " + note.asString()))
+                .map(note -> CellText.onOneLine("note: " + note.asString()))
                 .toList();
     }
 
@@ -62,9 +63,5 @@ public final class ImportReport {
                 created ? "the new table" : "table",
                 table.path("name").asString(),
                 created || isDryRun() ? columns : "");
-    }
-
-    private static String printable(String line) {
-        return line.replaceAll("[\\p{Cc}\\u202A-\\u202E\\u2066-\\u2069]", " ");
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.cli.remote;
 
+import io.lightraft.server.format.CellText;
 import java.io.PrintStream;
 
 /** A line of progress, which each new text overwrites. */
@@ -13,7 +14,7 @@ final class ProgressLine implements AutoCloseable {
     }
 
     void show(String progress) {
-        String text = progress.replaceAll("\\p{Cc}", " ");
+        String text = CellText.onOneLine(progress);
         out.print("\r" + text + " ".repeat(Math.max(0, shownChars - text.length())));
         out.flush();
         shownChars = text.length();

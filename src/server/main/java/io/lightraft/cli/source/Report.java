@@ -1,5 +1,6 @@
 package io.lightraft.cli.source;
 
+import io.lightraft.server.format.CellText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class Report {
         List<String> omitted = new ArrayList<>(leftOut);
         omitted.add("users, privileges and comments, and the enforcement of types and lengths");
         addSection(lines, "Left out:", omitted);
-        return lines.stream().map(line -> line.replaceAll("\\p{Cc}", " ")).toList();
+        return lines.stream().map(CellText::onOneLine).toList();
     }
 
     private static void addSection(List<String> lines, String heading, List<String> items) {
