@@ -52,7 +52,7 @@ class ArchitectureTests {
             entry("load", Set.of("common", "node", "sql", "backup")),
             entry("server", Set.of("common", "node")),
             entry("server.access", Set.of("common", "node", "sql")),
-            entry("server.format", Set.of()),
+            entry("server.format", Set.of("common")),
             entry(
                     "server.shell",
                     Set.of("common", "node", "sql", "backup", "load", "server", "server.access", "server.format")),

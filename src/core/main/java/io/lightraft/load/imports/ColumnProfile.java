@@ -2,6 +2,7 @@ package io.lightraft.load.imports;
 
 import static io.lightraft.load.imports.ImportException.shown;
 
+import io.lightraft.common.LiteralLookalikes;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -240,7 +241,7 @@ final class ColumnProfile {
         }
         if (isNumber && Literals.isSpelledAsNumber(text)) {
             literalNumbers++;
-        } else if (!has(Trait.UNUSUAL_NUMBER) && (isNumber || Literals.resemblesOne(text))) {
+        } else if (!has(Trait.UNUSUAL_NUMBER) && (isNumber || LiteralLookalikes.matches(text))) {
             mark(Trait.UNUSUAL_NUMBER, line, text);
         }
         int dot = isNumber ? text.indexOf('.') : -1;

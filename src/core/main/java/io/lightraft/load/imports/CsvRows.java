@@ -1,5 +1,6 @@
 package io.lightraft.load.imports;
 
+import io.lightraft.common.LiteralLookalikes;
 import io.lightraft.load.imports.CsvParser.Dialect;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ final class CsvRows implements RowSource {
         return layout.sample().stream()
                 .anyMatch(record -> record.quoted.stream()
                         .mapToObj(record.values::get)
-                        .anyMatch(value -> !needsQuotes(value) && !Literals.resemblesOne(value)));
+                        .anyMatch(value -> !needsQuotes(value) && !LiteralLookalikes.matches(value)));
     }
 
     private boolean hasUnquotedValue() {
@@ -192,7 +193,7 @@ final class CsvRows implements RowSource {
         } else if (options.exact) {
             return new Typed(isQuoted ? text : Objects.requireNonNullElse(Literals.parse(text), text), text);
         }
-        boolean isMarked = isQuoted && quotesMarkText && Literals.resemblesOne(text) && !needsQuotes(text);
+        boolean isMarked = isQuoted && quotesMarkText && LiteralLookalikes.matches(text) && !needsQuotes(text);
         return isMarked ? new Quoted(text) : text;
     }
 

@@ -10,10 +10,6 @@ final class Literals {
     private static final Pattern NUMBER =
             Pattern.compile("-?Inf|-?(0|[1-9]\\d*+)(\\.(0|\\d*[1-9])(e[-+]\\d\\d\\d?)?)?");
 
-    /** Any spelling of a number or a blob. The export with {@code --exact} quotes such text. */
-    private static final Pattern SIMILAR =
-            Pattern.compile("[-+\u2212]?(?:[.,]?\\d[\\d.,'\u2019\\h]*+(?:[eE][-+]?\\d++)?|Inf)|[xX]'\\p{XDigit}*+'");
-
     private static final int MAX_NUMBER_CHARS = 30;
 
     private Literals() {}
@@ -42,10 +38,5 @@ final class Literals {
         boolean isHex =
                 (to - from) % 2 == 0 && text.chars().limit(to).skip(from).allMatch(HexFormat::isHexDigit);
         return isHex ? HexFormat.of().parseHex(text, from, to) : null;
-    }
-
-    static boolean resemblesOne(String text) {
-        boolean isWord = text.length() > "Inf".length() && Character.isLetter(text.charAt(0)) && text.charAt(1) != '\'';
-        return !isWord && SIMILAR.matcher(text).matches();
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.server.format;
 
+import io.lightraft.common.LiteralLookalikes;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,8 @@ final class CsvCells {
     private static final Pattern ISO_DATE =
             Pattern.compile("(19|[2-9]\\d)\\d\\d-\\d\\d-\\d\\d( \\d\\d:\\d\\d(:\\d\\d)?)?");
 
-    /** Text that an import could take for a number or a blob, or split at a separator that it detects. */
-    private static final Pattern MISREAD = Pattern.compile(
-            "\\A(?:[-+\u2212]?(?:[.,]?\\d[\\d.,'\u2019\\h]*+(?:[eE][-+]?\\d++)?|Inf)|[xX]'\\p{XDigit}*+')\\z|[,;|]");
+    /** An import could split text at these. */
+    private static final Pattern DETECTED_SEPARATOR = Pattern.compile("[,;|]");
 
     private final String separator;
     private final String nullValue;
@@ -63,12 +63,17 @@ final class CsvCells {
         if (!exact && needsProtection(value, text)) {
             return quoted("'" + text);
         }
-        if (exact && value instanceof String && MISREAD.matcher(text).find()) {
+        if (exact && value instanceof String && couldBeMisread(text)) {
             return inQuotes(text);
         }
         // Where spreadsheets expect semicolons, they expect decimal commas too.
         boolean decimalComma = spreadsheet && value instanceof Double && separator.equals(";");
         return decimalComma ? text.replace('.', ',') : quoted(text);
+    }
+
+    private static boolean couldBeMisread(String text) {
+        return LiteralLookalikes.matches(text)
+                || DETECTED_SEPARATOR.matcher(text).find();
     }
 
     /** A spreadsheet that expects another separator doesn't see where the field begins, and so ignores its quotes. */
