@@ -16,10 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks whether every node has enough disk space for a database that is to be loaded. Once it is in the log, a node
  * without space would wait until there is some.
- *
- * @param members returns the disks of all members; called for each load
  */
-public record DiskSpaceOnNodes(Supplier<List<Disk>> members) {
+public final class DiskSpaceOnNodes {
 
     /**
      * The free disk space of a member.
@@ -38,6 +36,13 @@ public record DiskSpaceOnNodes(Supplier<List<Disk>> members) {
     private static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(DiskSpaceOnNodes.class);
+
+    private final Supplier<List<Disk>> members;
+
+    /** @param members returns the disks of all members; called for each load */
+    public DiskSpaceOnNodes(Supplier<List<Disk>> members) {
+        this.members = members;
+    }
 
     /**
      * Checks that the nodes have space to load a file. The compressed file goes into the log, and also into the

@@ -13,6 +13,8 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.LongTextFunctions;
 import io.lightraft.sql.function.NodeFunctions;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,13 +104,10 @@ final class ForeignDatabase {
                 throw new IOException(
                         "UTF-16 databases are not supported. Export it with sqlite3's .dump, and load that");
             }
-            if (jdbc
-                    .queryForList(
-                            "SELECT sql FROM sqlite_schema WHERE sql NOT NULL AND name NOT LIKE"
-                                    + " '\\_lightraft\\_%' ESCAPE '\\'",
-                            String.class)
-                    .stream()
-                    .anyMatch(SqlText::namesSecrets)) {
+            boolean namesSecrets = SchemaReader.of(connection).objects().stream()
+                    .filter(object -> !AsciiCase.lower(object.name()).startsWith(SqlText.RESERVED_PREFIX + "_"))
+                    .anyMatch(object -> SqlText.namesSecrets(object.sql()));
+            if (namesSecrets) {
                 throw new IOException("its schema refers to _lightraft_registry, which is reserved");
             }
         }
@@ -145,7 +144,8 @@ final class ForeignDatabase {
             new NodeFunctions(writer.connection());
             writer.settings().use(Settings.NONE);
             readSchema(writer);
-            notes.addAll(SchemaReview.of(writer.jdbc()));
+            notes.addAll(SchemaReview.of(
+                    writer.jdbc(), SchemaReader.of(writer.connection()).objects()));
             if (!rules.allowsLikeInSchema()) {
                 writer.execute("PRAGMA case_sensitive_like = 0");
                 readSchema(writer);

@@ -23,10 +23,8 @@ import org.sqlite.SQLiteConnection;
 /**
  * Checks all pages, rows and indexes of a database from elsewhere. Rebuilds indexes that don't match their tables,
  * because a node stops when it deletes a row that is missing from an index. Confined to the request.
- *
- * @param notes receives notes on what was repaired and what can't be used
  */
-record IntegrityCheck(Connections connections, List<String> notes) {
+final class IntegrityCheck {
 
     private static final Pattern OF_INDEX =
             Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
@@ -39,6 +37,15 @@ record IntegrityCheck(Connections connections, List<String> notes) {
     private static final Pattern OF_VALUES = Pattern.compile("(NULL|\\S+) value in .*|CHECK constraint failed in .*");
 
     private static final int USUAL_LIMIT = 100;
+
+    private final Connections connections;
+    private final List<String> notes;
+
+    /** @param notes receives notes on what was repaired and what can't be used */
+    IntegrityCheck(Connections connections, List<String> notes) {
+        this.connections = connections;
+        this.notes = notes;
+    }
 
     /** Opens a new connection to the database, set up like a node's, for a single use. */
     interface Connections {
@@ -53,31 +60,31 @@ record IntegrityCheck(Connections connections, List<String> notes) {
     void run() throws SQLException, IOException {
         Set<String> seen = new HashSet<>();
         while (true) {
-            Set<String> complaints = complaints();
+            Set<String> violations = violations();
             Map<String, String> indexes = new LinkedHashMap<>();
-            for (String complaint : complaints) {
-                Matcher ofIndex = OF_INDEX.matcher(complaint);
+            for (String violation : violations) {
+                Matcher ofIndex = OF_INDEX.matcher(violation);
                 if (ofIndex.matches()) {
-                    indexes.merge(ofIndex.group("name"), complaint, (a, b) -> a.startsWith(REPEATS) ? b : a);
-                } else if (!OF_VALUES.matcher(complaint).matches()) {
-                    throw new IOException("it is damaged: " + complaint
+                    indexes.merge(ofIndex.group("name"), violation, (a, b) -> a.startsWith(REPEATS) ? b : a);
+                } else if (!OF_VALUES.matcher(violation).matches()) {
+                    throw new IOException("it is damaged: " + violation
                             + ". Run sqlite3's .recover on it, and load the SQL that it writes");
                 }
             }
             indexes.keySet().removeAll(seen);
             if (indexes.isEmpty()) {
-                complaints.stream()
-                        .filter(complaint -> OF_VALUES.matcher(complaint).matches())
-                        .forEach(complaint -> notes.add("some rows violate their table's constraints: " + complaint));
+                violations.stream()
+                        .filter(violation -> OF_VALUES.matcher(violation).matches())
+                        .forEach(violation -> notes.add("some rows violate their table's constraints: " + violation));
                 return;
             }
-            rebuild(indexes, complaints);
+            rebuild(indexes, violations);
             seen.addAll(indexes.keySet());
         }
     }
 
     /** Returns the distinct messages of SQLite's integrity check, without row numbers. */
-    private Set<String> complaints() throws SQLException {
+    private Set<String> violations() throws SQLException {
         try (SQLiteConnection connection = connections.open()) {
             StandIns standIns = new StandIns(connection, StandIns.Behavior.GUESS);
             Set<String> kinds = new LinkedHashSet<>();
@@ -118,9 +125,9 @@ record IntegrityCheck(Connections connections, List<String> notes) {
         return kinds;
     }
 
-    private static boolean isOfRows(String complaint) {
-        return OF_INDEX.matcher(complaint).matches()
-                || OF_VALUES.matcher(complaint).matches();
+    private static boolean isOfRows(String violation) {
+        return OF_INDEX.matcher(violation).matches()
+                || OF_VALUES.matcher(violation).matches();
     }
 
     /**
@@ -141,7 +148,7 @@ record IntegrityCheck(Connections connections, List<String> notes) {
         return count;
     }
 
-    private void rebuild(Map<String, String> indexes, Set<String> complaints) throws SQLException, IOException {
+    private void rebuild(Map<String, String> indexes, Set<String> violations) throws SQLException, IOException {
         try (SQLiteConnection connection = connections.open()) {
             for (Map.Entry<String, String> index : indexes.entrySet()) {
                 String name = Token.quoted(index.getKey());
@@ -161,7 +168,7 @@ record IntegrityCheck(Connections connections, List<String> notes) {
                         notes.add("the index " + name + " is unique, but its table has duplicate rows: " + why);
                     } else if (!StandIns.isMissing(e)) {
                         throw e;
-                    } else if (complaints.contains(WRONG_COUNT + index.getKey())) {
+                    } else if (violations.contains(WRONG_COUNT + index.getKey())) {
                         // Queries such as count(*) would still read it. libSQL keeps its vector indexes empty.
                         SqliteConnections.execute(connection, "DROP INDEX " + name);
                         notes.add("the index " + name

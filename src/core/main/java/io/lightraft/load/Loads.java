@@ -32,10 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads whole databases into the cluster, from SQLite files or SQL text. The upload is saved to a file first. This node
  * builds the new database from it, next to the one in use, which is then replaced on all nodes at once. Thread-safe.
- *
- * @param directory where files are kept while they are loaded; emptied when the node starts
  */
-public record Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes diskSpace) {
+public final class Loads {
 
     private static final String HAS_TABLES =
             "SELECT 1 FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' LIMIT 1";
@@ -44,6 +42,35 @@ public record Loads(Database database, SqliteStateMachine machine, Path director
             " To keep them and add the file's tables, run: lightraft import FILE, or load the output of sqlite3's .dump.";
 
     private static final byte[] FIRST_OF_GZIP = {0x1f, (byte) 0x8b};
+
+    private final Database database;
+    private final SqliteStateMachine machine;
+    private final Path directory;
+    private final DiskSpaceOnNodes diskSpace;
+
+    /** @param directory where files are kept while they are loaded; emptied when the node starts */
+    public Loads(Database database, SqliteStateMachine machine, Path directory, DiskSpaceOnNodes diskSpace) {
+        this.database = database;
+        this.machine = machine;
+        this.directory = directory;
+        this.diskSpace = diskSpace;
+    }
+
+    public Database database() {
+        return database;
+    }
+
+    public SqliteStateMachine machine() {
+        return machine;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public DiskSpaceOnNodes diskSpace() {
+        return diskSpace;
+    }
 
     /**
      * Saves an uploaded SQLite file or SQL text to disk. Either may be compressed with gzip.

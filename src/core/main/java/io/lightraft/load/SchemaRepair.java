@@ -7,6 +7,7 @@ import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -17,6 +18,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -26,13 +28,22 @@ import org.sqlite.SQLiteConnection;
  * Removes from a schema whatever would stop a node at a later write, or make nodes differ: objects that touch
  * Lightraft's own tables or the shadow tables of a virtual table. Also rebuilds or refuses damaged virtual tables.
  * Confined to the request.
- *
- * @param notes receives notes on what was changed and what can't be used
  */
-record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String> notes) {
+final class SchemaRepair {
 
     /** The largest rowid. Once a table has it, SQLite picks new rowids at random. */
     private static final long LARGEST_ROWID = Long.MAX_VALUE;
+
+    private final SQLiteConnection connection;
+    private final JdbcTemplate jdbc;
+    private final List<String> notes;
+
+    /** @param notes receives notes on what was changed and what can't be used */
+    SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String> notes) {
+        this.connection = connection;
+        this.jdbc = jdbc;
+        this.notes = notes;
+    }
 
     /**
      * Checks every object of the schema, and repairs what it can.
@@ -48,7 +59,7 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
         boolean hasVirtualTables = newestFirst.stream().anyMatch(SchemaObject::isVirtualTable);
         for (SchemaObject object : newestFirst) {
             if (object.isVirtualTable()) {
-                checkVirtual(object.name());
+                checkVirtual(schema, object.name());
             } else if (!object.isStoredTable()) {
                 checkDependent(object, hasVirtualTables);
             } else if (!isReserved(object.name())) {
@@ -77,9 +88,11 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
 
     /** Whether an object has a reserved name, or is a trigger that mentions one. A view may read any table. */
     private static boolean namesReserved(String name, String sql) {
-        return isReserved(name)
-                || sql.regionMatches(true, 0, "CREATE TRIGGER", 0, 14)
-                        && SqlLexer.tokens(sql).stream().anyMatch(token -> isReserved(token.text()));
+        if (isReserved(name)) {
+            return true;
+        }
+        boolean isTrigger = sql.regionMatches(true, 0, "CREATE TRIGGER", 0, 14);
+        return isTrigger && SqlLexer.tokens(sql).stream().anyMatch(token -> isReserved(token.text()));
     }
 
     private void checkWhatItReads(String type, String name, SqlText definition) throws SQLException {
@@ -98,13 +111,15 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
         notes.add("the " + type + " " + Token.quoted(name) + " was left out: " + why);
     }
 
-    private void checkVirtual(String name) throws SQLException, IOException {
+    private void checkVirtual(SchemaReader schema, String name) throws SQLException, IOException {
         String table = Token.quoted(name);
         String values;
         try {
-            values =
-                    String.join(",", jdbc.queryForList("SELECT '''1''' FROM pragma_table_info(?)", String.class, name));
-        } catch (DataAccessException e) {
+            values = schema.columns(name).stream()
+                    .filter(column -> column.kind() == TableColumn.Kind.ORDINARY)
+                    .map(column -> "'1'")
+                    .collect(Collectors.joining(","));
+        } catch (SQLException e) {
             String why = NodeFault.reason(e);
             if (!why.startsWith("no such module")) { // SchemaReview reports that
                 notes.add("the virtual table " + table + " can't be opened: " + why);
@@ -114,12 +129,12 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
         List<String> writes = List.of(
                 "INSERT INTO " + table + " VALUES(" + values + ")",
                 "DELETE FROM " + table + " WHERE rowid = (SELECT rowid FROM " + table + " LIMIT 1)");
-        String verdict = complaint(name);
+        String verdict = violation(name);
         String damage = damage(writes);
         if (verdict == null && damage == null) {
             return;
         }
-        if (tryRebuild(table) && complaint(name) == null && damage(writes) == null) {
+        if (tryRebuild(table) && violation(name) == null && damage(writes) == null) {
             notes.add("the index of the full-text table " + table + " didn't match its rows, and was rebuilt");
         } else if (damage != null) {
             throw new IOException("its virtual table " + table + " is damaged (" + (verdict == null ? damage : verdict)
@@ -129,7 +144,7 @@ record SchemaRepair(SQLiteConnection connection, JdbcTemplate jdbc, List<String>
         }
     }
 
-    private @Nullable String complaint(String table) {
+    private @Nullable String violation(String table) {
         try {
             String verdict = jdbc.queryForList("PRAGMA integrity_check(" + Token.literal(table) + ")", String.class)
                     .get(0);

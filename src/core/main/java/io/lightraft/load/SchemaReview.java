@@ -1,5 +1,6 @@
 package io.lightraft.load;
 
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.util.ArrayList;
@@ -82,9 +83,10 @@ final class SchemaReview {
     private final Set<String> functions;
     private final Set<String> modules;
 
-    private SchemaReview(JdbcTemplate jdbc) {
+    private SchemaReview(JdbcTemplate jdbc, List<SchemaObject> objects) {
         this.jdbc = jdbc;
-        functions = names(jdbc, "pragma_function_list UNION SELECT name FROM sqlite_schema");
+        functions = names(jdbc, "pragma_function_list");
+        objects.forEach(object -> functions.add(object.name().toLowerCase(Locale.ROOT)));
         modules = names(jdbc, "pragma_module_list");
     }
 
@@ -96,15 +98,15 @@ final class SchemaReview {
     }
 
     /** Returns a note for each object of the schema that can't be used, with the reason. */
-    static List<String> of(JdbcTemplate jdbc) {
-        SchemaReview review = new SchemaReview(jdbc);
+    static List<String> of(JdbcTemplate jdbc, List<SchemaObject> objects) {
+        SchemaReview review = new SchemaReview(jdbc, objects);
         List<String> notes = new ArrayList<>();
-        jdbc.query("SELECT type, name, sql FROM sqlite_schema WHERE sql NOT NULL ORDER BY rowid", row -> {
-            for (String missing : review.missing(SqlLexer.tokens(row.getString(3)))) {
-                notes.add("the " + row.getString(1) + " \"" + row.getString(2) + "\" needs " + missing
+        for (SchemaObject object : objects) {
+            for (String missing : review.missing(SqlLexer.tokens(object.sql()))) {
+                notes.add("the " + object.type().word() + " \"" + object.name() + "\" needs " + missing
                         + ", which no node has: statements that use it fail");
             }
-        });
+        }
         return notes;
     }
 
@@ -162,7 +164,8 @@ final class SchemaReview {
     private static boolean isCommonTable(List<Token> tokens, int open) {
         int depth = 0;
         for (int i = open; i < tokens.size(); i++) {
-            depth += tokens.get(i).isOther('(') ? 1 : tokens.get(i).isOther(')') ? -1 : 0;
+            depth += tokens.get(i).isOther('(') ? 1 : 0;
+            depth -= tokens.get(i).isOther(')') ? 1 : 0;
             if (depth == 0) {
                 return i + 2 < tokens.size()
                         && tokens.get(i + 1).isWord("AS")

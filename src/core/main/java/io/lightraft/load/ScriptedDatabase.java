@@ -6,10 +6,10 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.function.DeterministicFunctions;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.RelationSizes;
@@ -132,14 +132,9 @@ final class ScriptedDatabase {
     private void runUnlessOfNoSequence(SqlText text, int line) throws SQLException {
         boolean empties = text.head().verb().equals("DELETE")
                 && "sqlite_sequence".equalsIgnoreCase(text.head().table());
-        if (!empties || has("sqlite_sequence")) {
+        if (!empties || SchemaReader.of(connection).find("sqlite_sequence") != null) {
             run(text.sql(), line);
         }
-    }
-
-    private boolean has(String table) throws SQLException {
-        String query = "SELECT 1 FROM sqlite_schema WHERE type = 'table' AND name = ?";
-        return !Queries.list(connection, query, row -> 1, table).isEmpty();
     }
 
     /** Refuses a statement that is too large to prepare, because SQLite can't be interrupted while it prepares one. */
