@@ -73,9 +73,9 @@ public enum FileFormat {
                 ? new String(bytes, StandardCharsets.UTF_16)
                 : raw.replaceFirst("\\A\u00EF\u00BB\u00BF", "");
         // A value in a table may quote a dump.
-        boolean isTable =
-                CSV.start.matcher(text).find() && !text.matches("(?is)\\s*(SET|COPY|LOCK|USE|START|PGDMP)\\b.*")
-                        || JSON.start.matcher(text).find();
+        boolean isCsv =
+                CSV.start.matcher(text).find() && !text.matches("(?is)\\s*(SET|COPY|LOCK|USE|START|PGDMP)\\b.*");
+        boolean isTable = isCsv || JSON.start.matcher(text).find();
         return Stream.of(values())
                 .filter(format -> !(isTable && (format == POSTGRESQL || format == MYSQL)))
                 .filter(format -> format.start.matcher(text).find())

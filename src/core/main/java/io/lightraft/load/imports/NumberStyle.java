@@ -48,7 +48,8 @@ enum NumberStyle {
         boolean hasFraction = isAt(number, whole, mark) && skipDigits(number, whole + 1) > whole + 1;
         int fraction = hasFraction ? skipDigits(number, whole + 1) : whole;
         boolean hasLeadingZero = whole - start > 1 && number.charAt(start) == '0';
-        if (fraction == start || hasLeadingZero || fraction < length && !isExponent(number, fraction, hasFraction)) {
+        boolean hasTrailingText = fraction < length && !isExponent(number, fraction, hasFraction);
+        if (fraction == start || hasLeadingZero || hasTrailingText) {
             return null;
         }
         String plain = whole > digits ? number.replace(number.substring(digits, digits + 1), "") : number;
@@ -142,12 +143,11 @@ enum NumberStyle {
                 return value;
             }
             BigDecimal written = new BigDecimal(decimal);
-            boolean same = new BigDecimal(shortest).compareTo(written) == 0
-                    || new BigDecimal(value)
-                                    .round(new MathContext(written.precision()))
-                                    .compareTo(written)
-                            == 0;
-            return same ? value : null;
+            if (new BigDecimal(shortest).compareTo(written) == 0) {
+                return value;
+            }
+            BigDecimal rounded = new BigDecimal(value).round(new MathContext(written.precision()));
+            return rounded.compareTo(written) == 0 ? value : null;
         } catch (NumberFormatException e) {
             return null;
         }

@@ -81,7 +81,8 @@ public record DotCommand(String name, String argument, String line) {
     private static String expandAbbreviation(String command) {
         List<String> meant =
                 ABBREVIATED.stream().filter(name -> name.startsWith(command)).toList();
-        boolean known = meant.size() == 1 || !meant.isEmpty() && command.length() > 3;
+        boolean takesFirstMatch = !meant.isEmpty() && command.length() > 3;
+        boolean known = meant.size() == 1 || takesFirstMatch;
         return known ? meant.get(0) : command;
     }
 

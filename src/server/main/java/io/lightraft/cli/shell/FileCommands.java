@@ -64,7 +64,8 @@ final class FileCommands {
     void redirect(List<String> words, boolean once) throws IOException {
         List<String> names =
                 words.stream().filter(word -> !word.matches("--?bom")).toList();
-        if (names.size() > 1 || once && names.isEmpty() || names.stream().anyMatch(name -> name.startsWith("-"))) {
+        boolean lacksFile = once && names.isEmpty();
+        if (names.size() > 1 || lacksFile || names.stream().anyMatch(name -> name.startsWith("-"))) {
             throw new IOException(
                     "expected one file. Usage: " + (once ? ".once [--bom] FILE" : ".output [--bom] [FILE]"));
         }

@@ -99,12 +99,14 @@ final class RegexpFunctions {
                 return result.toString(); // SQLite refuses it with its own error
             }
             copied = matcher.end();
-            // After an empty match, skip a whole character. RE2/J itself would split a surrogate pair.
-            from = matcher.start() < copied
-                    ? copied
-                    : copied == text.length() ? copied + 1 : text.offsetByCodePoints(copied, 1);
+            from = matcher.start() < copied ? copied : afterCharacter(text, copied);
         }
         return result.append(text, copied, text.length()).toString();
+    }
+
+    /** Where to search after an empty match. RE2/J itself would split a surrogate pair. */
+    private static int afterCharacter(String text, int at) {
+        return at == text.length() ? at + 1 : text.offsetByCodePoints(at, 1);
     }
 
     /** Appends the character or the group at a position of the replacement, and returns the next position. */
@@ -128,7 +130,9 @@ final class RegexpFunctions {
                 return enclosed.end();
             }
         }
-        boolean escapes = c == '$' && next == '$' || c == '\\' && (next == '\\' || next == '$');
+        boolean isDoubledDollar = c == '$' && next == '$';
+        boolean isBackslashEscape = c == '\\' && (next == '\\' || next == '$');
+        boolean escapes = isDoubledDollar || isBackslashEscape;
         result.append(escapes ? next : c);
         return at + (escapes ? 2 : 1);
     }
