@@ -245,7 +245,7 @@ abstract class DatabaseImportTestBase {
     @Test
     void allTablesComeFromOneSnapshot() throws Exception {
         inSource("CREATE TABLE a(n int); CREATE TABLE b(n int); INSERT INTO a VALUES(1); INSERT INTO b VALUES(1)");
-        CopyOptions options = new CopyOptions(null, List.of(), List.of(), List.of(), ZoneOffset.UTC);
+        CopyOptions options = new CopyOptions(null, List.of(), List.of(), List.of(), List.of(), ZoneOffset.UTC);
         List<String> steps = new ArrayList<>();
 
         Report report = new DatabaseCopy(new Source(sourceUrl, new Properties(), List.of()), options, step -> {

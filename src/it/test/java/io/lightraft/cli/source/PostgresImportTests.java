@@ -3,6 +3,8 @@ package io.lightraft.cli.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import jakarta.persistence.SequenceGenerator;
@@ -16,8 +18,10 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.JdbcType;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.cfg.Configuration;
+import org.hibernate.dialect.type.PostgreSQLEnumJdbcType;
 import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,13 +105,21 @@ class PostgresImportTests extends DatabaseImportTestBase {
 
         @JdbcTypeCode(SqlTypes.NAMED_ENUM)
         Shop.Level level = Shop.Level.NEW;
+
+        @Enumerated(EnumType.STRING)
+        @JdbcType(PostgreSQLEnumJdbcType.class)
+        Shop.Level wanted = Shop.Level.GOLD;
+
+        @JdbcTypeCode(SqlTypes.NAMED_ORDINAL_ENUM)
+        Shop.Level best = Shop.Level.NEW;
     }
 
     @Test
     void hibernateUsesSerialSequencesAndNamedEnums() throws SQLException {
         inSource("""
-                CREATE TYPE level AS ENUM('NEW', 'GOLD'); CREATE TABLE member(id bigserial PRIMARY KEY, level level);
-                INSERT INTO member(level) VALUES('GOLD')""");
+                CREATE TYPE level AS ENUM('NEW', 'GOLD');
+                CREATE TABLE member(id bigserial PRIMARY KEY, level level, wanted level, best level);
+                INSERT INTO member VALUES(DEFAULT, 'GOLD', 'NEW', 'GOLD')""");
 
         imported();
 
@@ -117,11 +129,27 @@ class PostgresImportTests extends DatabaseImportTestBase {
                 .setProperty("hibernate.hbm2ddl.auto", "validate")
                 .buildSessionFactory()) {
             members.inTransaction(session -> {
-                assertThat(session.find(Member.class, 1L).level).isEqualTo(Shop.Level.GOLD);
+                Member old = session.find(Member.class, 1L);
+                assertThat(List.of(old.level, old.wanted, old.best))
+                        .containsExactly(Shop.Level.GOLD, Shop.Level.NEW, Shop.Level.GOLD);
                 session.persist(new Member());
             });
         }
-        assertThat(rows("SELECT * FROM member")).containsExactly("1|GOLD", "2|NEW");
+        assertThat(rows("SELECT * FROM member")).containsExactly("1|GOLD|NEW|GOLD", "2|NEW|GOLD|NEW");
+    }
+
+    @Test
+    void idsOfLargeObjectsInATextColumnNeedAnOption() throws SQLException {
+        inSource("""
+                SELECT lo_from_bytea(70173, convert_to('Grüße', 'UTF8'));
+                CREATE TABLE t(story text, zip text, code text, nothing text);
+                INSERT INTO t VALUES('70173', '70173', '70173', NULL), (NULL, NULL, '9999999999', NULL)""");
+
+        assertThat(refused()).contains("--large-objects t.story,t.zip\n", "--text t.story,t.zip\n");
+        assertThat(refused("--large-objects", "t.story,t.zip,t.code")).contains("names t.code");
+        assertThat(imported("--large-objects", "t.story", "--text", "t.zip")).contains("by their text: t.story");
+
+        assertThat(rows("SELECT * FROM t")).containsExactly("Grüße|70173|70173|null", "null|null|9999999999|null");
     }
 
     @Test

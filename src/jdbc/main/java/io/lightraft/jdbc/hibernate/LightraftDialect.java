@@ -41,7 +41,6 @@ import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
-import org.hibernate.type.descriptor.jdbc.VarcharJdbcType;
 import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -145,10 +144,7 @@ public class LightraftDialect extends Dialect {
         contributions.contributeJdbcType(BlobJdbcType.PRIMITIVE_ARRAY_BINDING);
         contributions.contributeJdbcType(ClobJdbcType.STRING_BINDING);
         contributions.contributeJdbcType(uuids);
-        contributions
-                .getTypeConfiguration()
-                .getJdbcTypeRegistry()
-                .addDescriptor(SqlTypes.NAMED_ENUM, VarcharJdbcType.INSTANCE); // PostgreSQL's enums
+        NamedEnums.contribute(contributions.getTypeConfiguration(), this);
         contributions.getTypeConfiguration().getDdlTypeRegistry().addDescriptor(uuids.columnType(this));
         DateTimeTypes.contribute(contributions, services, traits);
     }

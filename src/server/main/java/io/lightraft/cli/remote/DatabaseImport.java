@@ -49,6 +49,14 @@ final class DatabaseImport {
             description = "Store the nearest value, or NULL, for what SQLite can't store exactly: t.a,t.b.")
     private List<String> approximate = new ArrayList<>();
 
+    @Option(
+            names = "--large-objects",
+            paramLabel = "COLUMNS",
+            split = ",",
+            hideParamSyntax = true,
+            description = "These text columns hold ids of PostgreSQL's large objects; store their text: t.a,t.b.")
+    private List<String> largeObjects = new ArrayList<>();
+
     @Option(names = "--zone", paramLabel = "ZONE", description = "The zone in the application's URL. Default: UTC.")
     private @Nullable ZoneId zone;
 
@@ -91,6 +99,7 @@ final class DatabaseImport {
                 split(options.get("table")),
                 split(options.get("text")),
                 approximate,
+                largeObjects,
                 Objects.requireNonNullElse(zone, ZoneOffset.UTC));
     }
 
@@ -141,6 +150,7 @@ final class DatabaseImport {
     /** Whether any of these options was given. */
     boolean hasOptions() {
         boolean hasLogin = user != null || passwordFile != null;
-        return hasLogin || !driverJars.isEmpty() || schema != null || !approximate.isEmpty() || zone != null;
+        boolean namesColumns = !approximate.isEmpty() || !largeObjects.isEmpty();
+        return hasLogin || namesColumns || !driverJars.isEmpty() || schema != null || zone != null;
     }
 }

@@ -51,7 +51,7 @@ final class MariaDbDialect implements Dialect {
         String name = column.getString("data_type");
         String fullName = column.getString("column_type");
         // The values of a tinyint(1) are kept as they are, also those other than 0 and 1.
-        ColumnType flag = new ColumnType(ValueKind.INTEGER, "BOOLEAN", "", ColumnType.ANY_SCALE, "%s + 0", "");
+        ColumnType flag = ColumnType.of(ValueKind.INTEGER, "BOOLEAN").readAs("%s + 0");
         ColumnType type = switch (name) {
             case "tinyint" -> fullName.startsWith("tinyint(1)") ? flag : ColumnType.SMALLINT;
             case "bit" -> fullName.equals("bit(1)") ? flag : ColumnType.BIGINT.readAs("CAST(%s AS UNSIGNED)");

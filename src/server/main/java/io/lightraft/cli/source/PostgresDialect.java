@@ -81,7 +81,7 @@ final class PostgresDialect implements Dialect {
                   (SELECT query FROM q JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = seqrelid
                    WHERE deptype = 'i' AND refobjid = t.oid AND refobjsubid = c.attnum) AS next_id,
                   CASE WHEN typcategory = 'A' THEN '[]' WHEN typtype = 'e' THEN 'enum' ELSE typname END AS type_name,
-                  modifier
+                  modifier, EXISTS(SELECT FROM pg_largeobject_metadata) AS has_large_objects
                 FROM c JOIN t ON t.oid = c.attrelid JOIN pg_attribute USING (attrelid, attnum)
                 JOIN pg_type y ON y.oid = c.type AND typtype <> 'd'
                 LEFT JOIN pg_attrdef ON adrelid = c.attrelid AND adnum = c.attnum
@@ -105,7 +105,11 @@ final class PostgresDialect implements Dialect {
             case "float8" -> ColumnType.DOUBLE;
             case "varchar" -> ColumnType.varchar(size);
             case "bpchar" -> ColumnType.padded(size);
-            case "text", "name", "char", "json", "jsonb", "xml" -> ColumnType.TEXT;
+            case "text" ->
+                holdsIdsOfLargeObjects(connection, column)
+                        ? ColumnType.largeObjectText("convert_from(lo_get((%s)::oid), 'UTF8')")
+                        : ColumnType.TEXT;
+            case "name", "char", "json", "jsonb", "xml" -> ColumnType.TEXT;
             case "citext" -> ColumnType.TEXT.ignoringCase();
             case "enum" -> ColumnType.ENUM;
             case "[]" -> ColumnType.ARRAY.readAs("to_json(%s)");
@@ -117,7 +121,7 @@ final class PostgresDialect implements Dialect {
             case "timetz" -> ColumnType.OFFSET_TIME;
             case "timestamp" -> ColumnType.DATE_TIME;
             case "timestamptz" -> ColumnType.INSTANT;
-            case "interval" -> ColumnType.TEXT.remark("intervals are text in ISO 8601, such as P1DT2H");
+            case "interval" -> ColumnType.INTERVAL;
             default -> ColumnType.unknown(name);
         };
         return type.kind().isTemporal() ? type.readAs("(%s)::text") : type;
@@ -131,6 +135,20 @@ final class PostgresDialect implements Dialect {
         return Queries.list(connection, sql, row -> row.getBoolean(1)).get(0)
                 ? ColumnType.BLOB.readAs("lo_get(%s)").remark("large objects are blobs in their rows")
                 : ColumnType.BIGINT.remark("oids that name no large object are numbers");
+    }
+
+    /** Hibernate makes a large object of a {@code @Lob} even if its column is text, and stores the id there. */
+    private boolean holdsIdsOfLargeObjects(Connection connection, ResultSet column) throws SQLException {
+        if (!column.getBoolean("has_large_objects")) {
+            return false;
+        }
+        String query = """
+                SELECT EXISTS(SELECT FROM %2$s c WHERE c.%1$s IS NOT NULL)
+                  AND NOT EXISTS(SELECT FROM %2$s c WHERE c.%1$s IS NOT NULL AND NOT EXISTS(
+                    SELECT FROM pg_largeobject_metadata o WHERE o.oid = CASE
+                      WHEN c.%1$s COLLATE "C" ~ '^[0-9]{1,10}$' THEN least(c.%1$s::bigint, 4294967295)::oid END))""";
+        String sql = query.formatted(quote(column.getString("name")), column.getString("source"));
+        return Queries.list(connection, sql, row -> row.getBoolean(1)).get(0);
     }
 
     @Override
@@ -196,7 +214,7 @@ final class PostgresDialect implements Dialect {
                     SELECT FROM pg_depend WHERE classid = 'pg_proc'::regclass AND objid = p.oid AND deptype IN ('e', 'i'))
                 UNION ALL SELECT NULL, 'extension ' || extname FROM pg_extension WHERE extname <> 'plpgsql'
                 UNION ALL SELECT NULL, 'event trigger ' || evtname FROM pg_event_trigger
-                UNION ALL SELECT NULL, 'large objects that no oid column refers to, if there are any'
+                UNION ALL SELECT NULL, 'large objects that no imported column refers to, if there are any'
                   WHERE EXISTS(SELECT FROM pg_largeobject_metadata)
                 UNION ALL SELECT NULL, format('%s of the domain %s', pg_get_constraintdef(k.oid), contypid::regtype)
                   FROM pg_constraint k WHERE contype = 'c' AND contypid <> 0

@@ -66,6 +66,7 @@ final class SourceCatalog {
         }
         forEachOfTables(dialect.columns(), this::addColumn);
         checkNamedColumns();
+        checkLargeObjects();
         forEachOfTables(dialect.indexes(), SourceCatalog::addIndexPart);
         forEachOfTables(dialect.foreignKeys(), this::addForeignKeyColumn);
         forEachOfTables(
@@ -167,12 +168,37 @@ final class SourceCatalog {
         List<String> all = tables.values().stream()
                 .flatMap(table -> table.columns().stream().map(table::nameOf))
                 .toList();
-        for (List<String> option : List.of(options.text(), options.approximate())) {
+        for (List<String> option : List.of(options.text(), options.approximate(), options.largeObjects())) {
             for (String wanted : option) {
                 if (find(wanted, all) == null) {
                     throw new CopyException("there is no column " + wanted + ". Name columns as TABLE.COLUMN");
                 }
             }
+        }
+    }
+
+    /** A number in a text column may match the id of a large object by chance, so the user has to say what it is. */
+    private void checkLargeObjects() throws CopyException {
+        List<String> undecided = new ArrayList<>();
+        for (SourceTable table : tables.values()) {
+            for (Column column : table.columns()) {
+                String name = table.nameOf(column);
+                boolean holdsIds = column.type().storage() == ColumnType.Storage.LARGE_OBJECT;
+                boolean isNamed = find(name, options.largeObjects()) != null;
+                if (isNamed && !holdsIds) {
+                    throw new CopyException("--large-objects names " + name + ", which is in --text too, or is not a"
+                            + " text column whose values are all ids of large objects");
+                } else if (holdsIds && !isNamed) {
+                    undecided.add(name);
+                }
+            }
+        }
+        if (!undecided.isEmpty()) {
+            String names = String.join(",", undecided);
+            throw new CopyException("some text columns hold only numbers that are ids of large objects, as Hibernate"
+                    + " writes them for a @Lob. Choose for each column:\n"
+                    + "  --large-objects " + names + "\n    stores the texts of the large objects\n"
+                    + "  --text " + names + "\n    keeps the numbers\n");
         }
     }
 
