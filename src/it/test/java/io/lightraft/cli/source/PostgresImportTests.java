@@ -281,13 +281,15 @@ class PostgresImportTests extends DatabaseImportTestBase {
                 CREATE PROCEDURE tidy() LANGUAGE sql AS 'SELECT 1';
                 CREATE TRIGGER touched BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch();
                 CREATE POLICY own ON t USING(true);
+                CREATE TABLE placeholder();
                 CREATE SCHEMA archive; CREATE TABLE archive.old(id serial PRIMARY KEY, p int REFERENCES parent)""");
 
         assertThat(imported())
                 .contains("of the domain positive", "DEFERRABLE of later", "exclusion constraint apart")
                 .contains("orphaned to parent (some rows have no parent", "check small", "index by_doc (gin)")
                 .contains("materialized view summary", "function touch", "procedure tidy", "in t: trigger touched")
-                .contains("policy own", "schema archive", "the type int4range");
+                .contains(
+                        "policy own", "schema archive", "the type int4range", "table placeholder (it has no columns)");
         assertThat(imported("--schema", "archive")).contains("to public.parent", "old_id_seq");
 
         assertThat(rows("INSERT INTO t DEFAULT VALUES RETURNING n")).containsExactly("4");

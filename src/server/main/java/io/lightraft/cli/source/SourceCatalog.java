@@ -65,6 +65,7 @@ final class SourceCatalog {
             dialect.protect(connection, table.source());
         }
         forEachOfTables(dialect.columns(), this::addColumn);
+        leaveOutTablesWithoutColumns();
         checkNamedColumns();
         checkLargeObjects();
         forEachOfTables(dialect.indexes(), SourceCatalog::addIndexPart);
@@ -162,6 +163,16 @@ final class SourceCatalog {
                 row.getString("generated_as"),
                 row.getString("next_id"));
         table.columns().add(column);
+    }
+
+    /** PostgreSQL and H2 allow them, but SQLite doesn't. */
+    private void leaveOutTablesWithoutColumns() {
+        for (SourceTable table : List.copyOf(tables.values())) {
+            if (table.columns().isEmpty()) {
+                tables.remove(table.name());
+                report.leaveOut("table " + table.name() + " (it has no columns)");
+            }
+        }
     }
 
     private void checkNamedColumns() throws CopyException {
