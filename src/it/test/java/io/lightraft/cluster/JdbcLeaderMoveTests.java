@@ -177,6 +177,16 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
+    void theLeaderIsKnownOnceAnyConnectionHasOpenedThere() throws Exception {
+        Connection first = connect(follower, leader);
+        connect(follower, leader); // the leader's turn
+
+        first.setAutoCommit(false);
+
+        assertThat(isAt(leader, first)).isTrue();
+    }
+
+    @Test
     void followsANewLeader() throws Exception {
         Connection connection = connect(follower, leader);
         execute(connection, "REPLACE INTO t(id) VALUES(-20)");

@@ -40,6 +40,12 @@ final class LeaderFinder {
         this.nodes = nodes;
     }
 
+    /** Notes that a node has said that it leads. */
+    void found(InetSocketAddress node) {
+        leader = node;
+        inDoubt = false;
+    }
+
     /** Returns the leader for a connection whose node says that another leads. If it is unknown, starts a search. */
     @Nullable
     InetSocketAddress leaderOtherThan(InetSocketAddress follower, ClusterAddress cluster) {
@@ -127,8 +133,7 @@ final class LeaderFinder {
                     silence = null;
                 }
                 if (socket != null) {
-                    leader = node;
-                    inDoubt = false;
+                    found(node);
                     return;
                 }
             } catch (IOException e) {

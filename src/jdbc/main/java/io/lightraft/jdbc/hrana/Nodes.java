@@ -93,6 +93,9 @@ final class Nodes {
                                 : " for /readyz. " + Advice.PORT));
             }
             failedNanos.remove(node);
+            if (answer.fromLeader()) {
+                leader.found(node);
+            }
             return socket;
         } catch (IOException e) {
             socket.close();
