@@ -182,6 +182,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             }
         }
         apply(handedOut);
+        stateMachine.afterResults();
         compaction.compactIfDue();
     }
 

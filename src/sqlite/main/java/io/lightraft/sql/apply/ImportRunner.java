@@ -96,8 +96,6 @@ final class ImportRunner {
             throw LoadedDatabase.failure(e, command.bytes(), file.toPath());
         }
         writer.markForReopen(); // detaches the file, which SQLite can't do within the transaction
-        // Leaves the checkpoint, a quarter of the work, to the next write. The client needn't wait for it.
-        writer.number("PRAGMA wal_autocheckpoint = 0");
         writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
         writer.execute("ATTACH ? AS " + ImportStep.SCHEMA, file.getAbsolutePath());
     }

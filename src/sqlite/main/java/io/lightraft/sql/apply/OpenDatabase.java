@@ -86,6 +86,7 @@ final class OpenDatabase {
     /** Takes a new connection, and reads the state through it. */
     private void use(WriteConnection opened) throws SQLException {
         writer = opened;
+        writer.number("PRAGMA wal_autocheckpoint = 0"); // see WriteAheadLog
         InternalTables.prepare(writer, writer.limits());
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);

@@ -289,6 +289,15 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         for (int done = 0; done < entries.size(); ) {
             done += apply(entries.subList(done, entries.size())).size();
         }
+        afterResults();
+    }
+
+    /** Checkpoints without the write gate, so that transactions go on meanwhile. */
+    @Override
+    public void afterResults() {
+        if (WriteAheadLog.isCheckpointDue(database.writer())) {
+            makeDurable();
+        }
     }
 
     @Override

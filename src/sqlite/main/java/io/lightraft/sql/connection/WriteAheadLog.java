@@ -10,9 +10,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * Keeps the write-ahead log short. SQLite's automatic checkpoints reset it only when there are no readers, which never
- * happens under steady load. So this class runs a checkpoint that waits for the readers of older snapshots. It waits
- * only briefly, as writes must continue. Confined to the apply worker.
+ * Keeps the write-ahead log short. A checkpoint lets SQLite reset it only when there are no readers, which never happens
+ * under steady load. SQLite's automatic checkpoints would then sync the disk within every COMMIT, so they are off. A long
+ * log gets a checkpoint that waits for the readers of older snapshots, but only briefly, as writes must continue.
+ * Confined to the apply worker.
  */
 public final class WriteAheadLog {
 
@@ -21,6 +22,7 @@ public final class WriteAheadLog {
     /** Less than this is not worth giving back: the log needs that space again soon. */
     private static final long MIN_DISCARDED_BYTES = 16L << 20;
 
+    private static final int FRAMES_PER_CHECKPOINT = 1_000;
     private static final int HEADER_BYTES = 32;
     private static final int FRAME_HEADER_BYTES = 24;
 
@@ -33,6 +35,19 @@ public final class WriteAheadLog {
 
     public WriteAheadLog(Path database) {
         log = new File(database + "-wal");
+    }
+
+    /** Whether enough has been committed since the last checkpoint for another one. */
+    public static boolean isCheckpointDue(WriteConnection writer) {
+        try {
+            Long pending = writer.cache()
+                    .firstRow(
+                            "PRAGMA wal_checkpoint(NOOP)",
+                            (database, row) -> database.column_long(row, 1) - database.column_long(row, 2));
+            return pending != null && pending >= FRAMES_PER_CHECKPOINT;
+        } catch (SQLException e) {
+            return false; // the next batch reports what is wrong with the file
+        }
     }
 
     /**

@@ -29,6 +29,7 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.SqlText;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -765,6 +766,22 @@ class SqliteStateMachineTests {
         assertThat(run("backup to '" + stolen + "'", "restore from '" + file + "'"))
                 .allMatch(Failed.class::isInstance);
         assertThat(stolen).doesNotExist();
+    }
+
+    @Test
+    void checkpointsAfterTheResultsAndOnlyOnceEnoughIsWritten() throws IOException {
+        Log log = new Log(0);
+        long emptyBytes = Files.size(file);
+        machine.apply(List.of(log.entry("CREATE TABLE t(a)")));
+        machine.afterResults();
+        for (int i = 0; i < 10; i++) {
+            machine.apply(List.of(log.entry("INSERT INTO t VALUES(zeroblob(500000))")));
+        }
+        assertThat(file).hasSize(emptyBytes);
+
+        machine.afterResults();
+
+        assertThat(Files.size(file)).isGreaterThan(5_000_000);
     }
 
     @Test

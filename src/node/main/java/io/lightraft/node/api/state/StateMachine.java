@@ -30,6 +30,9 @@ public interface StateMachine<R> {
      */
     List<R> apply(List<CommittedEntry> batch);
 
+    /** Called once the results of the applied entries are reported, for upkeep that their clients need not wait for. */
+    default void afterResults() {}
+
     /** Records an entry as a failed write, because no member can apply it. That is on disk when this returns. */
     default R applyAsFailed(CommittedEntry entry) {
         throw new IllegalStateException("this state machine does not support skipping a log entry");
