@@ -4,6 +4,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Decides how long a round of messages between the nodes waits for more transactions: a group commit, or the heartbeats
@@ -13,10 +14,9 @@ import java.util.function.IntSupplier;
 final class Pacing {
 
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
-    /** A round waits for no more than this fraction of the open transactions, so that the others keep the node busy. */
-    private static final int SHARE_OF_OPEN = 3;
+    /** How many transactions to wait for, given the size of the last round. */
+    private final IntUnaryOperator enough;
 
-    private final IntSupplier open;
     private final ScheduledExecutorService timer;
     /** Whether the timer will ask again. */
     private volatile boolean delayed;
@@ -24,10 +24,22 @@ final class Pacing {
     private int lastSize;
     private long lastNanos;
 
-    /** @param open how many transactions are open */
-    Pacing(IntSupplier open, ScheduledExecutorService timer) {
-        this.open = open;
+    private Pacing(IntUnaryOperator enough, ScheduledExecutorService timer) {
+        this.enough = enough;
         this.timer = timer;
+    }
+
+    /** Waits for a third of the open transactions, so that the others keep the node busy. */
+    static Pacing ofReadPoints(IntSupplier open, ScheduledExecutorService timer) {
+        return new Pacing(lastSize -> open.getAsInt() / 3, timer);
+    }
+
+    /**
+     * Also counts the members of the last group, whose clients are about to come back. Under steady load a group then has
+     * about two thirds of the clients. Waiting for all would leave the node idle whenever one of them is slow.
+     */
+    static Pacing ofCommits(IntSupplier open, ScheduledExecutorService timer) {
+        return new Pacing(lastSize -> (open.getAsInt() + lastSize) * 5 / 12, timer);
     }
 
     /** Notes how many transactions a round has served, and how long it took. */
@@ -64,7 +76,7 @@ final class Pacing {
 
     /** Returns how much longer to wait. After a round that served one transaction, nobody waits. */
     long delayNanos(int waiting, long waitedNanos) {
-        int wanted = Math.min(open.getAsInt() / SHARE_OF_OPEN, 2 * lastSize - 1);
+        int wanted = Math.min(enough.applyAsInt(lastSize), 2 * lastSize - 1);
         return waiting >= wanted ? 0 : Math.max(0, Math.min(3 * lastNanos, MAX_DELAY_NANOS) - waitedNanos);
     }
 }

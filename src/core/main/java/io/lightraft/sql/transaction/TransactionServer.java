@@ -138,8 +138,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         services = new LeaderServices(
                 replicator,
                 writer,
-                new GroupCommit(replicator, writer, checks, stats, new Pacing(slots::taken, clock)),
-                new ReadPoints(replicator, new Pacing(slots::taken, clock)),
+                new GroupCommit(replicator, writer, checks, stats, Pacing.ofCommits(slots::taken, clock)),
+                new ReadPoints(replicator, Pacing.ofReadPoints(slots::taken, clock)),
                 stats,
                 time,
                 appenders,

@@ -9,7 +9,7 @@ class PacingTests {
     private static final long MILLISECOND = 1_000_000;
 
     private int open = 30;
-    private final Pacing pacing = new Pacing(() -> open, null);
+    private final Pacing pacing = Pacing.ofReadPoints(() -> open, null);
 
     @Test
     void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
@@ -27,6 +27,25 @@ class PacingTests {
         assertThat(pacing.delayNanos(10, 0)).isZero();
         open = 5;
         assertThat(pacing.delayNanos(1, 0)).isZero();
+    }
+
+    @Test
+    void aGroupAlsoWaitsForTheClientsOfTheLastOne() {
+        Pacing commits = Pacing.ofCommits(() -> open, null);
+        open = 16;
+        commits.completed(20, 2 * MILLISECOND);
+
+        assertThat(commits.delayNanos(14, 0)).isPositive();
+        assertThat(commits.delayNanos(15, 0)).isZero();
+    }
+
+    @Test
+    void twoClientsNeverWaitForEachOther() {
+        Pacing commits = Pacing.ofCommits(() -> open, null);
+        open = 2;
+        commits.completed(2, 2 * MILLISECOND);
+
+        assertThat(commits.delayNanos(1, 0)).isZero();
     }
 
     @Test
