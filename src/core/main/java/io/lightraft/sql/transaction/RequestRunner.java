@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -131,9 +132,9 @@ final class RequestRunner {
         if (locking == Locking.RELEASE) {
             return releaseLock();
         } else if (locking != Locking.AS_NEEDED) {
-            StatementResult.Failed failure = takeLock(locking, deadline);
-            if (failure != null) {
-                return reply(Status.OPEN, "", List.of(failure));
+            Optional<StatementResult.Failed> refusal = takeLock(locking, deadline);
+            if (refusal.isPresent()) {
+                return reply(Status.OPEN, "", List.of(refusal.get()));
             }
         }
         IdempotencyKey key = request.command().key();
@@ -188,9 +189,9 @@ final class RequestRunner {
                 runWithoutLock(statements, text, deadline);
                 return;
             }
-            StatementResult.Failed failure = takeLock(Locking.WAIT, deadline);
-            if (failure != null) {
-                statements.answer(failure);
+            Optional<StatementResult.Failed> refusal = takeLock(Locking.WAIT, deadline);
+            if (refusal.isPresent()) {
+                statements.answer(refusal.get());
                 return;
             }
         }
@@ -302,16 +303,16 @@ final class RequestRunner {
         }
     }
 
-    /** Returns null once the transaction has the write lock, or else the failure of the statement that needs it. */
-    private StatementResult.@Nullable Failed takeLock(Locking locking, Deadline deadline)
+    /** Takes the write lock. If that is refused, returns the failure of the statement that needs it. */
+    private Optional<StatementResult.Failed> takeLock(Locking locking, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (live.lock() != null || stale != null) {
-            return stale;
+            return Optional.ofNullable(stale);
         }
         if (locking == Locking.NOWAIT && leader.isLocked().getAsBoolean()) {
-            return new StatementResult.Failed(
+            return Optional.of(new StatementResult.Failed(
                     ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
-                    "database is locked: another transaction holds the write lock (NOWAIT)");
+                    "database is locked: another transaction holds the write lock (NOWAIT)"));
         }
         waiting = true;
         long startNanos = System.nanoTime();
@@ -336,7 +337,7 @@ final class RequestRunner {
                 leader.stats().conflict(conflict);
                 stale = conflict.ofSnapshot();
             }
-            return stale;
+            return Optional.ofNullable(stale);
         } finally {
             if (live.lock() == null || live.endReason() != null) {
                 granted.thenAccept(WriteLock::release); // even if it is granted later
@@ -345,14 +346,13 @@ final class RequestRunner {
         }
     }
 
-    /** Takes the write lock for a COMMIT. Returns null on success, and otherwise the reply to that COMMIT. */
-    @Nullable
-    TransactionReply lockForCommit(TransactionRequest request) {
+    /** Takes the write lock for a COMMIT. If that is refused, returns the reply to the COMMIT. */
+    Optional<TransactionReply> lockForCommit(TransactionRequest request) {
         TransactionReply reply = run(request.forLock(), () -> false);
         return switch (reply.status()) {
-            case OPEN -> null;
-            case NOT_DONE -> end("it could not be committed: " + reply.message(), List.of());
-            default -> reply;
+            case OPEN -> Optional.empty();
+            case NOT_DONE -> Optional.of(end("it could not be committed: " + reply.message(), List.of()));
+            default -> Optional.of(reply);
         };
     }
 

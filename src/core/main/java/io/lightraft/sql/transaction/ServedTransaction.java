@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -111,14 +112,19 @@ final class ServedTransaction {
 
     private TransactionReply run(TransactionRequest request) {
         if (firstStatement.isEmpty()) {
-            firstStatement = request.command().statements().stream()
-                    .map(Statement::sql)
-                    .filter(sql -> !sql.regionMatches(true, 0, "BEGIN", 0, 5))
-                    .map(sql -> sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS)))
-                    .findFirst()
-                    .orElse("");
+            firstStatement = firstBesidesBegin(request.command().statements());
         }
         return runner.run(request, () -> tookTooLong);
+    }
+
+    private static String firstBesidesBegin(List<Statement> statements) {
+        for (Statement statement : statements) {
+            String sql = statement.sql();
+            if (!sql.regionMatches(true, 0, "BEGIN", 0, 5)) {
+                return sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS));
+            }
+        }
+        return "";
     }
 
     /** Returns the reply to a request that is still running although the transaction has ended. */
@@ -140,9 +146,10 @@ final class ServedTransaction {
         long timeoutNanos = request.timeout().toNanos();
         CompletableFuture<TransactionReply> answer = committed;
         if (answer == null) {
-            TransactionReply refusal = live.isParked() && isExpensive() ? runner.lockForCommit(request) : null;
-            if (refusal != null) {
-                return refusal;
+            Optional<TransactionReply> refusal =
+                    live.isParked() && isExpensive() ? runner.lockForCommit(request) : Optional.empty();
+            if (refusal.isPresent()) {
+                return refusal.get();
             }
             answer = startCommit(request, deadline);
             committed = answer;
