@@ -203,12 +203,17 @@ final class DateTimeSql {
             if (token.group(2) != null) {
                 parts.add(formatField(value, token.group()));
             } else {
-                String text =
-                        token.group(1) == null ? token.group() : token.group(1).isEmpty() ? "''" : token.group(1);
+                String text = literalText(token);
                 parts.add("'" + text.replace("?", "'||char(63)||'") + "'"); // a ? would be a placeholder
             }
         }
         return "(" + String.join("||", parts) + ")";
+    }
+
+    /** Returns the text of a token that is no field. Two apostrophes stand for one, as they do in SQL. */
+    private static String literalText(Matcher token) {
+        String quoted = token.group(1);
+        return quoted == null || quoted.isEmpty() ? token.group() : quoted;
     }
 
     private static String formatField(Operand value, String letters) {
