@@ -45,6 +45,7 @@ final class PostgresCluster implements JdbcCluster {
                 listen_addresses = '127.0.0.1'
                 unix_socket_directories = ''
                 max_connections = 300
+                max_pred_locks_per_transaction = 1024
                 synchronous_standby_names = 'ANY 1 (*)'
                 default_transaction_isolation = '%s'
                 """.formatted(isolation), StandardOpenOption.APPEND);
