@@ -5,9 +5,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Objects;
 
 /**
  * Keeps the write-ahead log short. A checkpoint lets SQLite reset it only when there are no readers, which never happens
@@ -29,6 +28,10 @@ public final class WriteAheadLog {
     private static final int BATCHES_PER_CHECK = 32;
     private static final int TIMEOUT_MILLIS = 50;
 
+    private record Frames(long committed, long checkpointed) {
+        static final Frames UNKNOWN = new Frames(-1, -1);
+    }
+
     private final File log;
     private long nextBytes = LONG_BYTES;
     private int batches;
@@ -40,11 +43,8 @@ public final class WriteAheadLog {
     /** Whether enough has been committed since the last checkpoint for another one. */
     public static boolean isCheckpointDue(WriteConnection writer) {
         try {
-            Long pending = writer.cache()
-                    .firstRow(
-                            "PRAGMA wal_checkpoint(NOOP)",
-                            (database, row) -> database.column_long(row, 1) - database.column_long(row, 2));
-            return pending != null && pending >= FRAMES_PER_CHECKPOINT;
+            Frames frames = frames(writer);
+            return frames.committed - frames.checkpointed >= FRAMES_PER_CHECKPOINT;
         } catch (SQLException e) {
             return false; // the next batch reports what is wrong with the file
         }
@@ -90,7 +90,7 @@ public final class WriteAheadLog {
         }
         try {
             long version = writer.number("PRAGMA data_version");
-            long frames = committedFrames(writer);
+            long frames = frames(writer).committed;
             long end = HEADER_BYTES + frames * (writer.number("PRAGMA page_size") + FRAME_HEADER_BYTES);
             if (frames < 0 || log.length() - end < MIN_DISCARDED_BYTES) {
                 return 0;
@@ -105,11 +105,12 @@ public final class WriteAheadLog {
         }
     }
 
-    private static long committedFrames(WriteConnection writer) throws SQLException {
-        try (PreparedStatement count = writer.connection().prepareStatement("PRAGMA wal_checkpoint(NOOP)");
-                ResultSet row = count.executeQuery()) {
-            return row.next() && row.getInt(1) == 0 ? row.getLong(2) : -1;
-        }
+    private static Frames frames(WriteConnection writer) throws SQLException {
+        Frames counted = writer.cache().firstRow("PRAGMA wal_checkpoint(NOOP)", (database, row) -> {
+            boolean isBusy = database.column_int(row, 0) != 0;
+            return isBusy ? Frames.UNKNOWN : new Frames(database.column_long(row, 1), database.column_long(row, 2));
+        });
+        return Objects.requireNonNullElse(counted, Frames.UNKNOWN);
     }
 
     /** SQLite keeps no locks on this file, so closing it releases none. */
