@@ -76,6 +76,7 @@ public final class EntryStatements {
         }
         List<StatementResult> results =
                 Objects.requireNonNullElse(machine.apply(List.of(entry)).get(0), List.of());
+        machine.afterResults();
         if (command instanceof Command.Write write) {
             for (int i = 0; i < write.statements().size(); i++) {
                 listener.accept(write.statements().get(i), i < results.size() ? results.get(i) : null);
