@@ -278,7 +278,7 @@ final class RequestRunner {
         }
     }
 
-    /** Runs statements during the transaction's turn on the shared writer, up to the first statement that needs the write lock. */
+    /** Runs statements during the transaction's turn on the shared writer, until one needs the write lock. */
     private static void runResumed(Statements statements, TransactionConnection connection, Transcript transcript)
             throws SQLException, TransactionLost {
         WorkLimit limit = new WorkLimit(MAX_SHARED_WORK);

@@ -130,8 +130,10 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
         Object value = Conversions.byType(type, sample.value(column), moments);
         if (value != null) {
             return value.getClass().getName();
+        } else if (type.name().isEmpty()) {
+            return "java.lang.Object";
         }
-        return switch (type.name().isEmpty() ? Types.NUMERIC : getColumnType(column)) {
+        return switch (getColumnType(column)) {
             case Types.BOOLEAN -> "java.lang.Boolean";
             case Types.TINYINT, Types.SMALLINT, Types.INTEGER -> "java.lang.Integer";
             case Types.BIGINT -> "java.lang.Long";
@@ -141,8 +143,7 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
             case Types.TIMESTAMP -> "java.sql.Timestamp";
             case Types.CHAR, Types.VARCHAR, Types.CLOB -> "java.lang.String";
             case Types.BLOB, Types.BINARY, Types.VARBINARY -> "[B";
-            case Types.DECIMAL -> "java.math.BigDecimal";
-            default -> type.name().isEmpty() ? "java.lang.Object" : "java.math.BigDecimal";
+            default -> "java.math.BigDecimal";
         };
     }
 
