@@ -118,11 +118,10 @@ final class DerivedTables {
     /** Returns the triggers by which changed tables write to another table. */
     private List<TriggerText> sources(Schema schema, String id) {
         return schema.triggers().stream()
-                .filter(trigger ->
-                        plain.changed.containsKey(trigger.definition().table())
-                                && !trigger.definition().table().equals(id)
-                                && !plain.toDrop.contains(trigger.definition())
-                                && !trigger.writesTo(id).isEmpty())
+                .filter(trigger -> plain.changed.containsKey(trigger.table())
+                        && !trigger.table().equals(id)
+                        && !plain.toDrop.contains(trigger.definition())
+                        && !trigger.writesTo(id).isEmpty())
                 .toList();
     }
 

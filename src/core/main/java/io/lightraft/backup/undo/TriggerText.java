@@ -1,6 +1,6 @@
 package io.lightraft.backup.undo;
 
-import io.lightraft.backup.undo.Schema.Definition;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param header everything up to and including BEGIN
  */
-record TriggerText(Definition definition, String header, List<Step> steps) {
+record TriggerText(SchemaObject definition, String header, List<Step> steps) {
 
     /**
      * A statement of the trigger.
@@ -47,7 +47,7 @@ record TriggerText(Definition definition, String header, List<Step> steps) {
         }
     }
 
-    static TriggerText of(Definition trigger) {
+    static TriggerText of(SchemaObject trigger) {
         String sql = trigger.sql();
         List<Token> tokens = SqlLexer.tokens(sql);
         int begin = 0;
@@ -71,6 +71,11 @@ record TriggerText(Definition definition, String header, List<Step> steps) {
         return token.isWord("BEGIN")
                 && Stream.of("INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "VALUES", "WITH")
                         .anyMatch(next::isWord);
+    }
+
+    /** Returns the table or view that it is on, in lower case. */
+    String table() {
+        return Schema.tableOf(definition);
     }
 
     /** Returns the statements that write a table, which is given in lower case. */

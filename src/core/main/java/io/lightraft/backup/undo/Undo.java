@@ -219,8 +219,8 @@ public final class Undo {
 
     private static List<String> describe(UndoPlan plan) {
         List<String> lines = new ArrayList<>();
-        plan.toCreate.forEach(each -> lines.add("Recreates " + each.type() + " " + each.name() + "."));
-        plan.toDrop.forEach(each -> lines.add("Drops " + each.type() + " " + each.name() + "."));
+        plan.toCreate.forEach(each -> lines.add("Recreates " + each.type().word() + " " + each.name() + "."));
+        plan.toDrop.forEach(each -> lines.add("Drops " + each.type().word() + " " + each.name() + "."));
         for (ChangedTable table : plan.changed.values()) {
             TableDiff diff = table.diff();
             List<String> parts = new ArrayList<>();

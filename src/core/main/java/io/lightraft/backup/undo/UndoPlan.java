@@ -1,6 +1,6 @@
 package io.lightraft.backup.undo;
 
-import io.lightraft.backup.undo.Schema.Definition;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -35,10 +35,10 @@ final class UndoPlan {
     final Map<String, ChangedTable> changed = new LinkedHashMap<>();
 
     /** The indexes, views and triggers that the entry created. */
-    final List<Definition> toDrop = new ArrayList<>();
+    final List<SchemaObject> toDrop = new ArrayList<>();
 
     /** What the entry dropped. */
-    final List<Definition> toCreate = new ArrayList<>();
+    final List<SchemaObject> toCreate = new ArrayList<>();
 
     /** The tables that follow the others instead of being reversed, by their names in lower case. */
     final Map<String, Upkeep> derived;
@@ -124,46 +124,58 @@ final class UndoPlan {
     }
 
     private void compareDefinitions() {
-        Map<String, Definition> result = new LinkedHashMap<>(now.definitions());
-        for (Definition created : onlyIn(after, before)) {
-            if (created.isTable()) {
-                notes.add(
-                        before.tables().containsKey(created.table())
-                                ? "The entry changed the definition of table " + created.name()
-                                        + ". Only its rows are reversed."
-                                : "The entry created table " + created.name()
-                                        + ". The script keeps the table; drop it yourself.");
-            } else if ((before.tables().containsKey(created.table())
-                            || !after.tables().containsKey(created.table()))
-                    && result.remove(created.id(), created)) {
-                toDrop.add(created);
-            }
+        Map<String, SchemaObject> result = new LinkedHashMap<>(now.definitions());
+        for (SchemaObject created : onlyIn(after, before)) {
+            planToDrop(created, result);
         }
-        for (Definition dropped : onlyIn(before, after)) {
-            Definition present = result.get(dropped.id());
-            if (dropped.isTable() && after.tables().containsKey(dropped.table())) {
-                continue;
-            }
-            boolean hasOwner = dropped.isTable()
-                    || dropped.type().equals("view")
-                    || result.containsKey("object " + dropped.table());
-            if (present == null && hasOwner) {
-                result.put(dropped.id(), dropped);
-                toCreate.add(dropped);
-                if (dropped.isTable()) {
-                    tables.put(dropped.table(), before.tables().get(dropped.table()));
-                }
-            } else if (!dropped.equals(present)) {
-                notes.add("The definition of " + dropped.type() + " " + dropped.name() + " is not restored, because "
-                        + (present == null ? "its table no longer exists." : "its name is in use again."));
-            }
+        for (SchemaObject dropped : onlyIn(before, after)) {
+            planToCreate(dropped, result);
         }
     }
 
-    private List<Definition> onlyIn(Schema one, Schema other) {
+    /** @param result the definitions once the script has run, by their ids */
+    private void planToDrop(SchemaObject created, Map<String, SchemaObject> result) {
+        boolean tableExisted = before.tables().containsKey(Schema.tableOf(created));
+        if (created.type() == SchemaObject.Type.TABLE) {
+            notes.add(
+                    tableExisted
+                            ? "The entry changed the definition of table " + created.name()
+                                    + ". Only its rows are reversed."
+                            : "The entry created table " + created.name()
+                                    + ". The script keeps the table; drop it yourself.");
+            return;
+        }
+        boolean belongsToNewTable = !tableExisted && after.tables().containsKey(Schema.tableOf(created));
+        if (!belongsToNewTable && Schema.isSame(created, result.get(Schema.id(created)))) {
+            result.remove(Schema.id(created));
+            toDrop.add(created);
+        }
+    }
+
+    private void planToCreate(SchemaObject dropped, Map<String, SchemaObject> result) {
+        String table = Schema.tableOf(dropped);
+        boolean isTable = dropped.type() == SchemaObject.Type.TABLE;
+        if (isTable && after.tables().containsKey(table)) {
+            return;
+        }
+        SchemaObject present = result.get(Schema.id(dropped));
+        boolean hasOwner = dropped.isTableOrView() || result.containsKey(Schema.idOfTable(table));
+        if (present == null && hasOwner) {
+            result.put(Schema.id(dropped), dropped);
+            toCreate.add(dropped);
+            if (isTable) {
+                tables.put(table, before.tables().get(table));
+            }
+        } else if (!Schema.isSame(dropped, present)) {
+            notes.add("The definition of " + dropped.type().word() + " " + dropped.name() + " is not restored, because "
+                    + (present == null ? "its table no longer exists." : "its name is in use again."));
+        }
+    }
+
+    private List<SchemaObject> onlyIn(Schema one, Schema other) {
         return one.definitions().values().stream()
-                .filter(each -> !excepted.contains(each.table())
-                        && !each.equals(other.definitions().get(each.id())))
+                .filter(each -> !excepted.contains(Schema.tableOf(each)))
+                .filter(each -> !Schema.isSame(each, other.definitions().get(Schema.id(each))))
                 .toList();
     }
 

@@ -9,17 +9,16 @@ import static io.lightraft.backup.undo.ConflictChecks.SKIPPED;
 
 import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.backup.dump.SqlLiterals;
-import io.lightraft.backup.undo.Schema.Definition;
 import io.lightraft.backup.undo.Table.KeyPart;
 import io.lightraft.backup.undo.TableDiff.Rows;
 import io.lightraft.backup.undo.UndoPlan.Upkeep;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,14 +70,16 @@ final class UndoScript {
         }
         section("Triggers are dropped here and recreated at the end. The rows above include their effects.");
         List<TriggerText> triggers = plan.now.triggers().stream()
-                .filter(each -> plan.writes(each.definition().table()) && !plan.toDrop.contains(each.definition()))
+                .filter(each -> plan.writes(each.table()) && !plan.toDrop.contains(each.definition()))
                 .toList();
-        List<Definition> originals =
+        List<SchemaObject> originals =
                 triggers.stream().map(TriggerText::definition).toList();
         drop(originals);
         drop(plan.toDrop);
-        create(plan.toCreate.stream().filter(Definition::isTable).toList());
-        List<Definition> upkeep = createUpkeep(triggers);
+        create(plan.toCreate.stream()
+                .filter(each -> each.type() == SchemaObject.Type.TABLE)
+                .toList());
+        List<SchemaObject> upkeep = createUpkeep(triggers);
         section("Merge later writes into the rows, and find those that can't be reversed.");
         for (String check : ConflictChecks.of(plan)) {
             statement(check);
@@ -91,14 +92,16 @@ final class UndoScript {
         }
         section("Restore the schema, and report.");
         drop(upkeep);
-        create(plan.toCreate.stream().filter(each -> !each.isTable()).toList());
+        create(plan.toCreate.stream()
+                .filter(each -> each.type() != SchemaObject.Type.TABLE)
+                .toList());
         create(originals);
         restoreDerivedData();
     }
 
     /** Creates triggers with only the statements that write derived tables, and returns their originals. */
-    private List<Definition> createUpkeep(List<TriggerText> triggers) throws IOException, SQLException {
-        List<Definition> created = new ArrayList<>();
+    private List<SchemaObject> createUpkeep(List<TriggerText> triggers) throws IOException, SQLException {
+        List<SchemaObject> created = new ArrayList<>();
         for (TriggerText trigger : triggers) {
             StringBuilder body = new StringBuilder();
             for (TriggerText.Step step : trigger.steps()) {
@@ -124,13 +127,14 @@ final class UndoScript {
     private void guard() throws IOException, SQLException {
         Set<String> tables = new TreeSet<>(plan.changed.keySet());
         tables.addAll(plan.derived.keySet());
-        Stream.concat(plan.toDrop.stream(), plan.toCreate.stream()).forEach(each -> tables.add(each.table()));
+        Stream.concat(plan.toDrop.stream(), plan.toCreate.stream()).forEach(each -> tables.add(Schema.tableOf(each)));
         plan.references().stream()
                 .flatMap(reference -> Stream.of(reference.child(), reference.parent()))
                 .forEach(table -> tables.add(AsciiCase.lower(table.name())));
         List<String> expected = plan.now.definitions().values().stream()
-                .filter(each -> tables.contains(each.table()) && !each.sql().startsWith("CREATE INDEX "))
-                .map(Definition::sql)
+                .filter(each ->
+                        tables.contains(Schema.tableOf(each)) && !each.sql().startsWith("CREATE INDEX "))
+                .map(SchemaObject::sql)
                 .toList();
         statement(
                 "CREATE TEMP TABLE " + GUARD + "(same_schema CONSTRAINT \"the schema has changed since this script was"
@@ -297,16 +301,16 @@ final class UndoScript {
         statement("COMMIT");
     }
 
-    private void create(List<Definition> definitions) throws IOException, SQLException {
-        for (Definition each : definitions) {
+    private void create(List<SchemaObject> definitions) throws IOException, SQLException {
+        for (SchemaObject each : definitions) {
             statement(each.sql());
         }
     }
 
-    private void drop(List<Definition> definitions) throws IOException, SQLException {
-        for (Definition each : definitions) {
+    private void drop(List<SchemaObject> definitions) throws IOException, SQLException {
+        for (SchemaObject each : definitions) {
             // IF EXISTS, because a view takes its triggers with it
-            statement("DROP " + each.type().toUpperCase(Locale.ROOT) + " IF EXISTS main." + Token.quoted(each.name()));
+            statement("DROP " + each.type() + " IF EXISTS main." + Token.quoted(each.name()));
         }
     }
 
