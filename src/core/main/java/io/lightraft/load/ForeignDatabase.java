@@ -13,6 +13,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.LongTextFunctions;
 import io.lightraft.sql.function.NodeFunctions;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlText;
@@ -143,12 +144,10 @@ final class ForeignDatabase {
             addFunctions(writer.connection());
             new NodeFunctions(writer.connection());
             writer.settings().use(Settings.NONE);
-            readSchema(writer);
-            notes.addAll(SchemaReview.of(
-                    writer.jdbc(), SchemaReader.of(writer.connection()).objects()));
+            notes.addAll(SchemaReview.of(writer.jdbc(), parseSchema(writer)));
             if (!rules.allowsLikeInSchema()) {
                 writer.execute("PRAGMA case_sensitive_like = 0");
-                readSchema(writer);
+                parseSchema(writer);
             }
         } catch (SQLException e) {
             if (!rules.allowsLikeInSchema() && SqlErrors.message(e).contains("non-deterministic")) {
@@ -159,8 +158,9 @@ final class ForeignDatabase {
         }
     }
 
-    private static void readSchema(WriteConnection writer) throws SQLException {
+    /** Makes SQLite parse all definitions again, and fail if it doesn't accept one with the current settings. */
+    private static List<SchemaObject> parseSchema(WriteConnection writer) throws SQLException {
         writer.execute("PRAGMA writable_schema = RESET");
-        writer.number("SELECT count(*) FROM sqlite_schema");
+        return SchemaReader.of(writer.connection()).objects();
     }
 }

@@ -14,6 +14,8 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.schema.ClusterSchema;
+import io.lightraft.sql.schema.SchemaReader;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -34,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  * builds the new database from it, next to the one in use, which is then replaced on all nodes at once. Thread-safe.
  */
 public final class Loads {
-
-    private static final String HAS_TABLES =
-            "SELECT 1 FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' LIMIT 1";
 
     private static final String KEEP_TABLES =
             " To keep them and add the file's tables, run: lightraft import FILE, or load the output of sqlite3's .dump.";
@@ -205,9 +204,10 @@ public final class Loads {
         }
     }
 
-    private boolean hasTables(ReadOptions options) {
+    private boolean hasTables(ReadOptions options) throws IOException {
         try (SqlSession session = new SqlSession(database, options)) {
-            return !session.rows(HAS_TABLES).isEmpty();
+            return ClusterSchema.read(session::rows, SchemaReader::objects).stream()
+                    .anyMatch(object -> !object.isInternal());
         }
     }
 

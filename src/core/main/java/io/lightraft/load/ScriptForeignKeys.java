@@ -1,14 +1,17 @@
 package io.lightraft.load;
 
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.schema.ClusterSchema;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,31 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScriptForeignKeys {
 
-    /**
-     * Whether a write to table ?1 may run an ON DELETE or ON UPDATE action. ?2 says whether the statement itself can
-     * change existing rows. A trigger may write to any table.
-     */
-    private static final String MAY_RUN_ACTION = """
-            SELECT count(*) FROM sqlite_schema AS child, pragma_foreign_key_list(child.name) AS reference
-            WHERE child.type = 'table'
-              AND (on_delete NOT IN ('NO ACTION', 'RESTRICT') OR on_update NOT IN ('NO ACTION', 'RESTRICT'))
-              AND (reference."table" = ?1 COLLATE NOCASE AND (?2 OR EXISTS(SELECT 1 FROM sqlite_schema
-                    WHERE type = 'table' AND name = ?1 COLLATE NOCASE AND instr(lower(sql), 'replace')))
-                OR ?1 COLLATE NOCASE IN (SELECT tbl_name FROM sqlite_schema WHERE type = 'trigger'
-                    UNION ALL SELECT tbl_name FROM sqlite_temp_schema WHERE type = 'trigger'))""";
-
-    private static final Statement VIOLATIONS = Statement.of("SELECT count(*) FROM pragma_foreign_key_check");
+    private static final String VIOLATIONS = "SELECT count(*) FROM pragma_foreign_key_check";
     private static final long NOT_COUNTED = -1;
 
-    /** Answers a query with one number, in the script's transaction and after all its earlier statements. */
-    interface Queries {
-        long number(Statement query) throws IOException;
-    }
+    /** @param changesRows whether the statement itself can change existing rows */
+    private record Write(String table, boolean changesRows) {}
 
-    private final Queries queries;
+    private final ClusterSchema.Client transaction;
 
-    /** The parameters for which {@link #MAY_RUN_ACTION} found nothing in the current schema. */
-    private final Set<List<@Nullable Object>> harmless = new HashSet<>();
+    /** The writes that run no action in the current schema. */
+    private final Set<Write> harmless = new HashSet<>();
 
     /** The line of the last pragma that sqlite3 would obey; 0 if there is none. */
     private int pragmaLine;
@@ -59,8 +47,9 @@ final class ScriptForeignKeys {
     /** The number of violations before the first write that the script wants checked, and SQLite doesn't check. */
     private long violationsBefore = NOT_COUNTED;
 
-    ScriptForeignKeys(Queries queries) {
-        this.queries = queries;
+    /** @param transaction runs a query in the script's transaction, after all its earlier statements */
+    ScriptForeignKeys(ClusterSchema.Client transaction) {
+        this.transaction = transaction;
     }
 
     /**
@@ -77,7 +66,7 @@ final class ScriptForeignKeys {
         if (!on) {
             checkViolations();
         }
-        enforced = queries.number(Statement.of("PRAGMA foreign_keys")) == 1;
+        enforced = number("PRAGMA foreign_keys") == 1;
         wanted = on;
         pragmaLine = line;
     }
@@ -89,18 +78,51 @@ final class ScriptForeignKeys {
         if (head.changesSchema()) {
             harmless.clear();
         }
-        boolean drops = head.verb().equals("DROP") && head.word().equals("TABLE");
-        boolean differs = drops ? wanted && lastOn && (everOff || !enforced) : head.countsRows() && wanted != enforced;
-        if (!differs || table == null) {
+        if (table == null || !runsWithOtherSetting(head)) {
             return;
         }
-        List<@Nullable Object> parameters = List.of(table, changesRows(text) ? 1L : 0L);
-        if (harmless.add(parameters) && queries.number(new Statement(MAY_RUN_ACTION, parameters, Map.of())) > 0) {
+        Write write = new Write(table, changesRows(text));
+        if (harmless.add(write) && ClusterSchema.read(transaction, schema -> mayRunAction(write, schema))) {
             throw refusal("this statement may run an ON DELETE or ON UPDATE action", line);
         }
         if (wanted && violationsBefore == NOT_COUNTED) {
-            violationsBefore = queries.number(VIOLATIONS);
+            violationsBefore = number(VIOLATIONS);
         }
+    }
+
+    /** Whether sqlite3 would run a statement with foreign keys on and the transaction runs it with them off, or vice versa. */
+    private boolean runsWithOtherSetting(SqlHead head) {
+        if (head.verb().equals("DROP") && head.word().equals("TABLE")) {
+            boolean dropsWithoutKeys = everOff || !enforced;
+            return wanted && lastOn && dropsWithoutKeys;
+        }
+        return head.countsRows() && wanted != enforced;
+    }
+
+    /** Whether a write may run an ON DELETE or ON UPDATE action. */
+    private static boolean mayRunAction(Write write, SchemaReader schema) throws SQLException {
+        List<String> parents = schema.parentsWithActions();
+        if (parents.isEmpty()) {
+            return false;
+        }
+        if (hasTrigger(write.table(), schema)) {
+            return true; // it may write to any table
+        }
+        if (parents.stream().noneMatch(write.table()::equalsIgnoreCase)) {
+            return false;
+        }
+        return write.changesRows() || mayReplaceOnConflict(schema.find(write.table()));
+    }
+
+    private static boolean hasTrigger(String table, SchemaReader schema) throws SQLException {
+        return !schema.triggersOn(table).isEmpty()
+                || schema.temporaryObjects().stream()
+                        .filter(object -> object.type() == SchemaObject.Type.TRIGGER)
+                        .anyMatch(trigger -> trigger.table().equalsIgnoreCase(table));
+    }
+
+    private static boolean mayReplaceOnConflict(@Nullable SchemaObject table) {
+        return table != null && AsciiCase.contains(table.sql(), "replace");
     }
 
     private static boolean changesRows(SqlText text) {
@@ -111,11 +133,15 @@ final class ScriptForeignKeys {
 
     /** Does the check that SQLite left out. Call it before the script commits. */
     void checkViolations() throws IOException {
-        if (violationsBefore != NOT_COUNTED && queries.number(VIOLATIONS) > violationsBefore) {
+        if (violationsBefore != NOT_COUNTED && number(VIOLATIONS) > violationsBefore) {
             throw Script.failure(
                     SqlErrors.CONSTRAINT, "FOREIGN KEY constraint failed after this PRAGMA foreign_keys", pragmaLine);
         }
         violationsBefore = NOT_COUNTED;
+    }
+
+    private long number(String query) throws IOException {
+        return transaction.rows(query).get(0).get(0) instanceof Long number ? number : 0;
     }
 
     private RuntimeException refusal(String why, int line) {

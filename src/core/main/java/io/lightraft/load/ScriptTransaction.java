@@ -17,7 +17,10 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +55,8 @@ final class ScriptTransaction {
     StatementResult.Changed run(Script script) throws IOException {
         boolean begun = false;
         boolean unfinished = false;
-        ScriptForeignKeys foreignKeys = new ScriptForeignKeys(query -> number(query, script.line()));
+        ScriptForeignKeys foreignKeys = new ScriptForeignKeys(
+                (sql, parameters) -> rows(new Statement(sql, List.of(parameters), Map.of()), script.line()));
         try {
             for (String sql = script.next(); sql != null; sql = script.next()) {
                 ParsedStatement statement = ParsedStatement.of(script.parse(sql));
@@ -86,23 +90,23 @@ final class ScriptTransaction {
         }
     }
 
-    private long number(Statement query, int line) throws IOException {
-        ScriptStatement statement =
-                new ScriptStatement(ParsedStatement.parse(query).get(0), line);
-        queue.add(statement);
+    private List<List<@Nullable Object>> rows(Statement query, int line) throws IOException {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        queue.add(new ScriptStatement(ParsedStatement.parse(query).get(0), line) {
+            @Override
+            public void row(@Nullable Object[] values) {
+                rows.add(Arrays.asList(values.clone()));
+            }
+        });
         queue.flush();
-        return statement.number;
+        return rows;
     }
 
     /** A statement whose failure ends the script. */
-    private final class ScriptStatement implements QueuedStatement {
+    private class ScriptStatement implements QueuedStatement {
 
         private final ParsedStatement parsed;
         private final int line;
-
-        /** The first value of the last row, if that is an integer. */
-        private long number;
-
         private boolean reports;
 
         ScriptStatement(ParsedStatement parsed, int line) {
@@ -125,7 +129,6 @@ final class ScriptTransaction {
             if (reports) {
                 report.add(String.valueOf(values[0]));
             }
-            number = values[0] instanceof Long value ? value : 0;
         }
 
         @Override

@@ -9,7 +9,11 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.function.DeterministicFunctions;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableColumn;
+import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.schema.UniqueIndex;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.RelationSizes;
@@ -41,13 +45,6 @@ final class ScriptedDatabase {
 
     private static final Pattern CREATES_VIEW =
             Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?(VIEW|TRIGGER)\\b", Pattern.CASE_INSENSITIVE);
-
-    /** Whether an INSERT into a table may store what a function in the schema returns. A virtual column alone doesn't. */
-    private static final String STORES_COMPUTED_VALUES = """
-            SELECT EXISTS(SELECT 1 FROM pragma_table_xinfo(?1) WHERE hidden = 3 OR instr(dflt_value, '('))
-                OR EXISTS(SELECT 1 FROM sqlite_schema WHERE tbl_name = ?1 COLLATE NOCASE AND type <> 'table' AND sql NOT NULL)
-                OR EXISTS(SELECT 1 FROM pragma_index_list(?1) AS i, pragma_index_info(i.name) AS x, pragma_table_xinfo(?1) AS c
-                    WHERE c.cid = x.cid AND c.hidden)""";
 
     private final SQLiteConnection connection;
     private final Script script;
@@ -235,16 +232,38 @@ final class ScriptedDatabase {
                 // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.
                 boolean unused = !creates
                         && SqlErrors.message(e).startsWith("unknown function")
-                        && SqliteConnections.number(
-                                        SqliteConnections.jdbc(connection),
-                                        STORES_COMPUTED_VALUES,
-                                        String.valueOf(head.table()))
-                                == 0;
+                        && !storesComputedValues(String.valueOf(head.table()));
                 executeWithStandIns(sql, unused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
             } else {
                 throw e;
             }
         }
+    }
+
+    /** Whether an INSERT into a table may store what a function in the schema returns. A virtual column alone doesn't. */
+    private boolean storesComputedValues(String name) throws SQLException {
+        SchemaReader schema = SchemaReader.of(connection);
+        SchemaObject object = schema.find(name);
+        if (object == null || !object.isStoredTable()) {
+            return true;
+        }
+        TableDefinition table = schema.table(object);
+        boolean hasIndexOrTrigger = schema.objects().stream()
+                .filter(other -> !other.isTableOrView() && !other.sql().isEmpty())
+                .anyMatch(other -> other.table().equalsIgnoreCase(name));
+        boolean hasGeneratedKey = table.uniqueIndexes().stream()
+                .flatMap(index -> index.terms().stream())
+                .map(UniqueIndex.Term::column)
+                .anyMatch(column -> column != null && column.generated());
+        return hasIndexOrTrigger
+                || hasGeneratedKey
+                || table.columns().stream().anyMatch(ScriptedDatabase::isComputedOnInsert);
+    }
+
+    private static boolean isComputedOnInsert(TableColumn column) {
+        String defaultValue = column.declaredDefault();
+        boolean defaultMayCallFunction = defaultValue != null && defaultValue.contains("(");
+        return defaultMayCallFunction || column.kind() == TableColumn.Kind.STORED;
     }
 
     private void executeWithStandIns(String sql, StandIns.Behavior behavior) throws SQLException {

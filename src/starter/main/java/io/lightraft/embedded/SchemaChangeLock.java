@@ -1,6 +1,10 @@
 package io.lightraft.embedded;
 
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.Token;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -82,12 +86,17 @@ final class SchemaChangeLock implements BeanPostProcessor {
     void freeLiquibase(EmbeddedNode node) {
         JdbcTemplate db = new JdbcTemplate(node.dataSource());
         String table = Token.quoted(liquibaseLock);
-        String isThere = "SELECT name FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
-        if (!db.queryForList(isThere, String.class, liquibaseLock).isEmpty()
+        boolean exists = db.execute((Connection connection) -> hasTable(connection, liquibaseLock));
+        if (exists
                 && !db.queryForList("SELECT ID FROM " + table + " WHERE LOCKED").isEmpty()) {
             db.update("UPDATE " + table + " SET LOCKED = 0, LOCKGRANTED = NULL, LOCKEDBY = NULL");
-            log.warn("released Liquibase's lock, because the instance that held it stopped during a" + " migration");
+            log.warn("released Liquibase's lock, because the instance that held it stopped during a migration");
         }
+    }
+
+    private static boolean hasTable(Connection connection, String name) throws SQLException {
+        SchemaObject found = SchemaReader.of(connection).find(name);
+        return found != null && found.isStoredTable();
     }
 
     private void lock(EmbeddedNode running, Object bean, String name) {

@@ -3,9 +3,8 @@ package io.lightraft.load.imports;
 import static io.lightraft.sql.text.Token.quoted;
 
 import io.lightraft.sql.SqlSession;
-import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.ImportStep;
-import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.schema.ClusterSchema;
 import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
@@ -13,11 +12,13 @@ import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,24 +26,23 @@ import org.jspecify.annotations.Nullable;
 record TargetTable(SchemaObject definition, List<TableColumn> columns, List<ForeignKey> foreignKeys) {
 
     /** Returns null if there is no such table. */
-    static @Nullable TargetTable read(SqlSession sql, String name) {
-        SchemaReader schema = new SchemaReader(sql::rows);
-        try {
-            SchemaObject definition = schema.find(name);
-            if (definition == null) {
-                return null;
-            }
-            List<TableColumn> columns = schema.columns(name).stream()
-                    .filter(column -> column.kind() != TableColumn.Kind.HIDDEN)
-                    .toList();
-            List<ForeignKey> keys = new ArrayList<>();
-            for (ForeignKey key : schema.foreignKeys(name)) {
-                keys.add(key.parentColumns().isEmpty() ? toPrimaryKey(key, schema.columns(key.parent())) : key);
-            }
-            return columns.isEmpty() ? null : new TargetTable(definition, columns, keys);
-        } catch (SQLException e) {
-            throw new SqlFailure(SqlErrors.code(e), SqlErrors.message(e));
+    static @Nullable TargetTable read(SqlSession sql, String name) throws IOException {
+        return ClusterSchema.read(sql::rows, schema -> read(schema, name)).orElse(null);
+    }
+
+    private static Optional<TargetTable> read(SchemaReader schema, String name) throws SQLException {
+        SchemaObject definition = schema.find(name);
+        if (definition == null) {
+            return Optional.empty();
         }
+        List<TableColumn> columns = schema.columns(name).stream()
+                .filter(column -> column.kind() != TableColumn.Kind.HIDDEN)
+                .toList();
+        List<ForeignKey> keys = new ArrayList<>();
+        for (ForeignKey key : schema.foreignKeys(name)) {
+            keys.add(key.parentColumns().isEmpty() ? toPrimaryKey(key, schema.columns(key.parent())) : key);
+        }
+        return columns.isEmpty() ? Optional.empty() : Optional.of(new TargetTable(definition, columns, keys));
     }
 
     private static ForeignKey toPrimaryKey(ForeignKey key, List<TableColumn> ofParent) {

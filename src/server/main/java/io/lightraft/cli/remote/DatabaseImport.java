@@ -4,7 +4,9 @@ import io.lightraft.cli.source.CopyOptions;
 import io.lightraft.cli.source.DatabaseCopy;
 import io.lightraft.cli.source.Report;
 import io.lightraft.cli.source.Source;
-import io.lightraft.jdbc.hrana.NodeResponse;
+import io.lightraft.sql.schema.ClusterSchema;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -21,7 +23,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The part of {@code import} that takes a JDBC URL: copies that database to a temporary SQLite file, and sends it. */
 final class DatabaseImport {
@@ -120,16 +121,10 @@ final class DatabaseImport {
 
     /** Asked first, so that a wrong login or a name that is taken shows before the long part. */
     private static List<String> namesInCluster(Transfers node) throws IOException {
-        byte[] query = JsonMapper.shared()
-                .writeValueAsBytes(List.of("SELECT name FROM sqlite_schema WHERE type <> 'trigger'"));
-        try (NodeResponse response = node.upload("/db/query", query)) {
-            return JsonMapper.shared()
-                    .readTree(Transfers.body(response))
-                    .at("/results/0/values")
-                    .valueStream()
-                    .map(row -> row.path(0).asString())
-                    .toList();
-        }
+        return ClusterSchema.read(new HttpQueries(node, "/db/query"), SchemaReader::objects).stream()
+                .filter(object -> object.type() != SchemaObject.Type.TRIGGER)
+                .map(SchemaObject::name)
+                .toList();
     }
 
     private static void send(Transfers node, Path file, Report report, PrintStream out, PrintStream errors)

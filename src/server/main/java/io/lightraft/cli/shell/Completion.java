@@ -2,6 +2,8 @@ package io.lightraft.cli.shell;
 
 import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.server.format.OutputMode;
+import io.lightraft.sql.schema.ClusterSchema;
+import io.lightraft.sql.schema.SchemaObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -34,10 +36,6 @@ final class Completion implements Completer {
             SAVEPOINT SELECT SET STRICT TABLE TEMP TEXT THEN TO TRANSACTION TRIGGER UNION UNIQUE UPDATE USING VACUUM VALUES
             VIEW VIRTUAL WHEN WHERE WINDOW WITH WITHOUT
             """.split("\\s+"));
-
-    /** Views are asked for separately, because one whose table is gone makes the whole query fail. */
-    private static final String SCHEMA = "SELECT m.name, c.name FROM sqlite_schema m, pragma_table_info(m.name) c"
-            + " WHERE m.type = '%s' AND m.name NOT GLOB 'sqlite_*';";
 
     private static final Pattern BEFORE_TABLE = Pattern.compile("(?i)\\b(FROM|JOIN|INTO|UPDATE)\\s+\\z");
     private static final Pattern QUALIFIER = Pattern.compile("(\\w*)\"?\\.\\z");
@@ -122,23 +120,30 @@ final class Completion implements Completer {
                 : Stream.of(keywords, tables.keySet().stream(), columns).flatMap(all -> all);
     }
 
-    /** Reads the node's own data, outside the session: a key press must neither wait for a quorum nor end a transaction. */
     private Map<String, List<String>> schema() {
         if (schema == null) {
             schema = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-            for (String type : List.of("table", "view")) {
-                try {
-                    String sql = SCHEMA.formatted(type);
-                    for (Object row : ClusterConnection.queryLocally(connection.node(), sql, NodeClient.brief())) {
-                        List<?> names = (List<?>) row;
-                        schema.computeIfAbsent(String.valueOf(names.get(0)), table -> new ArrayList<>())
-                                .add(String.valueOf(names.get(1)));
-                    }
-                } catch (IOException e) {
-                    // A broken view, or a lost node. The other names and the keywords are still completed.
-                }
-            }
+            // Views are read separately, because one whose table is gone makes the whole query fail.
+            schema.putAll(columnNames(SchemaObject.Type.TABLE));
+            schema.putAll(columnNames(SchemaObject.Type.VIEW));
         }
         return schema;
+    }
+
+    private Map<String, List<String>> columnNames(SchemaObject.Type type) {
+        try {
+            return ClusterSchema.read((sql, noParameters) -> queryLocally(sql), reader -> reader.columnNames(type));
+        } catch (IOException e) {
+            return Map.of(); // a broken view, or a lost node. The other names and the keywords are still completed
+        }
+    }
+
+    /** Reads the node's own data, outside the session: a key press must neither wait for a quorum nor end a transaction. */
+    private List<List<@Nullable Object>> queryLocally(String sql) throws IOException {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        for (Object row : ClusterConnection.queryLocally(connection.node(), sql, NodeClient.brief())) {
+            rows.add(new ArrayList<>((List<?>) row));
+        }
+        return rows;
     }
 }

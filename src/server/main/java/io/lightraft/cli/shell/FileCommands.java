@@ -11,6 +11,8 @@ import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.schema.ClusterSchema;
+import io.lightraft.sql.schema.SchemaObject;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,12 +111,11 @@ final class FileCommands {
     private Set<String> tablesLike(List<String> patterns) throws IOException {
         Set<String> tables = new TreeSet<>();
         for (String pattern : patterns) {
-            String sql = "SELECT name FROM sqlite_schema WHERE type IN ('table', 'view') AND name LIKE ?";
-            List<String> found = firstColumn(new Statement(sql, List.of(pattern), Map.of()));
+            List<SchemaObject> found = ClusterSchema.read(this::rows, schema -> schema.tablesAndViewsLike(pattern));
             if (found.isEmpty()) {
                 throw new IOException("no such table: " + pattern);
             }
-            tables.addAll(found);
+            found.forEach(table -> tables.add(table.name()));
         }
         if (tables.stream().anyMatch(table -> table.contains(","))) {
             throw new IOException("a table with a comma in its name can't be selected. Use .dump without a pattern.");
@@ -185,16 +187,17 @@ final class FileCommands {
     }
 
     private boolean isOn(Setting setting) throws IOException {
-        return firstColumn(Statement.of("PRAGMA " + setting.pragma())).contains("1");
+        return rows("PRAGMA " + setting.pragma()).stream()
+                .anyMatch(row -> String.valueOf(row.get(0)).equals("1"));
     }
 
-    private List<String> firstColumn(Statement query) throws IOException {
-        List<String> found = new ArrayList<>();
+    private List<List<@Nullable Object>> rows(String sql, Object... parameters) throws IOException {
+        List<List<@Nullable Object>> found = new ArrayList<>();
         List<String> errors = new ArrayList<>();
-        backend.query(query, new ResultSink() {
+        backend.query(new Statement(sql, List.of(parameters), Map.of()), new ResultSink() {
             @Override
             public void row(@Nullable Object[] values) {
-                found.add(String.valueOf(values[0]));
+                found.add(Arrays.asList(values.clone()));
             }
 
             @Override

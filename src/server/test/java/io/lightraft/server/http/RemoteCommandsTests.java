@@ -277,6 +277,22 @@ class RemoteCommandsTests extends HttpApiTestBase {
     }
 
     @Test
+    void replaceListsOnlyTheTablesOfTheUser() throws IOException {
+        Files.writeString(directory.resolve("old.sql"), """
+                CREATE TABLE note(id INTEGER PRIMARY KEY AUTOINCREMENT);
+                CREATE VIRTUAL TABLE found USING fts5(body);
+                CREATE VIEW broken AS SELECT * FROM gone;""");
+        Files.writeString(directory.resolve("new.sql"), "CREATE TABLE t(a);");
+        assertThat(load("old.sql", "--replace")).isZero();
+        errors.reset();
+
+        assertThat(load("new.sql", "--replace")).isZero();
+
+        assertThat(errors.toString(UTF_8).lines().skip(1))
+                .containsExactly("  discarding table found with 0 rows", "  discarding table note with 0 rows");
+    }
+
+    @Test
     void loadPrintsTheReportOfAScript() throws IOException {
         Files.writeString(directory.resolve("table.sql"), "CREATE TABLE t(a);");
         Files.writeString(

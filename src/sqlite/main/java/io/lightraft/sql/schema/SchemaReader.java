@@ -2,6 +2,7 @@ package io.lightraft.sql.schema;
 
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.text.SchemaText;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -55,7 +56,7 @@ public final class SchemaReader {
         return objects("main.sqlite_schema ORDER BY rowid");
     }
 
-    List<SchemaObject> temporaryObjects() throws SQLException {
+    public List<SchemaObject> temporaryObjects() throws SQLException {
         return objects("temp.sqlite_schema ORDER BY rowid");
     }
 
@@ -68,6 +69,44 @@ public final class SchemaReader {
 
     public List<SchemaObject> triggersOn(String table) throws SQLException {
         return objects("main.sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table);
+    }
+
+    /** Returns the tables and views whose names match a LIKE pattern. */
+    public List<SchemaObject> tablesAndViewsLike(String pattern) throws SQLException {
+        return objects("main.sqlite_schema WHERE type IN ('table', 'view') AND name LIKE ?", pattern);
+    }
+
+    /** Returns the names of the tables, sorted, without those of SQLite, of Lightraft and of virtual tables. */
+    public List<String> tableNames() throws SQLException {
+        return source.rows("PRAGMA main.table_list").stream() // schema, name, type
+                .filter(row -> text(row, 2).equals("table") || text(row, 2).equals("virtual"))
+                .map(row -> text(row, 1))
+                .filter(name -> !name.startsWith("sqlite_") && !name.startsWith(SqlText.RESERVED_PREFIX + "_"))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the names of the columns of all tables, or of all views. It takes one query, however many there are. */
+    public Map<String, List<String>> columnNames(SchemaObject.Type type) throws SQLException {
+        String query = "SELECT t.name, c.name FROM main.sqlite_schema t, pragma_table_info(t.name) c"
+                + " WHERE t.type = '" + type.word() + "' AND t.name NOT GLOB 'sqlite_*'";
+        Map<String, List<String>> columns = new TreeMap<>();
+        for (List<@Nullable Object> row : source.rows(query)) {
+            columns.computeIfAbsent(text(row, 0), table -> new ArrayList<>()).add(text(row, 1));
+        }
+        return columns;
+    }
+
+    /**
+     * Returns the tables to which a foreign key refers that changes its own rows ON DELETE or ON UPDATE. It takes one
+     * query, however many tables there are.
+     */
+    public List<String> parentsWithActions() throws SQLException {
+        String query = """
+                SELECT DISTINCT k."table" FROM main.sqlite_schema t, pragma_foreign_key_list(t.name) k
+                WHERE t.type = 'table'
+                  AND (on_delete NOT IN ('NO ACTION', 'RESTRICT') OR on_update NOT IN ('NO ACTION', 'RESTRICT'))""";
+        return source.rows(query).stream().map(row -> text(row, 0)).toList();
     }
 
     private List<SchemaObject> objects(String from, Object... parameters) throws SQLException {
