@@ -176,7 +176,7 @@ class ArchitectureTests {
                 .whereLayer("guard")
                 .mayOnlyAccessLayers("command", "text", "function", "connection", "schema")
                 .whereLayer("table")
-                .mayOnlyAccessLayers("command", "connection")
+                .mayOnlyAccessLayers("command", "connection", "schema")
                 .whereLayer("feed")
                 .mayOnlyAccessLayers("command", "text", "function", "connection", "schema", "guard", "table")
                 .whereLayer("apply")

@@ -193,7 +193,7 @@ final class SchemaRepair {
 
     private void checkLargestRowid(SchemaReader schema, SchemaObject object) throws SQLException {
         String table = object.name();
-        String rowid = Rowids.name(connection, "main", table);
+        String rowid = schema.rowidName(object);
         if (rowid == null || AsciiCase.contains(object.sql(), "autoincrement") || !has(table, rowid)) {
             return;
         }

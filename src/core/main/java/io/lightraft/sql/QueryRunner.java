@@ -8,11 +8,12 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.Prepared;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
-import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.watchdog.StatementWatch;
 import java.io.IOException;
 import java.sql.PreparedStatement;
@@ -26,9 +27,6 @@ import org.sqlite.SQLiteConnection;
  * version of the schema. Used by one thread at a time.
  */
 final class QueryRunner implements AutoCloseable {
-
-    /** A query that makes SQLite notice a schema change. Merely preparing a statement, as for EXPLAIN, doesn't. */
-    private static final String READ_SCHEMA = "SELECT 1 FROM sqlite_schema LIMIT 0";
 
     /**
      * What a query's text means for running it.
@@ -66,7 +64,7 @@ final class QueryRunner implements AutoCloseable {
         CachedStatement cached = statements.get(statement.sql());
         Facts facts = facts(cached);
         if (facts.listsTables) {
-            ViewColumns.learn(connection);
+            TableList.learnViews(connection);
         }
         dates.use(System.currentTimeMillis());
         boolean limited = facts.limitsTexts && texts.limit(statement.sql());
@@ -128,7 +126,7 @@ final class QueryRunner implements AutoCloseable {
         if (version != schemaVersion) {
             statements.clear();
             schema.invalidate();
-            statements.execute(READ_SCHEMA);
+            SqliteConnections.loadSchema(connection);
             schemaVersion = version;
         }
     }
@@ -138,8 +136,7 @@ final class QueryRunner implements AutoCloseable {
             return known;
         }
         String sql = cached.sql();
-        Facts facts = new Facts(
-                cached.head().verb().equals("SELECT"), ViewColumns.mayListTables(sql), texts.hasSlowCalls(sql));
+        Facts facts = new Facts(cached.head().verb().equals("SELECT"), TableList.mayBeIn(sql), texts.hasSlowCalls(sql));
         cached.attach(facts);
         return facts;
     }

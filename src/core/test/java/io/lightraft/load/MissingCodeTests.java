@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.backup.dump.Backups;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.SqliteConnections;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +65,21 @@ class MissingCodeTests extends ForeignDatabaseTestSupport {
         load(file("CREATE INDEX i ON t(b COLLATE mine DESC)"));
         assertThatThrownBy(() -> node.machine.rewriteTo(directory.resolve("small.sqlite")))
                 .hasMessageContaining("\"i\" is sorted DESC");
+    }
+
+    @Test
+    void vacuumKeepsADescendingIndexWithLightraftsOwnCollation() throws Exception {
+        Path file = file();
+        try (Connection connection = SqliteConnections.openScratchCopy(file)) {
+            SqliteConnections.execute(connection, "CREATE INDEX i ON t(b COLLATE unicode_nocase DESC)");
+        }
+        load(file);
+        Path small = directory.resolve("small.sqlite");
+        node.machine.rewriteTo(small);
+        try (Connection copy = SqliteConnections.openCopy(small)) {
+            assertThat(Queries.list(copy, "PRAGMA integrity_check", row -> row.getString(1)))
+                    .containsExactly("ok");
+        }
     }
 
     @Test

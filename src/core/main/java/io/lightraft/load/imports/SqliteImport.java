@@ -7,7 +7,6 @@ import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.guard.Rowids;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
@@ -212,7 +211,7 @@ final class SqliteImport {
         if (!hasRowid) {
             return null;
         }
-        String name = Rowids.name(source, "main", table.name());
+        String name = SchemaReader.of(source).rowidName(table);
         return name != null && TableDefinition.ROWID_ALIASES.contains(name) ? name : null;
     }
 

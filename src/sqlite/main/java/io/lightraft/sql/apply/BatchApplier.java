@@ -10,6 +10,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
@@ -34,9 +35,6 @@ final class BatchApplier {
 
     /** An entry that fills the disk is to blame for that if it has written this many times its own size. */
     private static final int MAX_AMPLIFICATION = 16;
-
-    private static final String TEMPORARY_OBJECTS =
-            "SELECT count(*) FROM sqlite_temp_schema WHERE name NOT GLOB '_lightraft*'";
 
     /** How an attempt to apply a batch ended. */
     private sealed interface Attempt {}
@@ -184,7 +182,7 @@ final class BatchApplier {
         String engines = EngineChange.recorded(database);
         if (changedCluster
                 || database.writer().needsReopen()
-                || database.writer().number(TEMPORARY_OBJECTS) > 0) {
+                || SchemaReader.hasTemporaryObjects(database.writer().cache())) {
             database.reopen();
         } else if (changedSchema || database.executor().hasChangedSetting()) {
             database.readSchemaAnew();

@@ -4,8 +4,8 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Prepared;
-import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.function.LongTextFunctions;
+import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.table.RunningHash;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -69,7 +69,7 @@ final class ContentHash {
     static String of(Connection connection) throws SQLException {
         ContentHash content = new ContentHash(connection);
         content.add(SCHEMA, row -> {});
-        ViewColumns.learn(connection);
+        TableList.learnViews(connection);
         List<String> tables = new ArrayList<>();
         content.add(TABLES, row -> tables.add(String.valueOf(row[0])));
         for (String table : tables) {

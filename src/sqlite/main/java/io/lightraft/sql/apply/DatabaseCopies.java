@@ -7,6 +7,10 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
+import io.lightraft.sql.schema.IndexColumn;
+import io.lightraft.sql.schema.SchemaEditor;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -30,10 +34,6 @@ public final class DatabaseCopies {
 
     /** The start of SQLite's message about damaged pages. It comes before any messages about rows. */
     private static final String OF_PAGES = "*** in database";
-
-    private static final String DESCENDING_BY_MISSING_COLLATION = "SELECT s.name FROM sqlite_schema AS s,"
-            + " pragma_index_xinfo(s.name) AS x WHERE s.rootpage > 0 AND x.desc"
-            + " AND upper(x.coll) NOT IN ('BINARY', 'NOCASE', 'RTRIM')";
 
     private DatabaseCopies() {}
 
@@ -79,7 +79,7 @@ public final class DatabaseCopies {
             long pages = SqliteConnections.number(pragmas, "PRAGMA page_count");
             long freePages = SqliteConnections.number(pragmas, "PRAGMA freelist_count");
             checkDiskSpace((pages - freePages) * pageBytes, Disks.directoryOf(target));
-            checkIndexOrder(pragmas, file);
+            checkIndexOrder(SchemaReader.of(source), file);
             new StandIns(source, StandIns.Behavior.COPY).run(() -> {
                 try (PreparedStatement vacuum = source.prepareStatement("VACUUM INTO ?")) {
                     delete(target); // left by the attempt before
@@ -97,12 +97,18 @@ public final class DatabaseCopies {
     }
 
     /** Refuses to copy an index that a {@linkplain StandIns.Behavior#COPY placeholder collation} would reverse. */
-    private static void checkIndexOrder(JdbcTemplate source, Path file) throws IOException {
-        List<String> indexes = source.queryForList(DESCENDING_BY_MISSING_COLLATION, String.class);
-        if (!indexes.isEmpty()) {
-            throw new IOException("can't rewrite " + file + ": " + Token.quoted(indexes.get(0))
-                    + " is sorted DESC by a collation that no node has. Drop it, and retry");
+    private static void checkIndexOrder(SchemaReader schema, Path file) throws IOException, SQLException {
+        for (SchemaObject object : schema.objects()) {
+            if (object.rootPage() > 0
+                    && schema.indexColumns(object.name()).stream().anyMatch(DatabaseCopies::wouldBeReversed)) {
+                throw new IOException("can't rewrite " + file + ": " + Token.quoted(object.name())
+                        + " is sorted DESC by a collation that no node has. Drop it, and retry");
+            }
         }
+    }
+
+    private static boolean wouldBeReversed(IndexColumn column) {
+        return column.descending() && StandIns.isMissingCollation(column.collation());
     }
 
     /**
@@ -111,39 +117,33 @@ public final class DatabaseCopies {
      */
     private static void keepPlacesInSchema(SQLiteConnection source, Path target) throws SQLException {
         try (SQLiteConnection copy = SqliteConnections.open(target.toString(), new SQLiteConfig())) {
-            JdbcTemplate schema = SqliteConnections.jdbc(copy);
-            keepSequence(SqliteConnections.jdbc(source), schema);
-            schema.execute("PRAGMA writable_schema = ON");
-            schema.execute("BEGIN");
-            schema.execute("UPDATE sqlite_schema SET rowid = -rowid"); // frees the original rowids
-            SqliteConnections.jdbc(source).query("SELECT rowid, type, name FROM sqlite_schema", row -> {
-                schema.update(
-                        "UPDATE sqlite_schema SET rowid = ? WHERE type = ? AND name = ?",
-                        row.getLong(1),
-                        row.getString(2),
-                        row.getString(3));
-            });
-            schema.execute("COMMIT");
+            if (hasSequence(source) && !hasSequence(copy)) {
+                restoreSequence(SqliteConnections.jdbc(source), SqliteConnections.jdbc(copy));
+            }
+            SqliteConnections.execute(copy, "BEGIN");
+            new SchemaEditor(copy, "main").copyOrderFrom(source);
+            SqliteConnections.execute(copy, "COMMIT");
         }
+    }
+
+    private static boolean hasSequence(SQLiteConnection connection) throws SQLException {
+        return SchemaReader.of(connection).contains("sqlite_sequence");
     }
 
     /**
      * Restores sqlite_sequence in a copy. VACUUM drops it if no table has AUTOINCREMENT any more, and a write that
      * names it would then fail on this node only.
      */
-    private static void keepSequence(JdbcTemplate source, JdbcTemplate copy) {
-        String find = "SELECT count(*) FROM sqlite_schema WHERE name = 'sqlite_sequence'";
-        if (SqliteConnections.number(source, find) > SqliteConnections.number(copy, find)) {
-            copy.execute("CREATE TABLE _lightraft_sequence(id INTEGER PRIMARY KEY AUTOINCREMENT)"); // creates it
-            copy.execute("DROP TABLE _lightraft_sequence");
-            source.query("SELECT rowid, name, seq FROM sqlite_sequence", row -> {
-                copy.update(
-                        "INSERT INTO sqlite_sequence(rowid, name, seq) VALUES(?, ?, ?)",
-                        row.getLong(1),
-                        row.getObject(2),
-                        row.getObject(3));
-            });
-        }
+    private static void restoreSequence(JdbcTemplate source, JdbcTemplate copy) {
+        copy.execute("CREATE TABLE _lightraft_sequence(id INTEGER PRIMARY KEY AUTOINCREMENT)"); // creates it
+        copy.execute("DROP TABLE _lightraft_sequence");
+        source.query("SELECT rowid, name, seq FROM sqlite_sequence", row -> {
+            copy.update(
+                    "INSERT INTO sqlite_sequence(rowid, name, seq) VALUES(?, ?, ?)",
+                    row.getLong(1),
+                    row.getObject(2),
+                    row.getObject(3));
+        });
     }
 
     /**
@@ -157,11 +157,9 @@ public final class DatabaseCopies {
             jdbc.execute("PRAGMA journal_mode = OFF"); // a half-finished copy is thrown away anyway
             jdbc.execute("PRAGMA synchronous = OFF");
             jdbc.execute("PRAGMA secure_delete = ON");
-            jdbc.queryForList(
-                            "SELECT 'DROP TABLE \"' || name || '\"' FROM sqlite_schema WHERE type = 'table'"
-                                    + " AND name LIKE '\\_lightraft\\_%' ESCAPE '\\'",
-                            String.class)
-                    .forEach(jdbc::execute);
+            for (SchemaObject table : SchemaReader.of(connection).ownTables()) {
+                jdbc.execute("DROP TABLE " + Token.quoted(table.name()));
+            }
         } catch (SQLException | DataAccessException e) {
             throw new IOException("can't prepare " + copy + ": " + NodeFault.reason(e), e);
         }
@@ -171,7 +169,8 @@ public final class DatabaseCopies {
      * Checks a copy for damaged pages only. Other findings don't matter, because the source has the same rows. For
      * example, SQLite calls a full-text index malformed if it hasn't been built yet.
      */
-    private static void checkPages(JdbcTemplate jdbc) throws IOException {
+    private static void checkPages(SQLiteConnection connection) throws IOException, SQLException {
+        JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
         String verdict;
         try {
             verdict = quickCheck(jdbc, "1");
@@ -180,16 +179,12 @@ public final class DatabaseCopies {
                 throw e;
             }
             // A virtual table can't be opened, because the table it reads from is gone. Check the others one by one.
-            verdict =
-                    jdbc
-                            .queryForList(
-                                    "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0",
-                                    String.class)
-                            .stream()
-                            .map(table -> quickCheck(jdbc, Token.quoted(table)))
-                            .filter(found -> found.startsWith(OF_PAGES))
-                            .findFirst()
-                            .orElse("ok");
+            verdict = SchemaReader.of(connection).objects().stream()
+                    .filter(SchemaObject::isStoredTable)
+                    .map(table -> quickCheck(jdbc, Token.quoted(table.name())))
+                    .filter(found -> found.startsWith(OF_PAGES))
+                    .findFirst()
+                    .orElse("ok");
         }
         if (verdict.startsWith(OF_PAGES)) {
             throw new IOException("it is damaged: " + verdict);
@@ -209,7 +204,7 @@ public final class DatabaseCopies {
         try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
             if (check) {
-                checkPages(jdbc);
+                checkPages(connection);
             }
             InternalTables.checkFormat(jdbc);
             return InternalTables.applied(jdbc);

@@ -9,10 +9,14 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
+import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
@@ -28,14 +32,6 @@ final class EngineChange {
     private static final Logger log = LoggerFactory.getLogger(EngineChange.class);
 
     private static final String REGISTRY_NAME = "engines";
-
-    /** Lists the partial indexes, and those on an expression or a virtual column. */
-    private static final String COMPUTED_INDEXES = """
-            SELECT i.name FROM main.sqlite_schema AS t, pragma_index_list(t.name, 'main') AS i
-            WHERE t.type = 'table' AND t.rootpage > 0 AND (i.partial OR EXISTS(
-                SELECT 1 FROM pragma_index_xinfo(i.name, 'main') AS x WHERE x.cid = -2
-                    OR x.cid IN (SELECT cid FROM pragma_table_xinfo(t.name, 'main') WHERE hidden = 2)))
-            ORDER BY 1""";
 
     private EngineChange() {}
 
@@ -68,9 +64,19 @@ final class EngineChange {
         InternalTables.register(database.writer(), REGISTRY_NAME, record);
         Rowids.lowerInSystemTables(database.writer().connection());
         database.executor().start(SessionValues.NONE, 0);
-        for (String index : database.writer().jdbc().queryForList(COMPUTED_INDEXES, String.class)) {
+        for (String index : computedIndexes(SchemaReader.of(database.writer().connection()))) {
             rebuild(database.executor(), Token.quoted(index), new Moment(header.clockMillis(), header.seed()));
         }
+    }
+
+    private static Set<String> computedIndexes(SchemaReader schema) throws SQLException {
+        Set<String> indexes = new TreeSet<>();
+        for (SchemaObject object : schema.objects()) {
+            if (object.isStoredTable()) {
+                indexes.addAll(schema.computedIndexes(object.name()));
+            }
+        }
+        return indexes;
     }
 
     /** The writer keeps the functions of its rules until it is reopened. */

@@ -6,8 +6,11 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
@@ -19,7 +22,6 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.sql.SQLException;
-import java.util.Map;
 import java.util.UUID;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
@@ -45,16 +47,9 @@ public final class LoadedDatabase {
 
     private static final Logger log = LoggerFactory.getLogger(LoadedDatabase.class);
 
-    /** Checks whether the database has any user tables. */
-    private static final String HAS_TABLES = "SELECT EXISTS(SELECT 1 FROM sqlite_schema"
-            + " WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name NOT LIKE '\\_lightraft\\_%' ESCAPE '\\')";
-
     private static final StatementResult.Failed REFUSED = new StatementResult.Failed(SqlErrors.REFUSED, NOT_EMPTY);
     private static final StatementResult.Failed DAMAGED = new StatementResult.Failed(
             SqlErrors.NOT_DONE, "the file was damaged in transit. Nothing was changed; load it again.");
-
-    private static final String OWN_TABLES = "SELECT name, sql FROM present.sqlite_schema WHERE type = 'table'"
-            + " AND name LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY rowid";
 
     /**
      * From this version of the rules on, a load works with any current schema. Before, it failed if a view or trigger
@@ -109,7 +104,7 @@ public final class LoadedDatabase {
     }
 
     static boolean hasTables(WriteConnection writer) throws SQLException {
-        return writer.number(HAS_TABLES) > 0;
+        return SchemaReader.of(writer.connection()).objects().stream().anyMatch(object -> !object.isInternal());
     }
 
     private boolean unpack() throws IOException {
@@ -133,18 +128,18 @@ public final class LoadedDatabase {
         try (WriteConnection writer = new WriteConnection(file, database.limits())) {
             writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
             if (database.rulesVersion() >= TAKES_ANY_PRESENT_SCHEMA) {
-                writer.number("SELECT count(*) FROM main.sqlite_schema"); // fails if it can't be read
+                SqliteConnections.loadSchema(writer.connection());
                 writer.execute("PRAGMA writable_schema = ON"); // so that the attached schema needn't be readable
             }
             writer.execute("ATTACH ? AS present", database.file().toString());
             writer.execute("BEGIN");
-            for (Map<String, Object> table : writer.jdbc().queryForList(OWN_TABLES)) {
-                writer.execute(String.valueOf(table.get("sql")));
-                if (CommandParts.TABLE.equals(table.get("name"))) {
+            for (SchemaObject table :
+                    SchemaReader.of(writer.connection()).in("present").ownTables()) {
+                writer.execute(table.sql());
+                if (table.name().equals(CommandParts.TABLE)) {
                     CommandParts.copy(writer, "present", command, state.logClockMillis());
                 } else {
-                    writer.execute(
-                            "INSERT INTO main." + table.get("name") + " SELECT * FROM present." + table.get("name"));
+                    writer.execute("INSERT INTO main." + table.name() + " SELECT * FROM present." + table.name());
                 }
             }
             if (load.replace() && new Rules(database.rulesVersion()).discardKeysOnReplace()) {

@@ -10,11 +10,14 @@ import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.table.RunningHash;
+import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -229,10 +232,9 @@ final class OpenDatabase {
         writer.execute("PRAGMA writable_schema = RESET");
         writer.use(limits); // the limits depend on the longest definition
         schemaVersion = writer.number("PRAGMA main.schema_version");
-        deferredKeys =
-                writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE instr(lower(sql), 'deferred') > 0)") > 0;
-        virtualTables =
-                writer.number("SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE type = 'table' AND rootpage = 0)") > 0;
+        List<SchemaObject> objects = SchemaReader.of(writer.connection()).objects();
+        deferredKeys = objects.stream().anyMatch(object -> AsciiCase.contains(object.sql(), "deferred"));
+        virtualTables = objects.stream().anyMatch(SchemaObject::isVirtualTable);
     }
 
     void onRowWritten(ObjLongConsumer<String> listener) {

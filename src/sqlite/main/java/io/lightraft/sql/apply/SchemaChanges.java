@@ -4,9 +4,10 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.LikeInSchema;
-import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
@@ -14,16 +15,8 @@ import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.VirtualTableRow;
 import io.lightraft.sql.text.WrittenTables;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,28 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SchemaChanges {
 
-    private static final String EXISTS = "SELECT EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ? COLLATE NOCASE)";
-
-    /**
-     * Finds columns whose names SQLite made up at random. It numbers duplicate names, as in a join of tables that all
-     * have an id: {@code id}, then {@code id:1} to {@code id:4}, then random numbers up to four billion.
-     */
-    private static final String RANDOM_COLUMN_NAMES = "SELECT x.name, s.name FROM %1$s.sqlite_schema s"
-            + " JOIN pragma_table_xinfo(s.name, '%1$s') x WHERE s.type = 'table' AND s.name = ? COLLATE NOCASE"
-            + " AND x.name GLOB '*:[1-9][0-9][0-9][0-9]*' ORDER BY x.cid";
-
-    private static final Pattern NUMBERED = Pattern.compile("(?s)(.*):[0-9]{4,10}");
-    private static final int FIRST_DRAWN = 5;
-
-    private static final String DEFINITION =
-            "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
-
     private final WriteConnection writer;
     private final Rules rules;
+    private final SchemaReader schema;
 
     SchemaChanges(WriteConnection writer, Rules rules) {
         this.rules = rules;
         this.writer = writer;
+        schema = SchemaReader.of(writer.connection());
     }
 
     /** Checks a statement that is about to run. Returns the failure to report, or null if it may run. */
@@ -82,8 +61,8 @@ final class SchemaChanges {
             return null;
         }
         List<String> on = List.copyOf(WrittenTables.of(sql));
-        List<String> table = on.isEmpty() ? List.of() : writer.jdbc().queryForList(DEFINITION, String.class, on.get(0));
-        String violation = LikeInSchema.complaint(table.isEmpty() ? null : table.get(0), sql);
+        SchemaObject table = on.isEmpty() ? null : schema.findTable(on.get(0));
+        String violation = LikeInSchema.complaint(table == null ? null : table.sql(), sql);
         return violation == null ? null : new StatementResult.Failed(SqlErrors.ERROR, violation);
     }
 
@@ -95,7 +74,7 @@ final class SchemaChanges {
         return rules.ignoresMissingSequenceTable()
                 && head.verb().equals("DELETE")
                 && "sqlite_sequence".equalsIgnoreCase(head.table())
-                && writer.number("SELECT count(*) FROM main.sqlite_schema WHERE name = 'sqlite_sequence'") == 0;
+                && !schema.contains("sqlite_sequence");
     }
 
     /** Whether a statement inserts a virtual table's row into the schema, as a dump does, and is allowed to. */
@@ -112,7 +91,7 @@ final class SchemaChanges {
      * the schema, and then to everybody.
      */
     private StatementResult.@Nullable Failed violation(VirtualTableRow row) throws SQLException {
-        if (writer.number(EXISTS, row.name()) > 0) {
+        if (schema.contains(row.name())) {
             return new StatementResult.Failed(SqlErrors.ERROR, "table " + row.name() + " already exists");
         }
         try {
@@ -148,46 +127,7 @@ final class SchemaChanges {
             String last = tokens.get(tokens.size() - 1).text(); // the new name, if it was renamed
             return refusal(ShadowTables.violationOfNew(writer.connection(), last));
         }
-        numberColumns(sql, table, head.temporary() ? "temp" : "main");
+        new RandomColumnNames(writer).renumber(sql, table, head.temporary() ? "temp" : "main");
         return null;
-    }
-
-    /** Gives consecutive numbers to the columns that SQLite numbered at random. */
-    private void numberColumns(String sql, String table, String schema) throws SQLException {
-        List<String> drawn = new ArrayList<>();
-        String written = table;
-        try (PreparedStatement select =
-                ((Connection) writer.connection()).prepareStatement(RANDOM_COLUMN_NAMES.formatted(schema))) {
-            select.setString(1, table);
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    drawn.add(row.getString(1));
-                    written = row.getString(2);
-                }
-            }
-        }
-        Map<String, Integer> next = new HashMap<>();
-        for (String name : drawn) {
-            Matcher numbered = NUMBERED.matcher(name);
-            if (numbered.matches() && !sql.contains(name)) {
-                String base = numbered.group(1);
-                int number = next.merge(base.toLowerCase(Locale.ROOT), FIRST_DRAWN, (known, first) -> known + 1);
-                rename(schema + "." + Token.quoted(written), Token.quoted(name), Token.quoted(base + ":" + number));
-            }
-        }
-    }
-
-    /** Renames a column, even if something else in the schema is broken, such as a view of a dropped table. */
-    private void rename(String table, String column, String wanted) throws SQLException {
-        long legacy = writer.number("PRAGMA legacy_alter_table");
-        writer.execute("PRAGMA legacy_alter_table = 1");
-        writer.execute("PRAGMA writable_schema = 1");
-        try {
-            SqliteConnections.execute(
-                    writer.connection(), "ALTER TABLE " + table + " RENAME COLUMN " + column + " TO " + wanted);
-        } finally {
-            writer.execute("PRAGMA writable_schema = 0");
-            writer.execute("PRAGMA legacy_alter_table = " + legacy);
-        }
     }
 }

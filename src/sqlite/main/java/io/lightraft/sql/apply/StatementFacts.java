@@ -4,8 +4,8 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
-import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.guard.LongTexts;
+import io.lightraft.sql.schema.TableList;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
@@ -29,7 +29,7 @@ final class StatementFacts {
 
     private StatementFacts(CachedStatement statement) {
         this.statement = statement;
-        mayListTables = ViewColumns.mayListTables(statement.sql());
+        mayListTables = TableList.mayBeIn(statement.sql());
     }
 
     static StatementFacts of(CachedStatement statement) {

@@ -11,7 +11,6 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.Prepared;
-import io.lightraft.sql.connection.ViewColumns;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.DeterministicFunctions;
 import io.lightraft.sql.function.NodeFunctions;
@@ -20,6 +19,7 @@ import io.lightraft.sql.guard.LargestRowid;
 import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.guard.OlderRowidCheck;
 import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
@@ -368,7 +368,7 @@ final class StatementRunner implements AutoCloseable {
     private StatementResult run(Statement statement, CachedStatement text, SqlHead head, boolean cached)
             throws SQLException {
         if (StatementFacts.of(text).mayListTables) {
-            ViewColumns.learn(writer.connection());
+            TableList.learnViews(writer.connection());
         }
         hasReused |= cached && text.isPrepared();
         long clockReads = functions.clockReads();
@@ -416,7 +416,7 @@ final class StatementRunner implements AutoCloseable {
             counts.succeeded(head.countsRows());
         }
         StatementResult.Changed changed = new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
-        String violation = largest == null ? OlderRowidCheck.complaint(writer, changed, head, statement) : null;
+        String violation = largest == null ? OlderRowidCheck.violation(writer, changed, head, statement) : null;
         if (violation != null) {
             return new StatementResult.Failed(SqlErrors.REFUSED, violation);
         }

@@ -3,9 +3,13 @@ package io.lightraft.sql.apply;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaEditor;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -15,7 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,22 +33,13 @@ import org.jspecify.annotations.Nullable;
  * user ◄── post     _lightraft_dropped   post ──► (user)     post ──► user, once the new table has the name
  * </pre>
  */
-record TableRebuild(WriteConnection writer, SessionCounts counts) {
+final class TableRebuild {
 
     private static final String NAME = "_lightraft_dropped";
-    private static final String AUTOMATIC_INDEX = "sqlite_autoindex_";
-    private static final String READ_SCHEMA_ANEW = "PRAGMA writable_schema = RESET";
 
-    /**
-     * Finds the tables that refer to a given one, if ALTER TABLE would change them only because foreign keys are on.
-     */
-    private static final String REFERRING = "SELECT s.rowid, s.sql"
-            + " FROM pragma_foreign_keys, pragma_legacy_alter_table, main.sqlite_schema AS s"
-            + " WHERE foreign_keys AND legacy_alter_table AND s.type = 'table' AND s.name != ?1 COLLATE NOCASE"
-            + " AND EXISTS(SELECT 1 FROM pragma_foreign_key_list(s.name, 'main') AS f"
-            + " WHERE f.\"table\" = ?1 COLLATE NOCASE)";
-
-    private static final String IS_VIRTUAL = "type = 'table' AND rootpage = 0 AND name = ? COLLATE NOCASE";
+    /** SQLite's own tables that have rows about other tables, with the column that names those. */
+    private static final Map<String, String> NAME_COLUMNS =
+            Map.of("sqlite_sequence", "name", "sqlite_stat1", "tbl", "sqlite_stat3", "tbl", "sqlite_stat4", "tbl");
 
     /** Runs one statement as part of the command. */
     interface Run {
@@ -59,6 +54,18 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
      * @param triggers the table's triggers, quoted and qualified with their schema
      */
     private record DroppedTable(String schema, String table, List<String> triggers) {}
+
+    private final WriteConnection writer;
+    private final SessionCounts counts;
+    private final SchemaReader reader;
+    private final SchemaEditor editor;
+
+    TableRebuild(WriteConnection writer, SessionCounts counts) {
+        this.writer = writer;
+        this.counts = counts;
+        reader = SchemaReader.of(writer.connection());
+        editor = new SchemaEditor(writer.connection(), "main");
+    }
 
     /**
      * Runs a statement as if {@code PRAGMA foreign_keys=OFF} were in effect, even one that drops or renames a table.
@@ -76,29 +83,29 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
      * Scripts that rebuild a table by first renaming the old one rely on that.
      */
     private StatementResult alter(Statement statement, SqlHead head, Run run) throws SQLException {
-        Map<Long, String> referring = new TreeMap<>();
-        if (head.table() != null && isRename(statement.sql())) {
-            Queries.forEach(
-                    writer.connection(),
-                    REFERRING,
-                    row -> referring.put(row.getLong(1), row.getString(2)),
-                    head.table());
-        }
+        List<SchemaObject> children = childrenToKeep(statement, head);
         StatementResult result = run.run(statement);
-        if (referring.isEmpty() || result instanceof StatementResult.Failed) {
+        if (children.isEmpty() || result instanceof StatementResult.Failed) {
             return result;
         }
-        execute("PRAGMA writable_schema = ON");
-        try {
-            for (Map.Entry<Long, String> table : referring.entrySet()) {
-                writer.execute(
-                        "UPDATE main.sqlite_schema SET sql = ? WHERE rowid = ?", table.getValue(), table.getKey());
-            }
-        } finally {
-            execute(READ_SCHEMA_ANEW); // also turns writable_schema off
-        }
+        editor.restoreDefinitions(children);
         counts.forgetOwn();
         return result;
+    }
+
+    /** Returns the other tables that an ALTER TABLE would change only because foreign keys are on. */
+    private List<SchemaObject> childrenToKeep(Statement alter, SqlHead head) throws SQLException {
+        String table = head.table();
+        if (table == null || !isRename(alter.sql()) || !isOn("foreign_keys") || !isOn("legacy_alter_table")) {
+            return List.of();
+        }
+        return SchemaCatalog.read(reader).childrenOf(table).stream()
+                .filter(child -> !AsciiCase.lower(child.name()).equals(AsciiCase.lower(table)))
+                .toList();
+    }
+
+    private boolean isOn(String pragma) throws SQLException {
+        return writer.number("PRAGMA " + pragma) != 0;
     }
 
     /** Whether an ALTER TABLE renames the table, and not a column. */
@@ -115,13 +122,17 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
     /** Runs a DROP. It runs unchanged unless it drops a table that foreign keys refer to, with foreign keys on. */
     private StatementResult drop(Statement drop, Run run) throws SQLException {
         DroppedTable dropped = dropped(drop.sql());
-        if (dropped == null || !isReferredTo(dropped)) {
+        if (dropped == null || !isOn("foreign_keys")) {
+            return run.run(drop);
+        }
+        SchemaCatalog catalog = SchemaCatalog.read(reader.in(dropped.schema));
+        if (catalog.childrenOf(dropped.table).isEmpty()) {
             return run.run(drop);
         }
         boolean done = false;
         counts.runSavepointStatement("SAVEPOINT _lightraft_drop");
         try {
-            rename(dropped);
+            rename(dropped, catalog);
             counts.forgetOwn();
             String renamed = "DROP TABLE " + dropped.schema + "." + NAME;
             StatementResult result = run.run(new Statement(renamed, drop.positional(), drop.named()));
@@ -147,26 +158,21 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
      * @return the result of the DROP, or {@code failure} if the statement failed for another reason
      */
     StatementResult dropIfUnusable(SqlHead head, StatementResult.Failed failure, Run run) throws SQLException {
-        String table = head.table();
-        if (table == null
-                || !head.verb().equals("DROP")
-                || !head.word().equals("TABLE")
-                || head.temporary()
-                || writer.number("SELECT count(*) FROM main.sqlite_schema WHERE " + IS_VIRTUAL, table) == 0
-                || !failure.message().equals(whyUnusable(table))) {
+        String name = head.table();
+        boolean dropsTable = head.verb().equals("DROP") && head.word().equals("TABLE");
+        if (name == null || !dropsTable || head.temporary()) {
+            return failure;
+        }
+        SchemaObject table = reader.find(name);
+        if (table == null || !table.isVirtualTable() || !failure.message().equals(whyUnusable(name))) {
             return failure;
         }
         boolean done = false;
         counts.runSavepointStatement("SAVEPOINT _lightraft_drop");
         try {
-            execute("PRAGMA writable_schema = ON");
-            writer.execute(
-                    "UPDATE main.sqlite_schema SET type = 'view', sql = printf('CREATE VIEW \"%w\" AS SELECT 1', name)"
-                            + " WHERE " + IS_VIRTUAL,
-                    table);
-            execute(READ_SCHEMA_ANEW);
+            editor.turnIntoView(table);
             counts.forgetOwn();
-            StatementResult result = run.run(Statement.of("DROP VIEW main." + Token.quoted(table)));
+            StatementResult result = run.run(Statement.of("DROP VIEW main." + Token.quoted(name)));
             done = !(result instanceof StatementResult.Failed);
             return result;
         } finally {
@@ -198,7 +204,7 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
             } // else the failure rolled back the whole transaction, which the caller will notice too
         } finally {
             if (!done) {
-                execute(READ_SCHEMA_ANEW); // SQLite doesn't know that the schema has changed
+                editor.reload();
             }
         }
     }
@@ -230,71 +236,29 @@ record TableRebuild(WriteConnection writer, SessionCounts counts) {
         return hasPages ? dropped : null;
     }
 
-    private boolean isReferredTo(DroppedTable dropped) throws SQLException {
-        return writer.number(
-                        "SELECT foreign_keys AND EXISTS(SELECT 1 FROM " + dropped.schema + ".sqlite_schema AS s, "
-                                + "pragma_foreign_key_list(s.name, '" + dropped.schema + "') AS f"
-                                + " WHERE s.type = 'table' AND f.\"table\" = ? COLLATE NOCASE)"
-                                + " FROM pragma_foreign_keys",
-                        dropped.table)
-                > 0;
-    }
-
-    /** Renames the table, after removing everything that DROP TABLE would look up by the old name. */
-    private void rename(DroppedTable dropped) throws SQLException {
-        String schema = dropped.schema + ".sqlite_schema";
+    /**
+     * Renames the table, after removing everything that DROP TABLE would look up by the old name. It keeps its own
+     * foreign keys, because SQLite counts violations of deferred keys, and dropping the rows must lower that count.
+     */
+    private void rename(DroppedTable dropped, SchemaCatalog catalog) throws SQLException {
         for (String trigger : dropped.triggers) {
             execute("DROP TRIGGER " + trigger);
         }
-        for (String index : texts(
-                "SELECT name FROM " + schema + " WHERE type = 'index' AND sql IS NOT NULL AND tbl_name = ?",
-                dropped.table)) {
-            execute("DROP INDEX " + dropped.schema + "." + Token.quoted(index));
-        }
-        for (String own : texts("SELECT name FROM " + schema
-                + " WHERE name IN ('sqlite_sequence', 'sqlite_stat1', 'sqlite_stat3', 'sqlite_stat4')")) {
-            String column = own.equals("sqlite_sequence") ? "name" : "tbl";
-            writer.execute("DELETE FROM " + dropped.schema + "." + own + " WHERE " + column + " = ?", dropped.table);
-        }
-        String create = texts("SELECT sql FROM " + schema + " WHERE type = 'table' AND name = ?", dropped.table)
-                .get(0);
-        execute("PRAGMA writable_schema = ON");
-        writer.execute(
-                "UPDATE " + schema + " SET tbl_name = '" + NAME + "', name = '" + AUTOMATIC_INDEX + NAME
-                        + "' || substr(name, ?) WHERE type = 'index' AND tbl_name = ?",
-                AUTOMATIC_INDEX.length() + dropped.table.codePointCount(0, dropped.table.length()) + 1,
-                dropped.table);
-        writer.execute(
-                "UPDATE " + schema + " SET name = '" + NAME + "', tbl_name = '" + NAME
-                        + "', sql = ? WHERE type = 'table' AND name = ?",
-                renamed(create, dropped.table),
-                dropped.table);
-        execute(READ_SCHEMA_ANEW);
-    }
-
-    /**
-     * Returns a table's definition under the new name, including qualified columns as in {@code CHECK(t.a > 0)}. It
-     * keeps its foreign keys, because SQLite counts violations of deferred keys, and dropping the rows must lower that
-     * count.
-     */
-    private static String renamed(String create, String table) {
-        List<Token> tokens = SqlLexer.tokens(create);
-        int columns = 0;
-        while (!tokens.get(columns).isOther('(')) {
-            columns++;
-        }
-        StringBuilder renamed = new StringBuilder(create);
-        for (int i = tokens.size() - 2; i > columns; i--) { // backwards, so that earlier offsets stay valid
-            Token name = tokens.get(i);
-            if (tokens.get(i + 1).isOther('.') && name.text().equalsIgnoreCase(table)) {
-                renamed.replace(name.start(), name.end(), NAME);
+        for (SchemaObject index : catalog.objects(SchemaObject.Type.INDEX)) {
+            if (index.table().equals(dropped.table) && !index.sql().isEmpty()) {
+                execute("DROP INDEX " + dropped.schema + "." + Token.quoted(index.name()));
             }
         }
-        return "CREATE TABLE " + NAME + renamed.substring(tokens.get(columns).start());
-    }
-
-    private List<String> texts(String query, Object... parameters) throws SQLException {
-        return Queries.list(writer.connection(), query, row -> row.getString(1), parameters);
+        for (SchemaObject table : catalog.objects(SchemaObject.Type.TABLE)) {
+            String column = NAME_COLUMNS.get(table.name());
+            if (column != null) {
+                writer.execute(
+                        "DELETE FROM " + dropped.schema + "." + table.name() + " WHERE " + column + " = ?",
+                        dropped.table);
+            }
+        }
+        SchemaObject table = Objects.requireNonNull(catalog.find(dropped.table));
+        new SchemaEditor(writer.connection(), dropped.schema).rename(table, NAME);
     }
 
     private void execute(String sql) throws SQLException {

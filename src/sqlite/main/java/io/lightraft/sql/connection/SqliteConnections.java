@@ -244,6 +244,15 @@ public final class SqliteConnections {
         }
     }
 
+    /**
+     * Makes SQLite load the schema, or notice that it has changed. Merely preparing a statement doesn't always.
+     *
+     * @throws SQLException if the schema can't be read
+     */
+    public static void loadSchema(Connection connection) throws SQLException {
+        execute(connection, "SELECT count(*) FROM main.sqlite_schema");
+    }
+
     /** Interrupts the running statement, if any. May be called by any thread. */
     public static void interrupt(SQLiteConnection connection) {
         try {

@@ -2,9 +2,11 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.function.text.UnicodeCollation;
+import io.lightraft.sql.text.AsciiCase;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.sqlite.Collation;
@@ -19,6 +21,9 @@ public final class StandIns implements AutoCloseable {
 
     private static final Pattern MISSING =
             Pattern.compile("(?s)(?:unknown|no such) (?<what>function|collation sequence): (?<name>.*?)(\\(\\))?");
+
+    private static final Set<String> COLLATIONS =
+            Set.of("binary", "nocase", "rtrim", AsciiCase.lower(UnicodeCollation.NAME));
 
     /** What the placeholders do when SQLite calls them. */
     public enum Behavior {
@@ -50,6 +55,11 @@ public final class StandIns implements AutoCloseable {
                 && MISSING.matcher(SqlErrors.message(e)).matches();
     }
 
+    /** Whether nodes lack a collation, so that it needs a placeholder. */
+    public static boolean isMissingCollation(String name) {
+        return !COLLATIONS.contains(AsciiCase.lower(name));
+    }
+
     /** Runs an action, and repeats it with one more placeholder for as long as it lacks one. */
     public void run(Action action) throws SQLException {
         while (true) {
@@ -67,13 +77,11 @@ public final class StandIns implements AutoCloseable {
 
     /** Defines all missing collations at once. Without them, SQLite finds no plan to read some tables. */
     public void defineCollations() throws SQLException {
-        for (String name : SqliteConnections.jdbc(connection)
-                .queryForList(
-                        "SELECT name FROM pragma_collation_list, (SELECT count(*) FROM sqlite_schema)"
-                                + " WHERE upper(name) NOT IN ('BINARY', 'NOCASE', 'RTRIM', ?)",
-                        String.class,
-                        UnicodeCollation.NAME)) {
-            defineCollation(name);
+        SqliteConnections.loadSchema(connection); // so that the list has the collations that it names
+        for (String name : Queries.list(connection, "PRAGMA collation_list", row -> row.getString("name"))) {
+            if (isMissingCollation(name)) {
+                defineCollation(name);
+            }
         }
     }
 

@@ -1,7 +1,8 @@
 package io.lightraft.sql.feed;
 
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
@@ -35,8 +36,8 @@ final class CaptureTriggers {
     /** The driver allows a function 100 arguments. */
     private static final int VALUES_PER_CALL = 90;
 
-    private static final String OWN = "name GLOB '" + FUNCTION + "*'";
-    private static final String TRIGGERS = " FROM temp.sqlite_schema WHERE type = 'trigger' AND ";
+    /** How the schema's definition of a trigger begins, even of a TEMP one. */
+    private static final String CREATE = "CREATE TRIGGER ";
 
     private CaptureTriggers() {}
 
@@ -86,12 +87,12 @@ final class CaptureTriggers {
     /** Makes the connection have exactly these triggers. */
     static void install(Connection connection, Map<String, String> triggers) throws SQLException {
         Map<String, String> missing = new TreeMap<>(triggers);
-        for (List<String> present : Queries.list(
-                connection,
-                "SELECT name, substr(sql, length('CREATE TRIGGER ') + 1)" + TRIGGERS + OWN,
-                row -> List.of(row.getString(1), row.getString(2)))) {
-            if (!missing.remove(present.get(0), present.get(1))) {
-                SqliteConnections.execute(connection, "DROP TRIGGER temp." + present.get(0));
+        for (SchemaObject present : temporarySchema(connection).objects()) {
+            if (present.type() == SchemaObject.Type.TRIGGER && isOwn(present.name())) {
+                boolean isWanted = missing.remove(present.name(), present.sql().substring(CREATE.length()));
+                if (!isWanted) {
+                    dropTrigger(connection, present.name());
+                }
             }
         }
         for (String trigger : missing.values()) {
@@ -99,16 +100,34 @@ final class CaptureTriggers {
         }
     }
 
+    /** Drops the capture triggers of a table. */
     static void drop(Connection connection, String table) throws SQLException {
-        String query = "SELECT name" + TRIGGERS + OWN + " AND tbl_name = ? COLLATE NOCASE";
-        for (String name : Queries.list(connection, query, row -> row.getString(1), table)) {
-            SqliteConnections.execute(connection, "DROP TRIGGER temp." + name);
+        String wanted = AsciiCase.lower(table);
+        for (Map.Entry<String, String> trigger :
+                temporarySchema(connection).triggerTables().entrySet()) {
+            if (isOwn(trigger.getKey()) && AsciiCase.lower(trigger.getValue()).equals(wanted)) {
+                dropTrigger(connection, trigger.getKey());
+            }
         }
     }
 
     /** Returns the tables on which users have TEMP triggers, in lower case. */
     static List<String> tablesWithOtherTriggers(Connection connection) throws SQLException {
-        return Queries.list(
-                connection, "SELECT tbl_name" + TRIGGERS + "NOT " + OWN, row -> AsciiCase.lower(row.getString(1)));
+        return temporarySchema(connection).triggerTables().entrySet().stream()
+                .filter(trigger -> !isOwn(trigger.getKey()))
+                .map(trigger -> AsciiCase.lower(trigger.getValue()))
+                .toList();
+    }
+
+    private static boolean isOwn(String trigger) {
+        return trigger.startsWith(FUNCTION);
+    }
+
+    private static void dropTrigger(Connection connection, String name) throws SQLException {
+        SqliteConnections.execute(connection, "DROP TRIGGER temp." + name);
+    }
+
+    private static SchemaReader temporarySchema(Connection connection) {
+        return SchemaReader.of(connection).in("temp");
     }
 }

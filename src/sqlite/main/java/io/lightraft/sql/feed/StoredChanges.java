@@ -62,8 +62,7 @@ public final class StoredChanges {
 
     /** Whether the database has a feed, which came with version 5 of the rules. The other methods need one. */
     public boolean exists() throws SQLException {
-        return !Queries.list(connection, "SELECT 1 FROM main.sqlite_schema WHERE name = '_lightraft_feed'", row -> 1)
-                .isEmpty();
+        return SchemaReader.of(connection).contains("_lightraft_feed");
     }
 
     /** Returns the watched names, sorted. A name stays watched while its table doesn't exist. */
@@ -101,7 +100,7 @@ public final class StoredChanges {
             return reached;
         }
         Position oldest = oldest();
-        if (reached.number() >= oldest.number() || SchemaReader.of(connection).find("_lightraft_trimmed") == null) {
+        if (reached.number() >= oldest.number() || !SchemaReader.of(connection).contains("_lightraft_trimmed")) {
             return reached;
         }
         Set<String> missed = Set.copyOf(Queries.list(

@@ -1,20 +1,21 @@
 package io.lightraft.sql.feed;
 
 import io.lightraft.sql.command.Rules;
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +24,6 @@ import org.jspecify.annotations.Nullable;
  * something here unannounced.
  */
 final class WatchedSchema {
-
-    private static final String DEFINITIONS = "SELECT type, tbl_name, sql FROM main.sqlite_schema WHERE sql NOT NULL"
-            + " UNION ALL SELECT 'temp', '', sql FROM temp.sqlite_schema WHERE name NOT GLOB '_lightraft*' AND sql NOT NULL"
-            + " ORDER BY 3";
 
     private final WriteConnection writer;
     private final Rules rules;
@@ -122,7 +119,9 @@ final class WatchedSchema {
             }
         }
         try (LiftedLimits limits = new LiftedLimits(writer.connection())) {
-            Map<String, String> definitions = readDefinitions();
+            CurrentSchema schema = new CurrentSchema(writer.connection());
+            mentionsReplace = schema.all().stream().anyMatch(object -> mentionsReplace(object.sql()));
+            Map<String, String> definitions = definitionsByTable(schema.main().objects());
             Map<String, String> triggers = new TreeMap<>();
             for (Watch watch : watches) {
                 update(watch, names.contains(watch.name), definitions.getOrDefault(AsciiCase.lower(watch.name), ""));
@@ -133,17 +132,12 @@ final class WatchedSchema {
     }
 
     /** Returns the definitions of each table and its indexes, by its name in lower case. */
-    private Map<String, String> readDefinitions() throws SQLException {
-        Map<String, String> definitions = new HashMap<>();
-        mentionsReplace = false;
-        Queries.forEach(writer.connection(), DEFINITIONS, row -> {
-            String sql = row.getString(3);
-            mentionsReplace |= mentionsReplace(sql);
-            if (Set.of("table", "index").contains(row.getString(1))) {
-                definitions.merge(AsciiCase.lower(row.getString(2)), sql, String::concat);
-            }
-        });
-        return definitions;
+    private static Map<String, String> definitionsByTable(List<SchemaObject> objects) {
+        return objects.stream()
+                .filter(object -> object.type() == SchemaObject.Type.TABLE || object.type() == SchemaObject.Type.INDEX)
+                .sorted(Comparator.comparing(SchemaObject::sql))
+                .collect(
+                        Collectors.toMap(object -> AsciiCase.lower(object.table()), SchemaObject::sql, String::concat));
     }
 
     private void update(Watch watch, boolean isWatched, String definitions) throws SQLException {

@@ -7,6 +7,7 @@ import io.lightraft.sql.connection.SqliteConnections.Instruction;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -64,7 +65,7 @@ final class ExhaustedTables {
                 continue;
             }
             String rowid = AsciiCase.contains(table.sql(), "rowid") // reading every table's columns is slow
-                    ? Rowids.name(writer.connection(), "main", table.name())
+                    ? SchemaReader.of(writer.connection()).rowidName(table)
                     : "rowid";
             if (rowid != null) {
                 String probe = probe("main." + Token.quoted(table.name()), rowid);

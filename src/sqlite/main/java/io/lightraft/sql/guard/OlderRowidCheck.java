@@ -3,6 +3,8 @@ package io.lightraft.sql.guard;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.Token;
@@ -12,13 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** What {@link LargestRowid} is before version 4 of the rules: a look at the one table that a statement names. */
 public final class OlderRowidCheck {
 
-    private static final String DEFINITION =
-            "SELECT sql FROM main.sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
-
     private OlderRowidCheck() {}
 
     /** Checks a statement that has just succeeded. Returns an error message if it must be undone, or else null. */
-    public static @Nullable String complaint(
+    public static @Nullable String violation(
             WriteConnection writer, StatementResult.Changed counts, SqlHead head, Statement statement)
             throws SQLException {
         String table = head.table();
@@ -32,8 +31,13 @@ public final class OlderRowidCheck {
                 || statement.sql().contains(Long.toString(Long.MAX_VALUE));
         boolean found = suspect
                 && ExhaustedTables.finds(writer, ExhaustedTables.probe(Token.quoted(table), "rowid"))
-                && writer.jdbc().queryForList(DEFINITION, String.class, table).stream()
-                        .noneMatch(sql -> AsciiCase.contains(sql, " autoincrement"));
+                && !mentionsAutoincrement(writer, table);
         return found ? LargestRowid.cantBeUsedIn(table) : null;
+    }
+
+    /** These rules take the word anywhere in the definition, even in a comment. */
+    private static boolean mentionsAutoincrement(WriteConnection writer, String name) throws SQLException {
+        SchemaObject table = SchemaReader.of(writer.connection()).findTable(name);
+        return table != null && AsciiCase.contains(table.sql(), " autoincrement");
     }
 }

@@ -1,75 +1,47 @@
 package io.lightraft.sql.guard;
 
+import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.schema.TableDefinition;
-import io.lightraft.sql.text.Token;
+import io.lightraft.sql.schema.SchemaReader;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConnection;
 
-/** Finds a name for a table's rowid. Any table may have a column called rowid, which then hides the real one. */
+/** Deals with rowids that SQLite assigns by itself: in its own tables, and from AUTOINCREMENT keys. */
 public final class Rowids {
-
-    /** Lists the columns, and whether each is the rowid: that is the only primary key without an index. */
-    private static final String COLUMNS = "SELECT name, pk AND NOT EXISTS(SELECT 1 FROM pragma_index_list(?1, ?2)"
-            + " WHERE origin = 'pk') FROM pragma_table_xinfo(?1, ?2)";
 
     /** The largest rowid allowed in SQLite's own tables. It leaves room for any number of rows that SQLite adds. */
     static final long MAX_IN_SYSTEM_TABLES = 1L << 62;
 
-    private static final String SYSTEM_TABLES = "SELECT 'sqlite_schema' UNION ALL SELECT name FROM main.sqlite_schema"
-            + " WHERE type = 'table' AND name IN ('sqlite_sequence', 'sqlite_stat1', 'sqlite_stat4')";
+    /** SQLite's own tables that exist only once they are needed. */
+    private static final List<String> OPTIONAL_SYSTEM_TABLES =
+            List.of("sqlite_sequence", "sqlite_stat1", "sqlite_stat4");
+
+    private static final String RENUMBER = "UPDATE main.%1$s SET rowid = (SELECT coalesce(max(rowid), 0) + 1"
+            + " FROM main.%1$s WHERE rowid < %2$s) WHERE rowid = %2$s";
 
     private Rowids() {}
 
     /** Renumbers the rows of SQLite's own tables that are above {@link #MAX_IN_SYSTEM_TABLES}, and keeps their order. */
     public static void lowerInSystemTables(Connection connection) throws SQLException {
-        JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
-        for (String table : jdbc.queryForList(SYSTEM_TABLES, String.class)) {
-            for (long rowid : jdbc.queryForList(
-                    "SELECT rowid FROM main." + table + " WHERE rowid > ? ORDER BY rowid",
-                    Long.class,
-                    MAX_IN_SYSTEM_TABLES)) {
-                SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
-                try {
-                    SqliteConnections.execute(
-                            connection,
-                            ("UPDATE main.%1$s SET rowid = (SELECT coalesce(max(rowid), 0) + 1"
-                                            + " FROM main.%1$s WHERE rowid < %2$s) WHERE rowid = %2$s")
-                                    .formatted(table, rowid));
-                } finally {
-                    SqliteConnections.execute(connection, "PRAGMA writable_schema = OFF");
-                }
+        lower(connection, "sqlite_schema");
+        for (String table : OPTIONAL_SYSTEM_TABLES) {
+            if (SchemaReader.of(connection).contains(table)) {
+                lower(connection, table);
             }
         }
     }
 
-    /**
-     * Returns the name as it is written in SQL, or null if columns hide all names. If the table has no rowids, a
-     * statement with this name fails with "no such column".
-     *
-     * @param schema main or temp
-     */
-    public static @Nullable String name(Connection connection, String schema, String table) throws SQLException {
-        List<String> free = new ArrayList<>(TableDefinition.ROWID_ALIASES);
-        try (PreparedStatement select = connection.prepareStatement(COLUMNS)) {
-            select.setString(1, table);
-            select.setString(2, schema);
-            String key = null;
-            try (ResultSet column = select.executeQuery()) {
-                while (column.next()) {
-                    free.remove(column.getString(1).toLowerCase(Locale.ROOT));
-                    key = column.getBoolean(2) ? Token.quoted(column.getString(1)) : key;
-                }
+    private static void lower(Connection connection, String table) throws SQLException {
+        String tooLarge = "SELECT rowid FROM main." + table + " WHERE rowid > ? ORDER BY rowid";
+        for (long rowid : Queries.list(connection, tooLarge, row -> row.getLong(1), MAX_IN_SYSTEM_TABLES)) {
+            SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+            try {
+                SqliteConnections.execute(connection, RENUMBER.formatted(table, rowid));
+            } finally {
+                SqliteConnections.execute(connection, "PRAGMA writable_schema = OFF");
             }
-            return free.isEmpty() ? key : free.get(0);
         }
     }
 

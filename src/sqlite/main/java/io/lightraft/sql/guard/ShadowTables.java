@@ -1,12 +1,11 @@
 package io.lightraft.sql.guard;
 
-import io.lightraft.sql.connection.Queries;
-import io.lightraft.sql.connection.ViewColumns;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.WrittenTables;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.Locale;
@@ -23,10 +22,6 @@ public final class ShadowTables {
     /** The suffixes of shadow table names, after the last underscore. Used as a fast first filter. */
     private static final Set<String> SUSPECT = Set.of(
             "data", "idx", "content", "docsize", "config", "segments", "segdir", "stat", "node", "rowid", "parent");
-
-    private static final String FIND = "SELECT name FROM main.pragma_table_list WHERE type = 'shadow'";
-    private static final String DEFINITIONS =
-            "SELECT name, sql FROM main.sqlite_schema WHERE type IN ('index', 'trigger') AND sql IS NOT NULL";
 
     private ShadowTables() {}
 
@@ -103,14 +98,11 @@ public final class ShadowTables {
         if (shadows.isEmpty()) {
             return null;
         }
-        try (PreparedStatement select = connection.prepareStatement(DEFINITIONS);
-                ResultSet row = select.executeQuery()) {
-            while (row.next()) {
-                for (String written : WrittenTables.of(row.getString(2))) {
-                    if (shadows.contains(written)) {
-                        return "\"" + row.getString(1) + "\" is on \"" + written + "\" or writes to it, and \"" + table
-                                + "\" would keep its own data there; drop it first, or take another name";
-                    }
+        for (SchemaObject object : SchemaReader.of(connection).indexesAndTriggers()) {
+            for (String written : WrittenTables.of(object.sql())) {
+                if (shadows.contains(written)) {
+                    return "\"" + object.name() + "\" is on \"" + written + "\" or writes to it, and \"" + table
+                            + "\" would keep its own data there; drop it first, or take another name";
                 }
             }
         }
@@ -119,9 +111,8 @@ public final class ShadowTables {
 
     /** Returns the names of all shadow tables, as a case-insensitive set. */
     public static Set<String> names(Connection connection) throws SQLException {
-        ViewColumns.learn(connection);
         Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        Queries.forEach(connection, FIND, row -> names.add(row.getString(1)));
+        names.addAll(TableList.shadowTables(connection));
         return names;
     }
 }

@@ -2,16 +2,14 @@ package io.lightraft.sql.schema;
 
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One version of the schema of a connection's main database. Names are compared as SQLite does. Thread-safe. */
+/** One version of the schema of a database. Names are compared as SQLite does. Thread-safe. */
 public final class SchemaCatalog {
 
     public static final SchemaCatalog EMPTY = new SchemaCatalog(List.of());
@@ -34,7 +32,11 @@ public final class SchemaCatalog {
 
     /** Reads the schema as the connection sees it now. */
     public static SchemaCatalog read(Connection connection) throws SQLException {
-        return new SchemaCatalog(SchemaReader.of(connection).objects());
+        return read(SchemaReader.of(connection));
+    }
+
+    public static SchemaCatalog read(SchemaReader reader) throws SQLException {
+        return new SchemaCatalog(reader.objects());
     }
 
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */
@@ -51,30 +53,28 @@ public final class SchemaCatalog {
         return byName.get(AsciiCase.lower(name));
     }
 
+    /** Returns the tables that have a foreign key to a table. That may include the table itself. */
+    public List<SchemaObject> childrenOf(String table) {
+        String name = AsciiCase.lower(table);
+        return objects.stream()
+                .filter(object -> object.parents().contains(name))
+                .toList();
+    }
+
     /**
      * Whether a write to a table may change others: it is virtual, or has triggers, or a foreign key with an action
      * refers to it. The table need not exist yet.
      */
     public boolean mayPassOnWrites(String table) {
         String name = AsciiCase.lower(table);
-        for (SchemaObject object : objects) {
-            boolean runsCode = object.type() == SchemaObject.Type.TRIGGER || object.isVirtualTable();
-            if (runsCode ? AsciiCase.lower(object.table()).equals(name) : mayCascadeFrom(name, object.sql())) {
-                return true;
-            }
-        }
-        return false;
+        boolean runsCode = objects.stream()
+                .filter(object -> object.type() == SchemaObject.Type.TRIGGER || object.isVirtualTable())
+                .anyMatch(object -> AsciiCase.lower(object.table()).equals(name));
+        return runsCode || childrenOf(table).stream().anyMatch(SchemaCatalog::mayHaveKeyActions);
     }
 
-    private static boolean mayCascadeFrom(String parent, String definition) {
-        if (!AsciiCase.contains(definition, "references")) {
-            return false;
-        }
-        List<Token> tokens = SqlLexer.tokens(definition);
-        return tokens.stream().anyMatch(token -> token.isWord("CASCADE") || token.isWord("SET"))
-                && IntStream.range(1, tokens.size())
-                        .filter(at -> tokens.get(at - 1).isWord("REFERENCES"))
-                        .anyMatch(at -> AsciiCase.lower(tokens.get(at).text()).equals(parent));
+    private static boolean mayHaveKeyActions(SchemaObject table) {
+        return SqlLexer.tokens(table.sql()).stream().anyMatch(token -> token.isWord("CASCADE") || token.isWord("SET"));
     }
 
     /** Returns the table or index whose b-tree begins at a page. Null for {@code sqlite_schema} itself. */

@@ -1,8 +1,13 @@
 package io.lightraft.sql.schema;
 
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.Token;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * A row of {@code sqlite_schema}.
@@ -43,6 +48,21 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
     /** Whether its definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */
     public boolean hasAutoincrement() {
         return TableDefinition.hasAutoincrement(sql);
+    }
+
+    /** Returns the tables that its foreign keys refer to, in lower case. They need not exist. */
+    public Set<String> parents() {
+        if (!isStoredTable() || !AsciiCase.contains(sql, "references")) {
+            return Set.of();
+        }
+        Set<String> parents = new HashSet<>();
+        List<Token> tokens = SqlLexer.tokens(sql);
+        for (int i = 1; i < tokens.size(); i++) {
+            if (tokens.get(i - 1).isWord("REFERENCES")) { // a reserved word, so never a name
+                parents.add(AsciiCase.lower(tokens.get(i).text()));
+            }
+        }
+        return parents;
     }
 
     /** Whether a shadow table belongs to this table. Its name is this one's, an underscore, and one more word. */

@@ -1,6 +1,7 @@
 package io.lightraft.sql.schema;
 
 import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
@@ -8,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks SQLite about the objects of a main database. It remembers nothing, so it also sees a transaction's own changes.
- * It runs pragmas as statements: a user's table could hide the table-valued function of the same name.
+ * Asks SQLite about the objects of one database, by default the main one. It remembers nothing, so it also sees a
+ * transaction's own changes. It runs pragmas as statements: a user's table could hide the table-valued function of the same name.
  */
 public final class SchemaReader {
 
@@ -34,9 +36,15 @@ public final class SchemaReader {
             TableColumn.Kind.ORDINARY, TableColumn.Kind.HIDDEN, TableColumn.Kind.VIRTUAL, TableColumn.Kind.STORED);
 
     private final Source source;
+    private final String database;
 
     public SchemaReader(Source source) {
+        this(source, "main");
+    }
+
+    private SchemaReader(Source source, String database) {
         this.source = source;
+        this.database = database;
     }
 
     public static SchemaReader of(Connection connection) {
@@ -44,41 +52,69 @@ public final class SchemaReader {
     }
 
     private static List<@Nullable Object> values(ResultSet row) throws SQLException {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+        int count = row.getMetaData().getColumnCount();
+        List<@Nullable Object> values = new ArrayList<>(count);
+        for (int column = 1; column <= count; column++) {
             values.add(row.getString(column));
         }
         return values;
     }
 
+    /** Returns a reader for another database of the same connection: {@code temp}, or an attached one. */
+    public SchemaReader in(String otherDatabase) {
+        return new SchemaReader(source, otherDatabase);
+    }
+
+    /** Whether a user has created a temporary object. The query stays prepared, as it runs after each batch. */
+    public static boolean hasTemporaryObjects(StatementCache statements) throws SQLException {
+        return statements.number("SELECT count(*) FROM sqlite_temp_schema WHERE name NOT GLOB '_lightraft*'") > 0;
+    }
+
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */
     public List<SchemaObject> objects() throws SQLException {
-        return objects("main.sqlite_schema ORDER BY rowid");
+        return objects("ORDER BY rowid");
     }
 
     public List<SchemaObject> temporaryObjects() throws SQLException {
-        return objects("temp.sqlite_schema ORDER BY rowid");
+        return in("temp").objects();
+    }
+
+    /** Returns Lightraft's own tables in the order of their creation. No other definition is loaded, however long. */
+    public List<SchemaObject> ownTables() throws SQLException {
+        return objects("WHERE type = 'table' AND name LIKE '\\_lightraft\\_%' ESCAPE '\\' ORDER BY rowid");
+    }
+
+    /** Returns the indexes and triggers, oldest first unless {@code reverse_unordered_selects} is on. */
+    public List<SchemaObject> indexesAndTriggers() throws SQLException {
+        return objects("WHERE type IN ('index', 'trigger')");
+    }
+
+    /** Whether any object has that name, even a trigger. */
+    public boolean contains(String name) throws SQLException {
+        return !source.rows("SELECT 1 FROM " + schemaTable() + " WHERE name = ? COLLATE NOCASE", name)
+                .isEmpty();
     }
 
     /** Returns the table, view or index with that name, or null if there is none. */
     public @Nullable SchemaObject find(String name) throws SQLException {
-        List<SchemaObject> found =
-                objects("main.sqlite_schema WHERE type <> 'trigger' AND name = ? COLLATE NOCASE", name);
+        List<SchemaObject> found = objects("WHERE type <> 'trigger' AND name = ? COLLATE NOCASE", name);
         return found.isEmpty() ? null : found.get(0);
     }
 
-    public List<SchemaObject> triggersOn(String table) throws SQLException {
-        return objects("main.sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table);
+    /** Returns the table with that name, which may be virtual, or null if there is none. */
+    public @Nullable SchemaObject findTable(String name) throws SQLException {
+        SchemaObject found = find(name);
+        return found != null && found.type() == SchemaObject.Type.TABLE ? found : null;
     }
 
     /** Returns the tables and views whose names match a LIKE pattern. */
     public List<SchemaObject> tablesAndViewsLike(String pattern) throws SQLException {
-        return objects("main.sqlite_schema WHERE type IN ('table', 'view') AND name LIKE ?", pattern);
+        return objects("WHERE type IN ('table', 'view') AND name LIKE ?", pattern);
     }
 
     /** Returns the names of the tables, sorted, without those of SQLite, of Lightraft and of virtual tables. */
     public List<String> tableNames() throws SQLException {
-        return source.rows("PRAGMA main.table_list").stream() // schema, name, type
+        return source.rows("PRAGMA " + database + ".table_list").stream() // schema, name, type
                 .filter(row -> text(row, 2).equals("table") || text(row, 2).equals("virtual"))
                 .map(row -> text(row, 1))
                 .filter(name -> !name.startsWith("sqlite_") && !name.startsWith(SqlText.RESERVED_PREFIX + "_"))
@@ -88,7 +124,7 @@ public final class SchemaReader {
 
     /** Returns the names of the columns of all tables, or of all views. It takes one query, however many there are. */
     public Map<String, List<String>> columnNames(SchemaObject.Type type) throws SQLException {
-        String query = "SELECT t.name, c.name FROM main.sqlite_schema t, pragma_table_info(t.name) c"
+        String query = "SELECT t.name, c.name FROM " + schemaTable() + " t, pragma_table_info(t.name) c"
                 + " WHERE t.type = '" + type.word() + "' AND t.name NOT GLOB 'sqlite_*'";
         Map<String, List<String>> columns = new TreeMap<>();
         for (List<@Nullable Object> row : source.rows(query)) {
@@ -103,15 +139,33 @@ public final class SchemaReader {
      */
     public List<String> parentsWithActions() throws SQLException {
         String query = """
-                SELECT DISTINCT k."table" FROM main.sqlite_schema t, pragma_foreign_key_list(t.name) k
+                SELECT DISTINCT k."table" FROM %s t, pragma_foreign_key_list(t.name) k
                 WHERE t.type = 'table'
-                  AND (on_delete NOT IN ('NO ACTION', 'RESTRICT') OR on_update NOT IN ('NO ACTION', 'RESTRICT'))""";
+                  AND (on_delete NOT IN ('NO ACTION', 'RESTRICT') OR on_update NOT IN ('NO ACTION', 'RESTRICT'))""".formatted(schemaTable());
         return source.rows(query).stream().map(row -> text(row, 0)).toList();
     }
 
-    private List<SchemaObject> objects(String from, Object... parameters) throws SQLException {
+    public List<SchemaObject> triggersOn(String table) throws SQLException {
+        return objects("WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table);
+    }
+
+    /** Returns the table of each trigger, by the trigger's name. No definition is loaded, however long. */
+    public Map<String, String> triggerTables() throws SQLException {
+        Map<String, String> tables = new LinkedHashMap<>();
+        for (List<@Nullable Object> row :
+                source.rows("SELECT name, tbl_name FROM " + schemaTable() + " WHERE type = 'trigger'")) {
+            tables.put(text(row, 0), text(row, 1));
+        }
+        return tables;
+    }
+
+    private String schemaTable() {
+        return database + ".sqlite_schema";
+    }
+
+    private List<SchemaObject> objects(String clauses, Object... parameters) throws SQLException {
         List<SchemaObject> objects = new ArrayList<>();
-        for (List<@Nullable Object> row : source.rows(OBJECTS + from, parameters)) {
+        for (List<@Nullable Object> row : source.rows(OBJECTS + schemaTable() + " " + clauses, parameters)) {
             objects.add(new SchemaObject(type(text(row, 0)), text(row, 1), text(row, 2), number(row, 3), text(row, 4)));
         }
         return objects;
@@ -162,14 +216,55 @@ public final class SchemaReader {
         String definition = index == null ? "" : index.sql();
         SchemaText.Index written = definition.isEmpty() ? SchemaText.Index.NONE : SchemaText.index(definition);
         List<UniqueIndex.Term> terms = new ArrayList<>();
-        for (List<@Nullable Object> row : pragma("index_xinfo", name)) { // seqno, cid, name, desc, coll, key
-            if (number(row, 5) != 0) {
-                TableColumn column = number(row, 1) < 0 ? null : columns.get(number(row, 1));
+        for (IndexColumn indexed : indexColumns(name)) {
+            if (indexed.key()) {
+                TableColumn column = indexed.isColumn() ? columns.get(indexed.position()) : null;
                 String sql = column == null ? written.terms().get(terms.size()) : Token.quoted(column.name());
-                terms.add(new UniqueIndex.Term(column, sql, text(row, 4)));
+                terms.add(new UniqueIndex.Term(column, sql, indexed.collation()));
             }
         }
         return new UniqueIndex(name, primary, List.copyOf(terms), written.condition());
+    }
+
+    /** Returns what an index or a WITHOUT ROWID table stores; an empty list for any other name. */
+    public List<IndexColumn> indexColumns(String index) throws SQLException {
+        return pragma("index_xinfo", index).stream() // seqno, cid, name, desc, coll, key
+                .map(row -> new IndexColumn(number(row, 1), number(row, 3) != 0, text(row, 4), number(row, 5) != 0))
+                .toList();
+    }
+
+    /** Returns the names of a table's partial indexes, and of those on an expression or a virtual column. */
+    public List<String> computedIndexes(String table) throws SQLException {
+        List<TableColumn> columns = columns(table);
+        List<String> computed = new ArrayList<>();
+        for (List<@Nullable Object> row : pragma("index_list", table)) { // seq, name, unique, origin, partial
+            String index = text(row, 1);
+            boolean isPartial = number(row, 4) != 0;
+            if (isPartial || indexColumns(index).stream().anyMatch(indexed -> isComputed(indexed, columns))) {
+                computed.add(index);
+            }
+        }
+        return computed;
+    }
+
+    private static boolean isComputed(IndexColumn indexed, List<TableColumn> columns) {
+        if (indexed.isColumn()) {
+            return columns.get(indexed.position()).kind() == TableColumn.Kind.VIRTUAL;
+        }
+        return indexed.isExpression();
+    }
+
+    /**
+     * Returns a name for a table's rowid as it is written in SQL, or null if columns hide all names. If the table has
+     * no rowids, a statement with this name fails with "no such column".
+     */
+    public @Nullable String rowidName(SchemaObject table) throws SQLException {
+        List<String> aliases = TableDefinition.freeRowidAliases(columns(table.name()));
+        if (!aliases.isEmpty()) {
+            return aliases.get(0);
+        }
+        TableColumn key = table(table).rowidColumn();
+        return key == null ? null : Token.quoted(key.name());
     }
 
     public List<ForeignKey> foreignKeys(String table) throws SQLException {
@@ -194,7 +289,7 @@ public final class SchemaReader {
     }
 
     private List<List<@Nullable Object>> pragma(String name, String object) throws SQLException {
-        return source.rows("PRAGMA main." + name + "(" + Token.quoted(object) + ")");
+        return source.rows("PRAGMA " + database + "." + name + "(" + Token.quoted(object) + ")");
     }
 
     private static String text(List<@Nullable Object> row, int column) {

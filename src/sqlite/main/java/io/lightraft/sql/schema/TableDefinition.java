@@ -43,10 +43,15 @@ public record TableDefinition(
         if (!hasRowid) {
             return List.of();
         }
-        Stream<String> free = ROWID_ALIASES.stream()
+        return Stream.concat(
+                        Stream.ofNullable(rowidColumn()).map(TableColumn::name), freeRowidAliases(columns).stream())
+                .toList();
+    }
+
+    static List<String> freeRowidAliases(List<TableColumn> columns) {
+        return ROWID_ALIASES.stream()
                 .filter(alias -> columns.stream()
-                        .noneMatch(column -> AsciiCase.lower(column.name()).equals(alias)));
-        return Stream.concat(Stream.ofNullable(rowidColumn()).map(TableColumn::name), free)
+                        .noneMatch(column -> AsciiCase.lower(column.name()).equals(alias)))
                 .toList();
     }
 

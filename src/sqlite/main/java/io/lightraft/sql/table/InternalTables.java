@@ -8,6 +8,7 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaReader;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
@@ -81,8 +82,9 @@ public final class InternalTables {
      * @throws IllegalStateException if the file holds another database, or was written by a newer release
      */
     public static void prepare(WriteConnection writer, ClusterLimits limits) throws SQLException {
-        if (!hasTable(writer, "_lightraft_state")) {
-            if (writer.number("SELECT count(*) FROM sqlite_schema") > 0) {
+        SchemaReader schema = SchemaReader.of(writer.connection());
+        if (!schema.contains("_lightraft_state")) {
+            if (!schema.objects().isEmpty()) {
                 throw new IllegalStateException(
                         "the file is a SQLite database that Lightraft did not create; move it out of the"
                                 + " data directory, and import it with the load command");
@@ -103,16 +105,12 @@ public final class InternalTables {
             writer.commit();
         }
         checkFormat(writer.jdbc());
-        if (new Rules(version(writer.jdbc())).trackTrimmedTables() && !hasTable(writer, "_lightraft_trimmed")) {
+        if (new Rules(version(writer.jdbc())).trackTrimmedTables() && !schema.contains("_lightraft_trimmed")) {
             // Early builds of version 6 lacked it. It decides no entry's result, so each node may add it by itself.
             writer.begin();
             FeedTables.createTrimmed(writer);
             writer.commit();
         }
-    }
-
-    private static boolean hasTable(WriteConnection writer, String name) throws SQLException {
-        return writer.number("SELECT count(*) FROM sqlite_schema WHERE name = '" + name + "'") > 0;
     }
 
     /**

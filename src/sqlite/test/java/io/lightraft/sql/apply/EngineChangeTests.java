@@ -74,6 +74,16 @@ class EngineChangeTests {
     }
 
     @Test
+    void findsTheIndexesEvenIfATableHidesAPragma() {
+        beginWithIndexesOfRules3();
+        Log.run(machine, "CREATE TABLE pragma_index_list(a)");
+        raise(4, NEW);
+        raise(5, NEW);
+
+        assertThat(integrity()).isEqualTo("ok");
+    }
+
+    @Test
     void anUpgradeFromVersion3TakesTwoCommands() {
         beginWithIndexesOfRules3();
         raise(5, NEW);

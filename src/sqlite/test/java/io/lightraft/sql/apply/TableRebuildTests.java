@@ -95,6 +95,11 @@ class TableRebuildTests {
     static Stream<Case> cases() {
         return Stream.of(
                 new Case("a rebuild", FAMILY + CHILDREN, REBUILD, LATER),
+                new Case(
+                        "a table that hides a pragma's function",
+                        FAMILY + CHILDREN + "CREATE TABLE pragma_foreign_key_list(a)",
+                        REBUILD,
+                        LATER),
                 new Case("a rebuild between other writes", FAMILY + CHILDREN, """
                         UPDATE p SET v = 'x' WHERE id = 1
                         CREATE TABLE other(a)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.text.AsciiCase;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -78,6 +79,48 @@ class SchemaReaderTests {
                 .containsExactlyInAnyOrder(
                         new ForeignKey(List.of("b"), "p", List.of()),
                         new ForeignKey(List.of("a", "b"), "q", List.of("x", "y")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (a)                                            | rowid
+            (id INTEGER PRIMARY KEY, RowId)                | _rowid_
+            (id INTEGER PRIMARY KEY, rowid, _rowid_, oid)  | "id"
+            (id INT PRIMARY KEY, rowid, _rowid_, oid)      |
+            """)
+    void choosesANameForTheRowid(String definition, String name) throws SQLException {
+        table("CREATE TABLE t" + definition);
+
+        assertThat(reader.rowidName(Objects.requireNonNull(reader.find("t")))).isEqualTo(name);
+    }
+
+    @Test
+    void findsTheIndexesThatHoldComputedValues() throws SQLException {
+        table(
+                "CREATE TABLE t(a PRIMARY KEY, v AS (a + 1), s AS (a + 2) STORED) WITHOUT ROWID",
+                "CREATE INDEX of_column ON t(a DESC, s)",
+                "CREATE INDEX of_virtual ON t(v)",
+                "CREATE INDEX of_expression ON t(-a)",
+                "CREATE INDEX partial ON t(a) WHERE a > 0");
+
+        assertThat(reader.computedIndexes("t")).containsExactlyInAnyOrder("of_virtual", "of_expression", "partial");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(a)",
+                "(a REFERENCES P, b REFERENCES t)",
+                "(a references/**/[x y](id), b REFERENCES'it''s', FOREIGN KEY(a) REFERENCES `É`)",
+                "(\"references\" x DEFAULT 'REFERENCES p') -- REFERENCES q"
+            })
+    void findsTheParentsThatSqliteDoes(String definition) throws SQLException {
+        table("CREATE TABLE t" + definition);
+        List<String> ofSqlite = reader.foreignKeys("t").stream()
+                .map(key -> AsciiCase.lower(key.parent()))
+                .toList();
+
+        assertThat(Objects.requireNonNull(reader.find("t")).parents()).containsExactlyInAnyOrderElementsOf(ofSqlite);
     }
 
     /** A table made from a query gets the type that stands for each column's affinity. */

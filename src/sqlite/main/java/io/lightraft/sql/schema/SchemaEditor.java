@@ -1,0 +1,127 @@
+package io.lightraft.sql.schema;
+
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Makes changes for which SQLite has no statement, by writing to {@code sqlite_schema}. Nothing checks them, so a
+ * mistake leaves a file that can't be opened. Each method changes the connection's {@code changes()}.
+ */
+public final class SchemaEditor {
+
+    private static final String IMPLIED_INDEX = "sqlite_autoindex_";
+
+    private interface Edit {
+        void run() throws SQLException;
+    }
+
+    private final Connection connection;
+    private final String schemaTable;
+
+    /** @param database main or temp */
+    public SchemaEditor(Connection connection, String database) {
+        this.connection = connection;
+        schemaTable = database + ".sqlite_schema";
+    }
+
+    /** Gives tables the definitions that they had when these objects were read. */
+    public void restoreDefinitions(List<SchemaObject> tables) throws SQLException {
+        edit(() -> {
+            for (SchemaObject table : tables) {
+                update("sql = ? WHERE type = 'table' AND name = ?", table.sql(), table.name());
+            }
+        });
+    }
+
+    /** Turns a virtual table into a view, which can be dropped without the table's module. */
+    public void turnIntoView(SchemaObject table) throws SQLException {
+        String view = "CREATE VIEW " + Token.quoted(table.name()) + " AS SELECT 1";
+        edit(() -> update("type = 'view', sql = ? WHERE type = 'table' AND name = ?", view, table.name()));
+    }
+
+    /**
+     * Renames a table. Unlike with ALTER TABLE, foreign keys go on naming the old one.
+     *
+     * @param table must have no triggers, and no indexes but those that its constraints imply
+     * @param name must need no quotes
+     */
+    public void rename(SchemaObject table, String name) throws SQLException {
+        String oldPrefix = IMPLIED_INDEX + table.name();
+        int suffixStart = oldPrefix.codePointCount(0, oldPrefix.length()) + 1;
+        edit(() -> {
+            update(
+                    "tbl_name = ?, name = ? || substr(name, ?) WHERE type = 'index' AND tbl_name = ?",
+                    name,
+                    IMPLIED_INDEX + name,
+                    suffixStart,
+                    table.name());
+            update(
+                    "name = ?, tbl_name = ?, sql = ? WHERE type = 'table' AND name = ?",
+                    name,
+                    name,
+                    renamedDefinition(table, name),
+                    table.name());
+        });
+    }
+
+    /** Returns a table's definition under another name, including qualified columns as in {@code CHECK(t.a > 0)}. */
+    private static String renamedDefinition(SchemaObject table, String name) {
+        List<Token> tokens = SqlLexer.tokens(table.sql());
+        int columns = 0;
+        while (!tokens.get(columns).isOther('(')) {
+            columns++;
+        }
+        StringBuilder renamed = new StringBuilder(table.sql());
+        for (int i = tokens.size() - 2; i > columns; i--) { // backwards, so that earlier offsets stay valid
+            Token token = tokens.get(i);
+            if (tokens.get(i + 1).isOther('.') && token.text().equalsIgnoreCase(table.name())) {
+                renamed.replace(token.start(), token.end(), name);
+            }
+        }
+        return "CREATE TABLE " + name + renamed.substring(tokens.get(columns).start());
+    }
+
+    /** Gives the schema's rows the rowids that they have in the file of which this one is a copy. */
+    public void copyOrderFrom(Connection original) throws SQLException {
+        edit(() -> {
+            update("rowid = -rowid"); // frees the original rowids
+            Queries.forEach(
+                    original,
+                    "SELECT rowid, type, name FROM " + schemaTable,
+                    row -> update(
+                            "rowid = ? WHERE type = ? AND name = ?",
+                            row.getLong(1),
+                            row.getString(2),
+                            row.getString(3)));
+        });
+    }
+
+    /** Makes SQLite read the schema again. Call it after an edit was rolled back, which SQLite doesn't notice. */
+    public void reload() throws SQLException {
+        SqliteConnections.execute(connection, "PRAGMA writable_schema = RESET"); // also turns it off
+    }
+
+    private void edit(Edit edit) throws SQLException {
+        SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+        try {
+            edit.run();
+        } finally {
+            reload();
+        }
+    }
+
+    private void update(String clauses, Object... parameters) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement("UPDATE " + schemaTable + " SET " + clauses)) {
+            for (int i = 0; i < parameters.length; i++) {
+                update.setObject(i + 1, parameters[i]);
+            }
+            update.execute();
+        }
+    }
+}
