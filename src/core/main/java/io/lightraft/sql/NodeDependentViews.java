@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.schema.Dependencies;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.QuerySize;
@@ -9,10 +10,13 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,23 +30,27 @@ final class NodeDependentViews {
 
     NodeDependentViews(SchemaCatalog catalog) {
         List<SchemaObject> views = catalog.objects(SchemaObject.Type.VIEW);
+        Map<String, String> direct = new LinkedHashMap<>();
         for (SchemaObject view : views) {
             SqlText text = SqlText.parse(view.sql());
             if (text.kind() == SqlText.Kind.REFUSED) {
-                refusals.put(
+                direct.put(
                         key(view),
                         "the view " + Token.quoted(view.name()) + " can't be used in a write: " + text.refusal());
             }
         }
-        // A view that reads such a view also differs from node to node.
-        for (int before = 0; before < refusals.size(); ) {
-            before = refusals.size();
-            for (SchemaObject view : views) {
-                List<String> found = new ArrayList<>();
-                QuerySize.ofCreated(view.sql(), collecting(found));
-                found.forEach(refusal -> refusals.putIfAbsent(key(view), refusal));
-            }
+        if (!direct.isEmpty()) { // a view that reads such a view also differs from node to node
+            dependencies(views).usersOf(direct.keySet()).forEach((view, used) -> refusals.put(view, direct.get(used)));
         }
+    }
+
+    /** Goes by the tables that the views read, as a column with the same name must not get a write refused. */
+    private static Dependencies dependencies(List<SchemaObject> views) {
+        Dependencies dependencies = new Dependencies();
+        for (SchemaObject view : views) {
+            QuerySize.ofCreated(view.sql(), reporting(name -> dependencies.add(key(view), name)));
+        }
+        return dependencies;
     }
 
     private static String key(SchemaObject view) {
@@ -57,18 +65,19 @@ final class NodeDependentViews {
         if (refusals.isEmpty() || !writes) {
             return null;
         }
-        List<String> found = new ArrayList<>();
-        QuerySize.of(text.sql(), collecting(found));
-        return found.isEmpty() ? null : found.get(0);
+        List<String> read = new ArrayList<>();
+        QuerySize.of(text.sql(), reporting(read::add));
+        return read.stream()
+                .map(refusals::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
-    /** Returns a schema lookup that adds the refusal of each of the views that it is asked for. */
-    private Function<String, @Nullable Relation> collecting(List<String> found) {
+    /** Returns a schema lookup that reports each name that it is asked for, and knows none. */
+    private static Function<String, @Nullable Relation> reporting(Consumer<String> names) {
         return name -> {
-            String refusal = refusals.get(name);
-            if (refusal != null) {
-                found.add(refusal);
-            }
+            names.accept(name);
             return null;
         };
     }

@@ -1,14 +1,14 @@
 package io.lightraft.sql.guard;
 
+import io.lightraft.sql.schema.Dependencies;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Tells which statements may call a function of full-text search such as snippet(), under one version of the schema.
@@ -20,48 +20,30 @@ public final class FullTextCalls {
 
     private final boolean hasVirtualTables;
     /** The views and tables whose use may lead to a call, in lower case. */
-    private final Set<String> relations = new HashSet<>();
+    private final Set<String> relations;
 
     public FullTextCalls(List<SchemaObject> schema) {
         hasVirtualTables = schema.stream().anyMatch(SchemaObject::isVirtualTable);
-        if (!hasVirtualTables) {
-            return;
-        }
-        List<SchemaObject> open = new ArrayList<>(schema);
-        open.removeIf(object -> object.type() == SchemaObject.Type.INDEX);
-        boolean hasGrown = true;
-        while (hasGrown) {
-            hasGrown = open.removeIf(this::addIfCalling);
-        }
+        relations = hasVirtualTables ? findRelations(schema) : Set.of();
     }
 
-    private boolean addIfCalling(SchemaObject definition) {
-        String name = AsciiCase.lower(definition.table());
-        if (!definition.isStoredTable()) {
-            boolean calls = mayBeIn(definition.sql());
-            if (calls) {
-                relations.add(name);
-            }
-            return calls;
-        }
-        if (!relations.contains(name)) {
-            return false;
-        }
-        // A change of the tables that it refers to may cascade to it, and fire its triggers.
-        List<Token> tokens = SqlLexer.tokens(definition.sql());
-        for (int i = 1; i < tokens.size(); i++) {
-            if (tokens.get(i - 1).isWord("REFERENCES")) {
-                relations.add(AsciiCase.lower(tokens.get(i).text()));
-            }
-        }
-        return true;
+    private static Set<String> findRelations(List<SchemaObject> schema) {
+        Set<String> callers = schema.stream()
+                .filter(object -> object.runsCode() && callsOrNames(object.sql(), Set.of()))
+                .map(object -> AsciiCase.lower(object.table()))
+                .collect(Collectors.toSet());
+        return callers.isEmpty()
+                ? callers
+                : Dependencies.byNames(schema).usersOf(callers).keySet();
     }
 
     /** Whether a statement may make a call, itself or through views, triggers and foreign keys. */
     public boolean mayBeIn(String sql) {
-        if (!hasVirtualTables) {
-            return false;
-        }
+        return hasVirtualTables && callsOrNames(sql, relations);
+    }
+
+    /** Whether a text calls one of the functions, or names one of the given views and tables. */
+    private static boolean callsOrNames(String sql, Set<String> relations) {
         SqlLexer lexer = new SqlLexer(sql);
         String name = "";
         boolean isTarget = false; // whether the name is that of the table in INSERT INTO name(columns)

@@ -153,6 +153,10 @@ public final class LongTexts {
         }
     }
 
+    /**
+     * This can't use {@link io.lightraft.sql.schema.Dependencies}: it matches parts of names, and which limit it finds
+     * decides the results of entries under released rules.
+     */
     private Map<String, Integer> findSlowDefinitions() throws SQLException {
         Map<String, Integer> found = new HashMap<>();
         Map<String, String> others = new HashMap<>();

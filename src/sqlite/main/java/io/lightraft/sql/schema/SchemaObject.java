@@ -45,6 +45,11 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
         return type == Type.TABLE && rootPage > 0;
     }
 
+    /** Whether it is a view, a trigger or a virtual table, whose use may read or write other tables. */
+    public boolean runsCode() {
+        return type == Type.VIEW || type == Type.TRIGGER || isVirtualTable();
+    }
+
     /** Whether its definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */
     public boolean hasAutoincrement() {
         return TableDefinition.hasAutoincrement(sql);
