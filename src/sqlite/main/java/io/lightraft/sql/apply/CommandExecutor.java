@@ -408,10 +408,10 @@ public final class CommandExecutor implements AutoCloseable {
         String sql = call.statement.sql();
         feed.beforeStatement(sql, head);
         if (feed.handles(head)) {
-            StatementResult failure = feed.run(sql, head, call.moment.clockMillis());
+            StatementResult outcome = feed.run(sql, head, call.moment.clockMillis());
             counts.forgetOwn();
             changedSchema |= feed.hasChangedTriggers();
-            return failure != null ? failure : counted();
+            return outcome instanceof StatementResult.Failed ? outcome : counted();
         }
         // Scripts that rebuild a table rely on PRAGMA foreign_keys=OFF, but SQLite ignores it within a transaction.
         if (head.verb().equals("PRAGMA") && rules.emulatesForeignKeysOff()) {

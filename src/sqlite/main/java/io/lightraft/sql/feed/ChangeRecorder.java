@@ -38,7 +38,9 @@ public final class ChangeRecorder implements AutoCloseable {
     private final RowCapture capture;
     private final FeedCommands commands;
     private final ChangeLog log;
+    /** Null until the first entry begins, and always under rules without a feed. */
     private @Nullable Entry entry;
+
     private long numberBeforeEntry;
     private long bytesBeforeEntry;
 
@@ -110,9 +112,11 @@ public final class ChangeRecorder implements AutoCloseable {
      */
     public StatementResult afterStatement(SqlHead head, StatementResult result) throws SQLException {
         capture.checkFault();
-        boolean defined = DEFINITIONS.contains(head.verb()) && !(result instanceof StatementResult.Failed);
-        StatementResult refusal = defined && !schema.isEmpty() ? commands.checkTriggers() : null;
-        return refusal != null ? refusal : result;
+        boolean hasDefined = DEFINITIONS.contains(head.verb()) && !(result instanceof StatementResult.Failed);
+        if (hasDefined && isWatching() && commands.checkTriggers() instanceof StatementResult.Failed refusal) {
+            return refusal;
+        }
+        return result;
     }
 
     /** Whether this is one of the pragmas for {@link #run}. Under older rules SQLite gets them, and ignores them. */
@@ -120,14 +124,11 @@ public final class ChangeRecorder implements AutoCloseable {
         return enabled && FeedPragma.of(head) != null;
     }
 
-    /** Runs a pragma. Returns its failure, or null on success. */
-    public StatementResult.@Nullable Failed run(String sql, SqlHead head, long timeMillis) throws SQLException {
+    /** Runs a pragma. Returns its failure, or {@link StatementResult#NOTHING} on success. */
+    public StatementResult run(String sql, SqlHead head, long timeMillis) throws SQLException {
         String argument = FeedPragma.argument(sql);
         return switch (Objects.requireNonNull(FeedPragma.of(head))) {
-            case WATCH -> {
-                StatementResult.Failed failure = commands.watch(argument);
-                yield failure != null ? failure : commands.checkTriggers();
-            }
+            case WATCH -> commands.watch(argument);
             case UNWATCH -> commands.unwatch(argument);
             case CONSUMED -> {
                 log.forgetConsumers();
@@ -214,9 +215,8 @@ public final class ChangeRecorder implements AutoCloseable {
      * left out, as the last digits of a computed number may differ between processors.
      */
     public long foldInto(long hash, long index) {
-        return entry == null || entry.index() != index || log.newestNumber() == numberBeforeEntry
-                ? hash
-                : RunningHash.foldValues(hash, log.newestNumber(), log.totalBytes());
+        boolean hasChanges = entry != null && entry.index() == index && log.newestNumber() != numberBeforeEntry;
+        return hasChanges ? RunningHash.foldValues(hash, log.newestNumber(), log.totalBytes()) : hash;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.lightraft.sql.feed;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaObject;
@@ -15,7 +16,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the pragmas that write. Each method returns the failure to report, or null on success. */
+/** Runs the pragmas that write. Each returns a failure, or {@link StatementResult#NOTHING} on success. */
 final class FeedCommands {
 
     private static final int MAX_NAME_CHARS = 1_000;
@@ -33,10 +34,9 @@ final class FeedCommands {
         stored = new StoredChanges(writer.connection());
     }
 
-    @Nullable
-    Failed watch(String table) throws SQLException {
+    StatementResult watch(String table) throws SQLException {
         if (isWatched(table)) {
-            return null;
+            return checkTriggers();
         }
         SchemaObject found = findTableOrView(table);
         if (found == null) {
@@ -53,17 +53,16 @@ final class FeedCommands {
         }
         writer.execute("INSERT INTO main._lightraft_watched VALUES(?)", name);
         schema.invalidate();
-        return null;
+        return checkTriggers();
     }
 
-    @Nullable
-    Failed unwatch(String table) throws SQLException {
+    StatementResult unwatch(String table) throws SQLException {
         if (!isWatched(table)) {
-            return findTableOrView(table) == null ? noSuchTable(table) : null;
+            return findTableOrView(table) == null ? noSuchTable(table) : StatementResult.NOTHING;
         }
         writer.execute("DELETE FROM main._lightraft_watched WHERE name = ?", table);
         schema.invalidate();
-        return null;
+        return StatementResult.NOTHING;
     }
 
     private boolean isWatched(String table) throws SQLException {
@@ -80,19 +79,17 @@ final class FeedCommands {
     }
 
     /** Refuses a user's TEMP trigger on a watched table. It might change a row before ours has saved it. */
-    @Nullable
-    Failed checkTriggers() throws SQLException {
+    StatementResult checkTriggers() throws SQLException {
         for (String table : CaptureTriggers.tablesWithOtherTriggers(writer.connection())) {
             if (isWatched(table)) {
                 return refused("a watched table can't have a TEMP trigger: " + table + "; use an ordinary trigger");
             }
         }
-        return null;
+        return StatementResult.NOTHING;
     }
 
     /** Moves a consumer from one position to another, or removes it. */
-    @Nullable
-    Failed consumed(String argument, long timeMillis) throws SQLException {
+    StatementResult consumed(String argument, long timeMillis) throws SQLException {
         String[] words = argument.strip().split("\\s+", 4);
         if (words.length != 3 || !FeedPragma.isConsumerName(words[0])) {
             return refused("invalid PRAGMA consumed; use PRAGMA consumed='NAME FROM TO', with - as FROM for a new name."
@@ -109,7 +106,7 @@ final class FeedCommands {
         return word.equals(NO_POSITION) ? null : Position.parse(word);
     }
 
-    private @Nullable Failed move(String name, @Nullable Position from, @Nullable Position to, long timeMillis)
+    private StatementResult move(String name, @Nullable Position from, @Nullable Position to, long timeMillis)
             throws SQLException {
         StoredChanges.Consumer consumer = stored.consumer(name);
         Position present = consumer == null ? null : consumer.position();
@@ -137,7 +134,7 @@ final class FeedCommands {
                     ErrorCode.POSITION_UNAVAILABLE,
                     String.valueOf(new StoredChanges.PositionUnavailable(to).getMessage()));
         }
-        return null;
+        return StatementResult.NOTHING;
     }
 
     private Failed refused(ErrorCode cause, String message) {
