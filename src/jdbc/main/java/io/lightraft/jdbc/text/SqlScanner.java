@@ -3,15 +3,12 @@ package io.lightraft.jdbc.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /** Splits SQL into tokens, skipping whitespace and comments. */
 public final class SqlScanner {
 
-    /** How many characters at the start of a statement are enough to recognize CREATE TRIGGER. */
-    private static final Pattern TRIGGER = Pattern.compile("CREATE (TEMP |TEMPORARY )?TRIGGER ");
-
-    private static final int MAX_TRIGGER_CHARS = "CREATE TEMPORARY TRIGGER x".length();
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+    private static final char LAST_ASCII = 0x7F;
 
     private final String sql;
     private int start;
@@ -29,7 +26,7 @@ public final class SqlScanner {
                 start = indexAfter("\n", start);
             } else if (sql.startsWith("/*", start)) {
                 start = indexAfter("*/", start + 2);
-            } else if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == '\uFEFF') {
+            } else if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == BYTE_ORDER_MARK) {
                 start++;
             } else {
                 end = endOfToken();
@@ -44,47 +41,99 @@ public final class SqlScanner {
     public static List<String> statements(String sql) {
         List<String> statements = new ArrayList<>();
         SqlScanner scanner = new SqlScanner(sql);
-        int from = -1;
-        String words = "";
-        String before = "";
         while (scanner.next()) {
-            boolean ends = scanner.first() == ';';
-            if (ends && from >= 0 && (!TRIGGER.matcher(words).lookingAt() || before.equals("; END"))) {
+            if (!scanner.isSemicolon()) {
+                int from = scanner.start;
+                scanner.skipStatement();
                 statements.add(sql.substring(from, scanner.start));
-                from = -1;
-                words = "";
-            } else if (!ends || from >= 0) {
-                from = from < 0 ? scanner.start : from;
-                words = words.length() < MAX_TRIGGER_CHARS ? words + scanner.word() + " " : words;
             }
-            before = before.substring(before.lastIndexOf(' ') + 1) + " " + scanner.word();
-        }
-        if (from >= 0) {
-            statements.add(sql.substring(from));
         }
         return statements;
     }
 
-    private int endOfToken() {
-        char first = first();
-        if (first == '\'' || first == '"' || first == '`') {
-            int close = indexAfter(String.valueOf(first), start + 1);
-            while (close < sql.length() && sql.charAt(close) == first) { // a doubled quote is an escaped quote
-                close = indexAfter(String.valueOf(first), close + 1);
-            }
-            return close;
-        } else if (first == '[') {
-            return indexAfter("]", start);
+    /** Moves from a statement's first token to its semicolon, or to the end of the text. */
+    private void skipStatement() {
+        if (skipCreateTrigger()) {
+            skipTriggerBody();
+        } else {
+            skipToSemicolon();
         }
+    }
+
+    private boolean skipCreateTrigger() {
+        if (!skipKeyword("CREATE")) {
+            return false;
+        }
+        if (!skipKeyword("TEMP")) {
+            skipKeyword("TEMPORARY");
+        }
+        return skipKeyword("TRIGGER");
+    }
+
+    /** A trigger ends with {@code ; END ;}. Any other END belongs to a CASE. */
+    private void skipTriggerBody() {
+        while (hasToken()) {
+            skipToSemicolon();
+            next();
+            if (skipKeyword("END") && isSemicolon()) {
+                return;
+            }
+        }
+    }
+
+    private void skipToSemicolon() {
+        while (hasToken() && !isSemicolon()) {
+            next();
+        }
+    }
+
+    /** Moves on if the token is that keyword, and returns whether it was. */
+    private boolean skipKeyword(String keyword) {
+        boolean matches = word().equals(keyword);
+        if (matches) {
+            next();
+        }
+        return matches;
+    }
+
+    private boolean hasToken() {
+        return start < sql.length();
+    }
+
+    private boolean isSemicolon() {
+        return hasToken() && first() == ';';
+    }
+
+    private int endOfToken() {
+        return switch (first()) {
+            case '\'', '"', '`' -> endOfQuoted();
+            case '[' -> indexAfter("]", start);
+            case '?' -> endOfDigits();
+            default -> isParameter() || isNameChar(first()) ? endOfName() : start + 1;
+        };
+    }
+
+    private int endOfQuoted() {
+        char quote = first();
+        int at = start;
+        while (at < sql.length() && sql.charAt(at) == quote) { // a doubled quote continues the text
+            at = indexAfter(String.valueOf(quote), at + 1);
+        }
+        return at;
+    }
+
+    private int endOfDigits() {
         int at = start + 1;
-        if (first == '?') {
-            while (at < sql.length() && Character.isDigit(sql.charAt(at))) {
-                at++;
-            }
-        } else if (isParameter() || isOfName(first)) {
-            while (at < sql.length() && (isOfName(sql.charAt(at)) || sql.charAt(at) == '$')) {
-                at++;
-            }
+        while (at < sql.length() && Character.isDigit(sql.charAt(at))) {
+            at++;
+        }
+        return at;
+    }
+
+    private int endOfName() {
+        int at = start + 1;
+        while (at < sql.length() && (isNameChar(sql.charAt(at)) || sql.charAt(at) == '$')) {
+            at++;
         }
         return at;
     }
@@ -94,8 +143,8 @@ public final class SqlScanner {
         return at < 0 ? sql.length() : at + closing.length();
     }
 
-    private static boolean isOfName(char c) {
-        return Character.isLetterOrDigit(c) || c == '_' || c > 0x7F;
+    private static boolean isNameChar(char c) {
+        return Character.isLetterOrDigit(c) || c == '_' || c > LAST_ASCII;
     }
 
     /** Whether the token is a parameter, to which a value can be bound. */
