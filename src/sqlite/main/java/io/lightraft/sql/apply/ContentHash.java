@@ -1,10 +1,12 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Prepared;
 import io.lightraft.sql.function.LongTextFunctions;
+import io.lightraft.sql.function.VectorFunctions;
 import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.table.RunningHash;
 import java.sql.Connection;
@@ -20,6 +22,8 @@ import org.sqlite.SQLiteConnection;
  * The physical layout may differ between equal databases and doesn't count: free pages, and the segments of a full-text
  * index, which depend on where transactions ended. But all indexes must match their tables, so the findings of SQLite's
  * integrity check go into the hash. Lightraft's own tables are left out.
+ *
+ * <p>The text of each query is hashed too, and backups store the hash. So no query may change, nor use the catalog.
  */
 final class ContentHash {
 
@@ -54,8 +58,11 @@ final class ContentHash {
     /**
      * Prepares a new reader for hashing. Replaces SQLite's text functions, which can take hours on long texts in an
      * index and can't be interrupted.
+     *
+     * @param rules those of the database. Virtual columns and indexes must be computed as by the release that has them
      */
-    static void prepare(SQLiteConnection reader, ClusterLimits limits) throws SQLException {
+    static void prepare(SQLiteConnection reader, ClusterLimits limits, Rules rules) throws SQLException {
+        VectorFunctions.define(reader, rules);
         LongTextFunctions.replaceAllButLike(
                 reader, Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes()));
         LongTextFunctions.replaceLike(reader);

@@ -4,6 +4,7 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.api.state.UnappliableEntryException;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.NodeFault;
@@ -114,10 +115,11 @@ public final class DetachedState implements AutoCloseable {
      */
     public static String contentHash(Path copy) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openReader(copy, ClusterLimits.DEFAULT)) {
-            ContentHash.prepare(connection, ClusterLimits.DEFAULT);
+            Rules rules = new Rules(InternalTables.version(SqliteConnections.jdbc(connection)));
+            ContentHash.prepare(connection, ClusterLimits.DEFAULT, rules);
             return ContentHash.of(connection);
-        } catch (SQLException e) {
-            throw new IOException("can't read " + copy + ": " + SqlErrors.message(e), e);
+        } catch (SQLException | DataAccessException e) {
+            throw new IOException("can't read " + copy + ": " + NodeFault.reason(e), e);
         }
     }
 }

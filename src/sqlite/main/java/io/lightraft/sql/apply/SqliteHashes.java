@@ -4,6 +4,7 @@ import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
@@ -108,7 +109,8 @@ public final class SqliteHashes implements StateHashes, FileUser {
             return;
         }
         SQLiteConnection snapshot = SqliteConnections.openReader(database.file(), database.limits());
-        ContentHash.prepare(snapshot, database.limits()); // or suspend() would have to wait for slow functions
+        // Otherwise suspend() would have to wait for slow functions.
+        ContentHash.prepare(snapshot, database.limits(), new Rules(database.rulesVersion()));
         SqliteConnections.execute(snapshot, "BEGIN");
         SqliteConnections.execute(snapshot, "SELECT applied_index FROM _lightraft_state"); // opens the snapshot
         snapshots.add(snapshot);

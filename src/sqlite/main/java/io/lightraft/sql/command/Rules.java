@@ -148,6 +148,11 @@ public record Rules(int version) {
         return areAtLeast(6);
     }
 
+    /** Whether {@code vector_extract} writes a negative zero as 0, as libSQL does. */
+    public boolean dropSignOfZeroInVectors() {
+        return areAtLeast(6);
+    }
+
     /** Whether the result of an import counts all the rows that it has inserted, not those of its last statement. */
     public boolean countImportedRows() {
         return areAtLeast(6);

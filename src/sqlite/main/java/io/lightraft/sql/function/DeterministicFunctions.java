@@ -31,7 +31,7 @@ public final class DeterministicFunctions implements AutoCloseable {
         NodeFunctions.replace(writer);
         TextFunctions.define(writer);
         if (rules.usesFunctionsOfSqlite355()) {
-            VectorFunctions.define(writer);
+            VectorFunctions.define(writer, rules);
         } else {
             PreviousSqliteFunctions.define(writer, builtIn);
         }

@@ -1,5 +1,6 @@
 package io.lightraft.sql.function;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -45,10 +46,18 @@ public final class VectorFunctions {
 
     private Vector known = new Vector(VectorFormat.FLOAT32, new double[0]);
 
-    private VectorFunctions() {}
+    private final Rules rules;
+
+    private VectorFunctions(Rules rules) {
+        this.rules = rules;
+    }
 
     public static void define(SQLiteConnection connection) throws SQLException {
-        VectorFunctions functions = new VectorFunctions();
+        define(connection, Rules.NEWEST);
+    }
+
+    public static void define(SQLiteConnection connection, Rules rules) throws SQLException {
+        VectorFunctions functions = new VectorFunctions(rules);
         for (Map.Entry<String, VectorFormat> function : FORMATS.entrySet()) {
             VectorFormat format = function.getValue();
             define(
@@ -57,7 +66,11 @@ public final class VectorFunctions {
                     1,
                     given -> format.write(functions.vector(given.get(0), format).numbers));
         }
-        define(connection, "vector_extract", 1, given -> text(functions.vector(given.get(0), VectorFormat.FLOAT32)));
+        define(
+                connection,
+                "vector_extract",
+                1,
+                given -> functions.text(functions.vector(given.get(0), VectorFormat.FLOAT32)));
         define(connection, "vector_distance_cos", 2, given -> functions.distance(given, true));
         define(connection, "vector_distance_l2", 2, given -> functions.distance(given, false));
     }
@@ -129,20 +142,25 @@ public final class VectorFunctions {
         return vector;
     }
 
-    private static String text(Vector vector) {
+    private String text(Vector vector) {
         boolean exact = vector.format == VectorFormat.FLOAT64;
         return Arrays.stream(vector.numbers)
-                .mapToObj(number -> text(exact ? number : (float) number))
+                .map(number -> exact ? number : (float) number)
+                .mapToObj(number -> keepsSignOfZero(number) ? "-0" : text(number))
                 .collect(Collectors.joining(",", "[", "]"));
     }
 
-    /** Writes a number as C's {@code %g} does. */
+    private boolean keepsSignOfZero(double number) {
+        return !rules.dropSignOfZeroInVectors() && Double.compare(number, -0.0) == 0;
+    }
+
+    /** Writes a number as SQLite's {@code %g} does. */
     static String text(double number) {
-        if (Double.isNaN(number) || Double.isInfinite(number)) {
-            return Double.isNaN(number) ? "NaN" : number > 0 ? "Inf" : "-Inf";
+        if (Double.isNaN(number)) {
+            return "NaN";
         }
-        if (number == 0) {
-            return 1 / number < 0 ? "-0" : "0";
+        if (Double.isInfinite(number)) {
+            return number > 0 ? "Inf" : "-Inf";
         }
         BigDecimal rounded = new BigDecimal(number).round(SIX_DIGITS).stripTrailingZeros();
         int exponent = rounded.precision() - rounded.scale() - 1;

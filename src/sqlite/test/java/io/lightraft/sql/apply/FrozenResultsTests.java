@@ -6,13 +6,18 @@ import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.SqliteConnections;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.sqlite.SQLiteConnection;
 
 /** Statements whose results were corrected with version 6 of the rules, and must stay as they were before it. */
 class FrozenResultsTests {
@@ -36,6 +41,29 @@ class FrozenResultsTests {
 
             node.apply(List.of(new Log(node.appliedIndex()).entry(new Command.RaiseRules(6))));
             assertThat(outcome(node, sql)).isEqualTo(underVersion6);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, [-0]", "6, [0]"})
+    void aVectorsNegativeZeroKeepsItsSignInWritesAndHashesOfVersion5(int rules, String text, @TempDir Path directory)
+            throws SQLException {
+        Path file = directory.resolve("node");
+        try (SqliteStateMachine node = SqliteStateMachine.open(file, ClusterLimits.DEFAULT)) {
+            node.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            node.apply(List.of(new Log(1).entry(new Command.RaiseRules(rules))));
+
+            assertThat(Log.run(
+                            node,
+                            "CREATE TABLE t(a CHECK(a = '" + text + "'))",
+                            "INSERT INTO t VALUES(vector_extract('[-0]'))"))
+                    .noneMatch(StatementResult.Failed.class::isInstance);
+        }
+        try (SQLiteConnection reader = SqliteConnections.openReader(file, ClusterLimits.DEFAULT)) {
+            ContentHash.prepare(reader, ClusterLimits.DEFAULT, new Rules(rules));
+
+            assertThat(Queries.list(reader, "SELECT vector_extract('[-0]')", row -> row.getString(1)))
+                    .containsExactly(text);
         }
     }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
 
 /**
- * The expected answers come from running these inputs in libSQL 0.5.29. Two things differ from it: the messages about a
- * blob's length, and that a negative zero keeps its sign as text.
+ * The expected answers come from running these inputs in libSQL 0.5.29. Only the messages about a blob's length
+ * differ from it.
  */
 class VectorFunctionsTests {
 
@@ -55,19 +55,19 @@ class VectorFunctionsTests {
             vector32   | [ ]                              | []                         | ''
             vector32   | [ -40.0 , 98.6,0.0625 ]          | [-40,98.6,0.0625]          | 000020C23333C5420000803D
             vector32   | [6.02214076e23,-1.602176634e-19] | [6.02214e+23,-1.60218e-19] | 2E0CFF66D1263DA0
-            vector32   | [-2e-60,0,4e70]                  | [-0,0,Inf]                 | 00000080000000000000807F
+            vector32   | [-2e-60,0,4e70]                  | [0,0,Inf]                  | 00000080000000000000807F
             vector64   | [ ]                              | []                         | 02
             vector64   | [ -40.0 , 98.6,0.0625 ]          | [-40,98.6,0.0625]          | 00000000000044C06666666666A65840000000000000B03F02
             vector64   | [6.02214076e23,-1.602176634e-19] | [6.02214e+23,-1.60218e-19] | 17C557CA85E1DF4453160C29DAA407BC02
             vector64   | [-2e-60,0,4e70]                  | [-2e-60,0,4e+70]           | 26A6ACAA04B689B300000000000000003DC7DDD6BA2E974E02
             vector16   | [ ]                              | []                         | 05
             vector16   | [ -40.0 , 98.6,0.0625 ]          | [-40,98.625,0.0625]        | 00D12A56002C05
-            vector16   | [6.02214076e23,-1.602176634e-19] | [Inf,-0]                   | 007C008005
-            vector16   | [-2e-60,0,4e70]                  | [-0,0,Inf]                 | 00800000007C05
+            vector16   | [6.02214076e23,-1.602176634e-19] | [Inf,0]                    | 007C008005
+            vector16   | [-2e-60,0,4e70]                  | [0,0,Inf]                  | 00800000007C05
             vectorb16  | [ ]                              | []                         | 06
             vectorb16  | [ -40.0 , 98.6,0.0625 ]          | [-40,98.5,0.0625]          | 20C2C542803D06
             vectorb16  | [6.02214076e23,-1.602176634e-19] | [6.02102e+23,-1.60089e-19] | FF663DA006
-            vectorb16  | [-2e-60,0,4e70]                  | [-0,0,Inf]                 | 00800000807F06
+            vectorb16  | [-2e-60,0,4e70]                  | [0,0,Inf]                  | 00800000807F06
             vector8    | [ ]                              | []                         | 0000000000000000000004
             vector8    | [ -40.0 , 98.6,0.0625 ]          | [-40,98.6,0.22118]         | 00FF4A00BF240B3F000020C2000104
             vector8    | [6.02214076e23,-1.602176634e-19] | [6.02214e+23,-1.60218e-19] | FF0000001D060063D1263DA0000204
