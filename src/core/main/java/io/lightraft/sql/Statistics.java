@@ -7,9 +7,9 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Implements {@code PRAGMA optimize} with ordinary reads and ANALYZE statements. SQLite's own goes by the queries that a
  * connection has seen and by the layout of its file, and both differ between nodes. Thread-safe.
  */
-record Statistics(SqlEngine engine) {
+final class Statistics {
 
     private static final Logger log = LoggerFactory.getLogger(Statistics.class);
 
@@ -31,32 +31,46 @@ record Statistics(SqlEngine engine) {
             FROM pragma_table_list t, pragma_index_list(t.name) i
             WHERE t.schema = 'main' AND t.type = 'table' AND t.name NOT GLOB 'sqlite_*' GROUP BY t.name""";
 
+    private static final String HAS_STATISTICS = "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_stat1'";
+
     /** Lists the analyzed tables, with their number of rows then, and of analyzed indexes that cover all rows. */
     private static final String ANALYZED = """
             SELECT s.tbl, max(CAST(s.stat AS INTEGER)), count(s.idx) FILTER (WHERE i.partial IS NOT 1)
             FROM sqlite_stat1 s LEFT JOIN pragma_index_list(s.tbl) i ON i.name = s.idx GROUP BY s.tbl""";
 
+    /** @param indexes the number of those that cover all rows */
+    private record TableSize(long rows, long indexes) {
+
+        static final TableSize NOT_ANALYZED = new TableSize(0, 0);
+
+        boolean outdates(TableSize analyzed) {
+            if (rows == 0) {
+                return analyzed.rows > 0;
+            }
+            boolean hasGrown = rows >= FACTOR * analyzed.rows;
+            boolean hasShrunk = analyzed.rows >= FACTOR * rows;
+            return hasGrown || hasShrunk || indexes > analyzed.indexes;
+        }
+    }
+
+    private final SqlEngine engine;
+
+    Statistics(SqlEngine engine) {
+        this.engine = engine;
+    }
+
     /** Analyzes the tables whose statistics are missing or outdated. A failure is only logged: it loses nothing. */
     void update(ReadOptions options) throws IOException {
         Session session = new Session();
         try {
-            boolean hasAny = !run(session, "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_stat1'", options)
-                    .isEmpty();
-            Map<String, List<@Nullable Object>> analyzed = !hasAny
-                    ? Map.of()
-                    : run(session, ANALYZED, options).stream()
-                            .collect(Collectors.toMap(row -> String.valueOf(row.get(0)), row -> row, (a, b) -> a));
+            Map<String, TableSize> analyzed = analyzedSizes(session, options);
             for (List<@Nullable Object> table : run(session, TABLES, options)) {
                 String name = String.valueOf(table.get(0));
                 String qualified = "main." + Token.quoted(name);
-                long rows = number(
-                        run(session, "SELECT count(*) FROM " + qualified, options)
-                                .get(0),
-                        0);
-                List<@Nullable Object> known = analyzed.get(name);
-                long before = known == null ? 0 : number(known, 1);
-                boolean newIndex = known == null || number(known, 2) < number(table, 1);
-                if (rows > 0 && (newIndex || rows >= FACTOR * before) || before > 0 && before >= FACTOR * rows) {
+                List<@Nullable Object> count = run(session, "SELECT count(*) FROM " + qualified, options)
+                        .get(0);
+                TableSize size = new TableSize(number(count, 0), number(table, 1));
+                if (size.outdates(analyzed.getOrDefault(name, TableSize.NOT_ANALYZED))) {
                     run(session, "ANALYZE " + qualified, options);
                 }
             }
@@ -65,6 +79,17 @@ record Statistics(SqlEngine engine) {
         } finally {
             engine.close(session);
         }
+    }
+
+    /** Returns the size that each table had at its last ANALYZE. */
+    private Map<String, TableSize> analyzedSizes(Session session, ReadOptions options) throws IOException {
+        Map<String, TableSize> sizes = new HashMap<>();
+        if (!run(session, HAS_STATISTICS, options).isEmpty()) {
+            for (List<@Nullable Object> row : run(session, ANALYZED, options)) {
+                sizes.put(String.valueOf(row.get(0)), new TableSize(number(row, 1), number(row, 2)));
+            }
+        }
+        return sizes;
     }
 
     private List<List<@Nullable Object>> run(Session session, String sql, ReadOptions options) throws IOException {
