@@ -13,6 +13,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -22,8 +23,13 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -72,6 +78,25 @@ class ArchitectureTests {
 
     /** The packages that assemble the others, and so may depend on all of them. */
     private static final Set<String> KNOW_ALL = Set.of("", "app", "cli", "embedded");
+
+    /** The schema's table, and the pragmas that describe its objects. */
+    private static final Pattern SCHEMA_SQL = Pattern.compile(
+            "(?i)sqlite_(temp_)?(schema|master)|table_(list|x?info)|index_(list|x?info)|foreign_key_list");
+
+    /** The classes that have such SQL of their own instead of using sql.schema, and why. */
+    private static final Map<String, String> OWN_SCHEMA_SQL = Map.ofEntries(
+            entry("sql.connection.SqliteConnections", "loads the schema, and sets the limits for reading it"),
+            entry("sql.connection.LikeInSchema", "is part of a connection's settings, which are below sql.schema"),
+            entry("sql.analysis.StatementAnalysis", "names the table that a definition writes; runs no query"),
+            entry("sql.guard.Rowids", "renumbers rows in all of SQLite's own tables"),
+            entry("sql.apply.ContentHash", "hashes the text of its queries, and backups store that hash"),
+            entry("sql.apply.RandomColumnNames", "how its query fails is part of released rules"),
+            entry("sql.Statistics", "joins the schema with sqlite_stat1 in queries that it sends to the cluster"),
+            entry("server.shell.SchemaCommands", "the rows of its queries are the user's output"),
+            entry("backup.dump.SqlDump", "writes SQL that runs elsewhere"),
+            entry("backup.undo.UndoScript", "writes SQL that runs later"),
+            entry("load.imports.ImportPlan", "writes SQL that runs when the import is applied"),
+            entry("cli.source.SchemaWriter", "edits definitions in the file that it builds"));
 
     @Test
     void packagesKnowOnlyThoseBelowThem() {
@@ -188,6 +213,28 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers(
                         "command", "text", "connection", "schema", "analysis", "guard", "table", "apply", "watchdog")
                 .check(CLASSES);
+    }
+
+    /** The package sql.text recognizes these names in users' SQL, and the driver can't use the server's classes. */
+    @Test
+    void onlyTheCatalogQueriesTheSchema() throws IOException {
+        Set<String> found = new HashSet<>();
+        for (JavaClass type :
+                CLASSES.that(resideOutsideOfPackages(ROOT + "sql.schema", ROOT + "sql.text", ROOT + "jdbc.."))) {
+            if (SCHEMA_SQL.matcher(classFile(type)).find()) {
+                String outermost = type.getName().replaceFirst("\\$.*", "");
+                found.add(outermost.substring(ROOT.length()));
+            }
+        }
+
+        assertThat(found).containsExactlyInAnyOrderElementsOf(OWN_SCHEMA_SQL.keySet());
+    }
+
+    /** Returns a class file as text, because ArchUnit doesn't expose string constants. */
+    private static String classFile(JavaClass type) throws IOException {
+        try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
     }
 
     /** A backup must be reachable without a node, for example after all nodes were lost. */
