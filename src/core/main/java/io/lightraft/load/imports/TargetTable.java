@@ -10,8 +10,6 @@ import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A table or view of the live database that an import fills. */
@@ -60,10 +57,7 @@ record TargetTable(SchemaObject definition, List<TableColumn> columns, List<Fore
     }
 
     boolean replacesOnConflict() {
-        List<Token> tokens = SqlLexer.tokens(definition.sql());
-        return IntStream.range(1, tokens.size())
-                .anyMatch(at ->
-                        tokens.get(at - 1).isWord("CONFLICT") && tokens.get(at).isWord("REPLACE"));
+        return definition.resolvesConflictsBy("REPLACE");
     }
 
     static ImportResult.Column reported(TableColumn column) {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A row of {@code sqlite_schema}.
@@ -53,6 +54,14 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
     /** Whether its definition has the keyword AUTOINCREMENT, and not just a name or comment with that word. */
     public boolean hasAutoincrement() {
         return TableDefinition.hasAutoincrement(sql);
+    }
+
+    /** Whether one of a table's constraints says ON CONFLICT with that algorithm, such as REPLACE. */
+    public boolean resolvesConflictsBy(String algorithm) {
+        List<Token> tokens = SqlLexer.tokens(sql);
+        return IntStream.range(1, tokens.size())
+                .anyMatch(i ->
+                        tokens.get(i - 1).isWord("CONFLICT") && tokens.get(i).isWord(algorithm));
     }
 
     /** Returns the tables that its foreign keys refer to, in lower case. They need not exist. */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks SQLite about the objects of one database, by default the main one. It remembers nothing, so it also sees a
- * transaction's own changes. It runs pragmas as statements: a user's table could hide the table-valued function of the same name.
+ * transaction's own changes. What it asks about a single object, it asks with a PRAGMA statement: a user's table could
+ * hide the table-valued function of the same name.
  */
 public final class SchemaReader {
 
@@ -28,6 +29,15 @@ public final class SchemaReader {
     }
 
     private static final String OBJECTS = "SELECT type, name, tbl_name, rootpage, coalesce(sql, '') FROM ";
+
+    private static final String COLUMN_NAMES = """
+            SELECT t.name, c.name FROM %1$s.sqlite_schema t, pragma_table_info(t.name, '%1$s') c
+            WHERE t.type = '%2$s' AND t.name NOT GLOB 'sqlite_*'""";
+
+    private static final String PARENTS_WITH_ACTIONS = """
+            SELECT DISTINCT k."table" FROM %1$s.sqlite_schema t, pragma_foreign_key_list(t.name, '%1$s') k
+            WHERE t.type = 'table'
+              AND (on_delete NOT IN ('NO ACTION', 'RESTRICT') OR on_update NOT IN ('NO ACTION', 'RESTRICT'))""";
 
     private static final String NO_ACTION = "NO ACTION";
 
@@ -124,8 +134,7 @@ public final class SchemaReader {
 
     /** Returns the names of the columns of all tables, or of all views. It takes one query, however many there are. */
     public Map<String, List<String>> columnNames(SchemaObject.Type type) throws SQLException {
-        String query = "SELECT t.name, c.name FROM " + schemaTable() + " t, pragma_table_info(t.name) c"
-                + " WHERE t.type = '" + type.word() + "' AND t.name NOT GLOB 'sqlite_*'";
+        String query = COLUMN_NAMES.formatted(database, type.word());
         Map<String, List<String>> columns = new TreeMap<>();
         for (List<@Nullable Object> row : source.rows(query)) {
             columns.computeIfAbsent(text(row, 0), table -> new ArrayList<>()).add(text(row, 1));
@@ -138,11 +147,9 @@ public final class SchemaReader {
      * query, however many tables there are.
      */
     public List<String> parentsWithActions() throws SQLException {
-        String query = """
-                SELECT DISTINCT k."table" FROM %s t, pragma_foreign_key_list(t.name) k
-                WHERE t.type = 'table'
-                  AND (on_delete NOT IN ('NO ACTION', 'RESTRICT') OR on_update NOT IN ('NO ACTION', 'RESTRICT'))""".formatted(schemaTable());
-        return source.rows(query).stream().map(row -> text(row, 0)).toList();
+        return source.rows(PARENTS_WITH_ACTIONS.formatted(database)).stream()
+                .map(row -> text(row, 0))
+                .toList();
     }
 
     public List<SchemaObject> triggersOn(String table) throws SQLException {

@@ -8,7 +8,6 @@ import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +24,8 @@ record RowidTable(
 
     /** Reads a table's definition. Returns null if there is no such table, or it has no rowids. */
     static @Nullable RowidTable read(SchemaReader schema, String name) throws SQLException {
-        SchemaObject found = schema.find(name);
-        if (found == null || found.type() != SchemaObject.Type.TABLE) {
+        SchemaObject found = schema.findTable(name);
+        if (found == null) {
             return null;
         }
         if (found.isVirtualTable()) {
@@ -42,11 +41,10 @@ record RowidTable(
                 .toList();
         List<String> rowidNames =
                 table.rowidNames().stream().map(AsciiCase::lower).toList();
-        List<Token> tokens = SqlLexer.tokens(table.sql());
         boolean takesGivenRowid = !rowidNames.isEmpty()
                 // REPLACE would delete another transaction's row, and still give the same answer.
-                && !has(tokens, "CONFLICT", "REPLACE")
-                && !has(tokens, "CONFLICT", "IGNORE")
+                && !found.resolvesConflictsBy("REPLACE")
+                && !found.resolvesConflictsBy("IGNORE")
                 // The update hook garbles such names, so a lost reservation would go unnoticed.
                 && table.name().chars().noneMatch(letter -> Character.isSurrogate((char) letter))
                 && schema.triggersOn(name).stream().map(SchemaObject::sql).noneMatch(RowidTable::runsBeforeInsert);
@@ -65,11 +63,6 @@ record RowidTable(
             }
         }
         return false;
-    }
-
-    private static boolean has(List<Token> tokens, String first, String second) {
-        return IntStream.range(1, tokens.size())
-                .anyMatch(i -> tokens.get(i - 1).isWord(first) && tokens.get(i).isWord(second));
     }
 
     private static String lastRowidQuery(String name, String rowid, boolean autoincrement) {
