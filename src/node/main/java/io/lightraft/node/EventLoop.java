@@ -5,12 +5,14 @@ import io.lightraft.raft.log.InvariantViolation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The raft loop, the one thread that owns a {@link ReplicaCore}. Each turn runs the queued events, then at most one
- * tick, and then lets the core hand out its work. So a process that was paused reads its messages before it notices the
- * time, and never ticks in bursts.
+ * The raft loop, which owns a {@link ReplicaCore}. Each turn runs the queued events, then at most one tick, and then
+ * lets the core hand out its work. So a process that was paused reads its messages before it notices the time, and never
+ * ticks in bursts.
+ *
+ * <p>One turn runs at a time, on the loop's own thread or on one that has called {@link #runOrPost}.
  */
 final class EventLoop implements Runnable {
 
@@ -31,13 +35,22 @@ final class EventLoop implements Runnable {
 
     private record Event(Object what, Runnable action, Runnable otherwise) {}
 
-    private final BlockingQueue<Event> queue = new LinkedBlockingQueue<>();
-    private final Deque<Object> lastEvents = new ArrayDeque<>();
+    private final Queue<Event> queue = new ConcurrentLinkedQueue<>();
     private final long tickNanos;
     private final Supplier<String> stopReason;
+    private volatile @Nullable Thread thread;
+    private volatile boolean ended;
+
+    /** Held during a turn. Guards the core and the fields below. Whoever unlocks it checks the queue afterwards. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    private final Deque<Event> taken = new ArrayDeque<>();
+    private final Deque<Object> lastEvents = new ArrayDeque<>();
     private @Nullable ReplicaCore<?> core;
     private boolean stopping;
-    private volatile boolean ended;
+
+    /** What a turn on another thread has thrown. The loop's own thread throws it again. */
+    private @Nullable Throwable failure;
 
     /**
      * Creates a loop that is not running yet.
@@ -59,11 +72,41 @@ final class EventLoop implements Runnable {
         queue.add(new Event(what, action, otherwise));
         if (ended) {
             refuseQueued();
+        } else if (!turn.isLocked()) {
+            LockSupport.unpark(thread);
         }
     }
 
     void post(Object what, Runnable action) {
         post(what, action, () -> {});
+    }
+
+    /**
+     * Like {@link #post}, but runs the turn on this thread if the loop is idle: waking a thread costs more than most
+     * turns do. The turn also completes futures, so the caller must hold no lock that their callbacks may need.
+     */
+    void runOrPost(Object what, Runnable action) {
+        boolean isIdle = thread != null && !turn.isLocked() && !turn.hasQueuedThreads();
+        if (!isIdle || !turn.tryLock()) {
+            post(what, action);
+            return;
+        }
+        boolean leavesWork = true;
+        try {
+            if (!stopping) {
+                queue.add(new Event(what, action, () -> {}));
+                runTurn(System.nanoTime(), false);
+                leavesWork = stopping || driven().raft.hasReady();
+            }
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            stopping = true;
+        } finally {
+            turn.unlock();
+        }
+        if (leavesWork || !queue.isEmpty()) {
+            LockSupport.unpark(thread);
+        }
     }
 
     /**
@@ -122,24 +165,66 @@ final class EventLoop implements Runnable {
         core = driven;
     }
 
+    private ReplicaCore<?> driven() {
+        return Objects.requireNonNull(core, "drive() must be called before run()");
+    }
+
     @Override
     public void run() {
-        ReplicaCore<?> driven = Objects.requireNonNull(core, "drive() must be called before run()");
-        Deque<Event> events = new ArrayDeque<>();
         long nextTick = System.nanoTime() + tickNanos;
+        turn.lock();
         try {
-            while (!stopping) {
-                drainQueue(events, driven.raft.hasReady() ? 0 : nextTick - System.nanoTime());
+            thread = Thread.currentThread();
+            while (!stopping && !Thread.currentThread().isInterrupted()) {
                 long now = System.nanoTime();
-                driven.now(TimeUnit.NANOSECONDS.toMillis(now));
-                runAll(events);
                 boolean tick = now - nextTick >= 0;
                 if (tick) {
                     nextTick = now + tickNanos;
                 }
-                if (!stopping) {
-                    driven.turn(TimeUnit.NANOSECONDS.toMillis(now), tick);
+                runTurn(now, tick);
+                if (!stopping && !driven().raft.hasReady()) {
+                    awaitEvent(nextTick);
                 }
+            }
+            rethrowFailure();
+        } finally {
+            stopping = true;
+            ended = true;
+            turn.unlock();
+            taken.forEach(event -> event.otherwise().run());
+            refuseQueued();
+        }
+    }
+
+    /** Lets other threads run turns until an event is left for this one, or the time has come. */
+    private void awaitEvent(long untilNanos) {
+        turn.unlock();
+        try {
+            if (queue.isEmpty()) {
+                LockSupport.parkNanos(this, untilNanos - System.nanoTime());
+            }
+        } finally {
+            turn.lock();
+        }
+    }
+
+    private void rethrowFailure() {
+        if (failure instanceof RuntimeException e) {
+            throw e;
+        } else if (failure instanceof Error e) {
+            throw e;
+        }
+    }
+
+    private void runTurn(long nowNanos, boolean tick) {
+        ReplicaCore<?> driven = driven();
+        long nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
+        try {
+            takeQueued();
+            driven.now(nowMillis);
+            runTaken();
+            if (!stopping) {
+                driven.turn(nowMillis, tick);
             }
         } catch (InvariantViolation violation) {
             log.error(
@@ -147,38 +232,27 @@ final class EventLoop implements Runnable {
                     lastEvents,
                     driven.raft);
             throw violation;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } finally {
-            ended = true;
-            events.forEach(event -> event.otherwise().run());
-            refuseQueued();
         }
     }
 
-    /**
-     * Runs the events until one stops the loop. The rest stay in {@code events} to be refused, or their callers would
-     * wait forever.
-     */
-    private void runAll(Deque<Event> events) {
-        for (Event event = events.peek(); event != null && !stopping; event = events.peek()) {
+    private void takeQueued() {
+        while (taken.size() < MAX_EVENTS_PER_TURN && !queue.isEmpty()) {
+            taken.add(queue.remove());
+        }
+    }
+
+    /** Runs events until one stops the loop. The rest stay to be refused, or their callers would wait forever. */
+    private void runTaken() {
+        for (Event event = taken.peek(); event != null && !stopping; event = taken.peek()) {
             remember(event.what());
             event.action().run();
-            events.poll();
+            taken.poll();
         }
     }
 
     private void refuseQueued() {
         for (Event event = queue.poll(); event != null; event = queue.poll()) {
             event.otherwise().run();
-        }
-    }
-
-    private void drainQueue(Deque<Event> events, long waitNanos) throws InterruptedException {
-        Event first = waitNanos > 0 ? queue.poll(waitNanos, TimeUnit.NANOSECONDS) : queue.poll();
-        if (first != null) {
-            events.add(first);
-            queue.drainTo(events, MAX_EVENTS_PER_TURN - 1);
         }
     }
 

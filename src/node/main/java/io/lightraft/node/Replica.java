@@ -312,7 +312,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         if (!entries.isEmpty()) {
             appliedIndex = entries.get(entries.size() - 1).index();
         }
-        loop.post(new ReplicaEvents.Report("applied", entries.size()), () -> core.applied(entries, responses));
+        loop.runOrPost(new ReplicaEvents.Report("applied", entries.size()), () -> core.applied(entries, responses));
     }
 
     /** Returns the operations that an operator can run on this node's own files. */
@@ -400,7 +400,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     private void release(Message response) {
         if (response.to() == config.raftId()) {
-            loop.post(response, () -> core.stored(response));
+            loop.runOrPost(response, () -> core.stored(response));
         } else {
             transport.send(response.to(), new Frame.Raft(response));
         }

@@ -59,7 +59,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
 
     @Override
     public void received(long from, Frame frame) {
-        loop.post(frame, () -> core.frames.received(from, frame));
+        loop.runOrPost(frame, () -> core.frames.received(from, frame));
     }
 
     @Override

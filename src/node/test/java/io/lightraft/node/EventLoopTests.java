@@ -15,10 +15,15 @@ import io.lightraft.raft.api.RaftListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Every posted event is either run or refused, no matter when the loop ends. */
+@Timeout(60)
 class EventLoopTests {
 
     private final EventLoop loop = new EventLoop(10, () -> "stopped");
@@ -65,6 +70,69 @@ class EventLoopTests {
         assertThatThrownBy(loop::run).hasMessage("planted");
         loop.stop(() -> seen.add("stop"));
         assertThat(seen).containsExactly("run before", "refuse failing", "refuse behind", "stop");
+    }
+
+    @Test
+    void anEventForALoopThatHasNotStartedWaitsForIt() {
+        loop.runOrPost("early", () -> seen.add("run early"));
+        assertThat(seen).isEmpty();
+
+        loop.stop(() -> {});
+        loop.run();
+
+        assertThat(seen).containsExactly("run early");
+    }
+
+    @Test
+    void eventsOfManyThreadsRunOneAtATimeAndInTheOrderOfEachThread() {
+        CompletableFuture<Void> running = start();
+        List<Integer> run = new ArrayList<>();
+        int each = 5_000;
+
+        IntStream.range(0, 4)
+                .mapToObj(sender -> inThread(() -> {
+                    for (int i = 0; i < each; i++) {
+                        int number = sender * each + i;
+                        loop.runOrPost("count", () -> run.add(number));
+                    }
+                }))
+                .toList()
+                .forEach(CompletableFuture::join);
+        loop.stop(() -> {});
+        running.join();
+
+        assertThat(run).hasSize(4 * each).doesNotHaveDuplicates();
+        assertThat(run.stream()
+                        .collect(Collectors.groupingBy(number -> number / each))
+                        .values())
+                .allSatisfy(ofOneSender -> assertThat(ofOneSender).isSorted());
+    }
+
+    @Test
+    void aFailureOnTheCallersThreadEndsTheLoopAndNotTheCaller() {
+        CompletableFuture<Void> running = start();
+        Thread caller = Thread.currentThread();
+
+        while (!running.isDone()) { // until a call finds the loop idle
+            loop.runOrPost("failing", () -> {
+                if (Thread.currentThread().equals(caller)) {
+                    throw new IllegalStateException("planted");
+                }
+            });
+            loop.answer("nothing", () -> true, false);
+        }
+        post("after");
+
+        assertThatThrownBy(running::join).hasRootCauseMessage("planted");
+        assertThat(seen).containsExactly("refuse after");
+    }
+
+    private CompletableFuture<Void> start() {
+        return inThread(loop);
+    }
+
+    private static CompletableFuture<Void> inThread(Runnable work) {
+        return CompletableFuture.runAsync(work, task -> new Thread(task).start());
     }
 
     private void post(String name) {
