@@ -22,6 +22,9 @@ final class FrameQueue {
     private boolean overflowing;
     /** Whether a frame is queued that can't wait for others. */
     private boolean urgent;
+    /** Whether this stream has frames that can wait. On the others, being patient would only cost a wake-up. */
+    private boolean gathers;
+
     /** Whether the sender keeps sleeping as long as no urgent frame is queued. */
     private boolean patient;
 
@@ -50,6 +53,7 @@ final class FrameQueue {
         frames.add(frame);
         bytes += size;
         urgent |= !canWait;
+        gathers |= canWait;
         if (urgent || !patient) {
             notifyAll();
         }
@@ -70,8 +74,8 @@ final class FrameQueue {
 
     /** The next frame, or null when none came within the time or {@link #wake} was called. */
     synchronized @Nullable Frame poll(long waitMillis) throws InterruptedException {
-        patient = true;
-        boolean wasWoken = waitFor(() -> urgent, GATHER_MILLIS);
+        patient = gathers;
+        boolean wasWoken = patient && waitFor(() -> urgent, GATHER_MILLIS);
         patient = false;
         if (!wasWoken) {
             waitFor(() -> !frames.isEmpty(), waitMillis);
