@@ -63,7 +63,7 @@ final class RequestRunner {
     }
 
     /** The statements of a request, and their results so far. */
-    private static final class Statements {
+    private static final class Statements implements SharedWriter.Work {
 
         final Command.Write command;
         final List<StatementResult> results = new ArrayList<>();
@@ -81,6 +81,16 @@ final class RequestRunner {
 
         Statement next() {
             return command.statements().get(results.size());
+        }
+
+        @Override
+        public @Nullable SqlText onlyStatement() {
+            return results.size() + 1 == command.statements().size() ? parse(next()) : null;
+        }
+
+        @Override
+        public void run(TransactionConnection connection, Transcript transcript) throws SQLException, TransactionLost {
+            runResumed(this, connection, transcript);
         }
 
         void answer(StatementResult result) {
@@ -269,8 +279,7 @@ final class RequestRunner {
         waiting = true;
         Runnable endTiming = leader.stats().timeSharedRequest();
         try {
-            leader.writer()
-                    .run(live, (connection, transcript) -> runResumed(statements, connection, transcript), deadline);
+            leader.writer().run(live, statements, deadline);
             live.checkSize();
         } finally {
             endTiming.run();

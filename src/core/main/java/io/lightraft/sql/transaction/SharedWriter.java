@@ -5,8 +5,10 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.text.SqlText;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
@@ -40,6 +42,11 @@ final class SharedWriter implements AutoCloseable {
 
     /** Statements of a transaction, to be run on the connection on which it is resumed. */
     interface Work {
+
+        /** Returns the statement, or null if there are several. */
+        @Nullable
+        SqlText onlyStatement();
+
         void run(TransactionConnection connection, Transcript transcript) throws SQLException, TransactionLost;
     }
 
@@ -59,6 +66,8 @@ final class SharedWriter implements AutoCloseable {
     private volatile boolean entered;
     private volatile long usedNanos;
     private @Nullable TransactionConnection connection;
+
+    /** The transaction that has all its writes on the connection. */
     private @Nullable Transcript resumed;
 
     SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
@@ -159,11 +168,14 @@ final class SharedWriter implements AutoCloseable {
                 park();
                 shared = connections.begin(transcript.session, true);
                 connection = shared;
-                Conflict conflict = transcript.replay(shared, shared.lastSqlIndex());
+                long state = shared.lastSqlIndex();
+                SqlText next = work.onlyStatement();
+                BitSet leftOut = next == null ? new BitSet() : transcript.unneededWrites(shared, state, next);
+                Conflict conflict = transcript.replay(shared, state, leftOut);
                 if (conflict != null) {
                     throw new TransactionEndedException(conflict);
                 }
-                resumed = transcript;
+                resumed = leftOut.isEmpty() ? transcript : null;
             }
             work.run(shared, transcript);
             isOpen = true;

@@ -8,7 +8,6 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.text.SqlText;
-import io.lightraft.sql.text.SqlText.Kind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -94,18 +93,11 @@ final class TableChanges {
         }
     }
 
-    /** Returns the tables that a statement may change. A setting changes what all statements after it do. */
-    TableSet writes(Settings settings, SqlText text) {
-        return text.kind() == Kind.SETTING
-                ? TableSet.ALL
-                : analysis(settings, text).writes();
-    }
-
     TableSet reads(Settings settings, SqlText text) {
         return analysis(settings, text).reads();
     }
 
-    private StatementAnalysis analysis(Settings settings, SqlText text) {
+    StatementAnalysis analysis(Settings settings, SqlText text) {
         return machine.analyzer().analyze(machine.writeGate().generation(), settings, text);
     }
 }

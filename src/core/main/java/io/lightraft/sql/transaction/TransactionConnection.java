@@ -245,6 +245,11 @@ final class TransactionConnection {
         return watchedWrite(recorded, () -> executor.redo(recorded));
     }
 
+    /** See {@link CommandExecutor#skip}. */
+    void skip(long rowid) {
+        executor.skip(rowid);
+    }
+
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
     StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         return watched(() -> readWithinLengthLimit(recorded));

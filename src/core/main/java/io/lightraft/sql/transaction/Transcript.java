@@ -20,6 +20,7 @@ import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.ListIterator;
@@ -77,6 +78,7 @@ final class Transcript {
     final TransactionRowids rowids;
 
     private final TableChanges changes;
+    private final WriteDependencies writes;
     private final SplittableRandom seeds = new SplittableRandom();
     /** The statements for the log, already encoded, so that a long transaction needs no extra memory. */
     private final List<byte[]> logged = new ArrayList<>();
@@ -97,13 +99,9 @@ final class Transcript {
     /** The state on which all answers were last seen together, as its {@code last_sql_index}; -1 if unknown. */
     private long validAt = -1;
 
-    /** The tables that the first {@link #analyzedSteps} may have written. ROLLBACK TO doesn't remove any. */
-    private TableSet written = TableSet.NONE;
-
-    private int analyzedSteps;
-
     Transcript(SessionValues session, TransactionRowids rowids, TableChanges changes) {
         this.changes = changes;
+        writes = new WriteDependencies(changes);
         this.session = session;
         this.rowids = rowids;
     }
@@ -145,12 +143,8 @@ final class Transcript {
         if (validAt < 0 || steps == null) {
             return null;
         }
-        for (; analyzedSteps < steps.size(); analyzedSteps++) {
-            Step step = steps.get(analyzedSteps);
-            written = step.isRead() ? written : written.union(changes.writes(settings, step.text));
-        }
         TableSet inputs = changes.reads(settings, read);
-        return inputs.intersects(written) || changes.changedSince(validAt, inputs) ? null : inputs;
+        return inputs.intersects(writes.written(settings)) || changes.changedSince(validAt, inputs) ? null : inputs;
     }
 
     /**
@@ -230,6 +224,9 @@ final class Transcript {
         answerBytes += ExpectedResult.bytes(result);
         heldBytes += STEP_BYTES + valueBytes(step.recorded.statement()) + (texts.add(sql) ? sql.length() : 0);
         steps.add(step);
+        if (!step.isRead()) {
+            writes.add(step.text, step.rowid != null);
+        }
     }
 
     private static long valueBytes(Statement statement) {
@@ -280,6 +277,22 @@ final class Transcript {
      */
     @Nullable
     Conflict replay(TransactionConnection connection, long lastSqlIndex) throws SQLException {
+        return replay(connection, lastSqlIndex, new BitSet());
+    }
+
+    /**
+     * Returns the writes that a replay may leave out, if only this statement runs after it. There are none on a state
+     * that the answers were not checked on: the transaction would see two states.
+     */
+    BitSet unneededWrites(TransactionConnection connection, long lastSqlIndex, SqlText next) {
+        return isValidAt(connection, lastSqlIndex)
+                ? writes.unneededFor(next, connection.settings(session))
+                : new BitSet();
+    }
+
+    /** @param leftOut from {@link #unneededWrites} */
+    @Nullable
+    Conflict replay(TransactionConnection connection, long lastSqlIndex, BitSet leftOut) throws SQLException {
         Conflict conflict = conflictWithoutReplay(connection);
         if (conflict != null || steps == null || steps.isEmpty()) {
             validAt = conflict == null ? lastSqlIndex : -1;
@@ -289,6 +302,10 @@ final class Transcript {
         connection.stopWhen(limit);
         try {
             for (Step step : steps) {
+                if (step.rowid != null && leftOut.get(step.position)) {
+                    connection.skip(step.rowid);
+                    continue;
+                }
                 conflict = isUnchangedRead(step, lastSqlIndex) ? null : replay(connection, step);
                 if (conflict != null) {
                     return conflict;

@@ -30,7 +30,7 @@ enum PlantedTransactionBug {
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     A_READ_WITHOUT_REPLAY_IGNORES_OWN_WRITES(
             "transaction/Transcript.java",
-            "inputs.intersects(written) || ",
+            "inputs.intersects(writes.written(settings)) || ",
             "",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     A_READ_OF_THE_CONNECTION_NEEDS_NO_REPLAY(
@@ -38,6 +38,26 @@ enum PlantedTransactionBug {
             "TableSet inputs = changes.reads(settings, read);",
             "TableSet inputs = changes.reads(settings, read).isAll() ? TableSet.NONE : changes.reads(settings, read);",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    WRITES_ARE_LEFT_OUT_ON_A_LATER_STATE(
+            "transaction/Transcript.java",
+            "return isValidAt(connection, lastSqlIndex)",
+            "return true",
+            "transaction.PartialReplayTests#onALaterStateEveryWriteIsChecked"),
+    A_NEEDED_WRITE_RUNS_WITHOUT_THOSE_THAT_IT_NEEDS(
+            "transaction/WriteDependencies.java",
+            "needed = needed.union(write.reads());",
+            "",
+            "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
+    A_WRITE_THAT_IS_LEFT_OUT_LEAVES_NO_ROWID(
+            "transaction/Transcript.java",
+            "connection.skip(step.rowid);",
+            "",
+            "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
+    A_TRANSACTION_CONTINUES_WITHOUT_SOME_WRITES(
+            "transaction/SharedWriter.java",
+            "leftOut.isEmpty() ? transcript : null",
+            "transcript",
+            "transaction.PartialReplayTests#theNextStatementSeesTheWritesThatWereLeftOut"),
     A_PARKED_TRANSACTION_TAKES_THE_LOCK_WITHOUT_ITS_WRITES(
             "transaction/LiveTransaction.java",
             "known.replay(fresh, -1)",

@@ -91,7 +91,7 @@ public final class CommandExecutor implements AutoCloseable {
      * Thrown when a statement's failure rolled back the whole transaction (OR ROLLBACK, RAISE(ROLLBACK), an exhausted
      * sequence, an exceeded budget). Everything since BEGIN is lost.
      */
-    public static sealed class TransactionLost extends Exception {
+    public static sealed class TransactionLost extends Exception permits Inconclusive {
         final int statement;
         public final StatementResult.Failed failure;
 
@@ -103,14 +103,6 @@ public final class CommandExecutor implements AutoCloseable {
             super(failure.message(), null, false, false);
             this.statement = statement;
             this.failure = failure;
-        }
-    }
-
-    /** Thrown when a shortcut may have affected a result. Roll back, and run the command again without shortcuts. */
-    static final class Inconclusive extends TransactionLost {
-
-        Inconclusive(int statement, StatementResult.Failed failure) {
-            super(statement, failure);
         }
     }
 
@@ -257,6 +249,11 @@ public final class CommandExecutor implements AutoCloseable {
      */
     public StatementResult redo(RecordedStatement recorded) throws TransactionLost, SQLException {
         return run(recorded, Shortcuts.ALL);
+    }
+
+    /** Continues as after a write that has left this last rowid. What follows must not call {@code changes()}. */
+    public void skip(long rowid) {
+        counts.begin(rowid, 0, 0);
     }
 
     /** Runs a recorded statement without shortcuts, after {@link #start}. */

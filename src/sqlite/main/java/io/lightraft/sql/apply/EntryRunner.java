@@ -195,7 +195,7 @@ final class EntryRunner {
         } else if (command instanceof Command.Transaction transaction) {
             try {
                 return Replay.replay(database.executor(), transaction, work.isQuick(), from, work.lost());
-            } catch (CommandExecutor.Inconclusive e) {
+            } catch (Inconclusive e) {
                 work.makeFresh();
                 throw e;
             }
@@ -234,7 +234,7 @@ final class EntryRunner {
             throws TransactionLost, SQLException {
         try {
             return database.executor().execute(write, work.isQuick(), header, from, work.lost());
-        } catch (CommandExecutor.Inconclusive e) {
+        } catch (Inconclusive e) {
             work.makeFresh();
             throw e;
         } catch (TransactionLost loss) {

@@ -57,7 +57,7 @@ public final class Replay {
                     results.add(result);
                 }
             }
-        } catch (CommandExecutor.Inconclusive e) {
+        } catch (Inconclusive e) {
             throw e;
         } catch (CommandExecutor.TransactionLost lost) {
             if (lost.failure.code() == SqlErrors.FULL) {
