@@ -5,6 +5,7 @@ import io.lightraft.sql.apply.CommandExecutor;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
@@ -16,6 +17,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.table.IdempotencyStore;
+import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.transaction.rowid.RowidInserts;
@@ -56,6 +58,7 @@ final class TransactionConnection {
     private final WriteConnection writer;
     private final CommandExecutor executor;
     private final ClusterLimits limits;
+    private final Rules rules;
     private final WriteGate gate;
     private final StatementAnalyzer analyzer;
     private final StatementWatch watch;
@@ -87,6 +90,7 @@ final class TransactionConnection {
         analyzer = machine.analyzer();
         inserts = new RowidInserts(writer);
         try {
+            rules = new Rules(InternalTables.version(writer.jdbc()));
             executor = new CommandExecutor(writer);
         } catch (SQLException e) {
             writer.close();
@@ -175,7 +179,7 @@ final class TransactionConnection {
     /** The results of an earlier write with that key, null if there was none. */
     @Nullable
     List<StatementResult> known(IdempotencyKey key) throws SQLException {
-        return IdempotencyStore.find(writer, key);
+        return IdempotencyStore.find(writer, key, rules);
     }
 
     /** Checks a write against the transaction's schema. Returns why it is refused, or null if it may run. */

@@ -30,6 +30,7 @@ public final class WriteConnection implements AutoCloseable {
     private boolean writing;
     private boolean worn;
     private long rollbacks;
+    private long transactions;
 
     public WriteConnection(Path file, ClusterLimits limits) throws SQLException {
         this.file = file;
@@ -110,6 +111,7 @@ public final class WriteConnection implements AutoCloseable {
     }
 
     public void begin() throws SQLException {
+        transactions++;
         execute("BEGIN IMMEDIATE");
         writing = true;
     }
@@ -140,6 +142,11 @@ public final class WriteConnection implements AutoCloseable {
     /** Counts the calls of {@link #rollback}, after each of which a cache of written values is stale. */
     public long rollbacks() {
         return rollbacks;
+    }
+
+    /** Counts the calls of {@link #begin}, before each of which other connections may have written. */
+    public long transactions() {
+        return transactions;
     }
 
     /** Runs one of Lightraft's own statements. */

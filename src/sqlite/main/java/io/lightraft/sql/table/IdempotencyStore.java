@@ -12,6 +12,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -35,7 +38,7 @@ public final class IdempotencyStore {
     /** The prefix of drivers' keys. They live for ten minutes, whatever the cluster's settings say. */
     public static final String OF_DRIVERS = "jdbc:";
 
-    /** How long a short-lived key is remembered, unless there are more than {@link #MAX_SHORT_LIVED}. */
+    /** How long a short-lived key is remembered, unless there are too many. */
     public static final long SHORT_LIFETIME_MILLIS = 600_000;
 
     private static final String OF_CLIENTS = "_lightraft_keys";
@@ -43,12 +46,6 @@ public final class IdempotencyStore {
     static final String OF_TRANSACTIONS = "_lightraft_commits";
 
     private static final int MAX_TRANSACTIONS = 10_000;
-
-    private static final String SHORT_LIVED = "_lightraft_recent_keys";
-    private static final int MAX_SHORT_LIVED = 250_000;
-
-    /** This many short-lived keys are kept whatever their age, so that one wrong clock can't expire them all. */
-    private static final int MIN_SHORT_LIVED = 10_000;
 
     /**
      * An entry advances the log's clock by at most the key lifetime divided by this, so that one wrong clock can't
@@ -66,15 +63,20 @@ public final class IdempotencyStore {
               max_keys INTEGER NOT NULL,
               max_result_bytes INTEGER NOT NULL) STRICT""";
 
+    /** The queries for a key, by the tables that they search. */
+    private static final Map<List<String>, String> EXISTS_QUERIES = new ConcurrentHashMap<>();
+
     private final WriteConnection writer;
     private final long lifetimeMillis;
     private final long maxKeys;
     private final int maxResultBytes;
     private final boolean hasShortLived;
+    private final ShortLivedKeys shortLived;
 
     /** Opens the store, with the limits that the database keeps. */
     public IdempotencyStore(WriteConnection writer) throws SQLException {
         this.writer = writer;
+        shortLived = new ShortLivedKeys(writer);
         lifetimeMillis = writer.number("SELECT lifetime_millis FROM _lightraft_key_limits");
         maxKeys = writer.number("SELECT max_keys FROM _lightraft_key_limits");
         maxResultBytes = (int) writer.number("SELECT max_result_bytes FROM _lightraft_key_limits");
@@ -90,11 +92,11 @@ public final class IdempotencyStore {
 
     /** Makes the table of short-lived keys, which came with version 4 of the rules. */
     static void createShortLived(WriteConnection writer) throws SQLException {
-        createTable(writer, SHORT_LIVED);
+        createTable(writer, ShortLivedKeys.TABLE);
     }
 
     static void dropShortLived(WriteConnection writer) throws SQLException {
-        writer.execute("DROP TABLE " + SHORT_LIVED);
+        writer.execute("DROP TABLE " + ShortLivedKeys.TABLE);
     }
 
     static void createTable(WriteConnection writer, String name) throws SQLException {
@@ -119,7 +121,7 @@ public final class IdempotencyStore {
     /** Returns the tables that may hold a key. New keys go into the first; any other dates from older rules. */
     private static List<String> tables(IdempotencyKey key, boolean hasShortLived) {
         String before = key.isOfTransaction() ? OF_TRANSACTIONS : OF_CLIENTS;
-        return hasShortLived && isShortLived(key) ? List.of(SHORT_LIVED, before) : List.of(before);
+        return hasShortLived && isShortLived(key) ? List.of(ShortLivedKeys.TABLE, before) : List.of(before);
     }
 
     /** Returns the log's clock after an entry. It never goes back, and never jumps far ahead. */
@@ -152,20 +154,24 @@ public final class IdempotencyStore {
     }
 
     /** Finds the results of a key in a transaction's snapshot, where nothing expires. */
-    public static @Nullable List<StatementResult> find(WriteConnection writer, IdempotencyKey key) throws SQLException {
-        Rules rules = new Rules((int) writer.number("SELECT format_version FROM main._lightraft_state"));
+    public static @Nullable List<StatementResult> find(WriteConnection writer, IdempotencyKey key, Rules rules)
+            throws SQLException {
         return find(writer, key, rules.storesShortLivedKeys());
     }
 
     private static @Nullable List<StatementResult> find(
             WriteConnection writer, IdempotencyKey key, boolean hasShortLived) throws SQLException {
-        for (String table : tables(key, hasShortLived)) {
-            // Nearly all keys are new, and this query stays prepared.
-            if (writer.number("SELECT 1 FROM " + table + " WHERE key = ?", key.text()) > 0) {
-                return find(writer.connection(), key, List.of(table));
-            }
-        }
-        return null;
+        List<String> tables = tables(key, hasShortLived);
+        // Nearly all keys are new, and this query stays prepared.
+        boolean exists =
+                writer.number(EXISTS_QUERIES.computeIfAbsent(tables, IdempotencyStore::existsQuery), key.text()) > 0;
+        return exists ? find(writer.connection(), key, tables) : null;
+    }
+
+    private static String existsQuery(List<String> tables) {
+        return tables.stream()
+                .map(table -> "SELECT 1 FROM " + table + " WHERE key = ?1")
+                .collect(Collectors.joining(" UNION ALL "));
     }
 
     /** Finds the results of a key in a reader's snapshot, where nothing expires. */
@@ -241,7 +247,8 @@ public final class IdempotencyStore {
             throws SQLException {
         byte[] encoded = ResultCodec.encode(results, maxResultBytes);
         String table = tables(key, hasShortLived).get(0);
-        long number = writer.number("SELECT max(number) FROM " + table) + 1;
+        boolean isShortLived = table.equals(ShortLivedKeys.TABLE);
+        long number = isShortLived ? shortLived.nextNumber() : writer.number("SELECT max(number) FROM " + table) + 1;
         writer.execute(
                 "INSERT INTO " + table + " VALUES(?, ?, ?, ?, ?, ?)",
                 key.text(),
@@ -250,32 +257,13 @@ public final class IdempotencyStore {
                 logClockMillis,
                 encoded,
                 encoded == null ? summary(results, atomic) : null);
-        if (table.equals(SHORT_LIVED)) {
-            // Delete up to two per insert, so that the table shrinks again after a burst.
-            if (forgetOldest(number, logClockMillis)) {
-                forgetOldest(number, logClockMillis);
-            }
+        if (isShortLived) {
+            shortLived.expire(logClockMillis);
         } else {
             writer.execute(
                     "DELETE FROM " + table + " WHERE number <= ?",
                     number - (key.isOfTransaction() ? MAX_TRANSACTIONS : maxKeys));
         }
-    }
-
-    /** Deletes the oldest short-lived key if it has expired. This needs no temporary table, unlike one DELETE of several. */
-    private boolean forgetOldest(long newest, long logClockMillis) throws SQLException {
-        long expired = newest <= MIN_SHORT_LIVED
-                ? 0
-                : writer.number(
-                        "SELECT number FROM _lightraft_recent_keys WHERE number = (SELECT min(number) FROM _lightraft_recent_keys)"
-                                + " AND (number <= ? OR number <= ? AND clock_millis <= ?)",
-                        newest - MAX_SHORT_LIVED,
-                        newest - MIN_SHORT_LIVED,
-                        logClockMillis - SHORT_LIFETIME_MILLIS);
-        if (expired > 0) {
-            writer.execute("DELETE FROM _lightraft_recent_keys WHERE number = ?", expired);
-        }
-        return expired > 0;
     }
 
     private static String summary(List<StatementResult> results, boolean atomic) {
