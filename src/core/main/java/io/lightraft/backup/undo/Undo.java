@@ -240,6 +240,7 @@ public final class Undo {
         plan.derivedTables(Upkeep.REBUILD, Upkeep.REBUILD_IF_COMPLETE)
                 .forEach(index -> lines.add("Rebuilds full-text index " + index.name() + "."));
         lines.addAll(plan.notes);
+        lines.addAll(plan.warnings());
         return lines;
     }
 

@@ -1,5 +1,6 @@
 package io.lightraft.backup.undo;
 
+import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
@@ -108,6 +109,33 @@ final class UndoPlan {
     /** Whether the script writes a table's rows, by itself or through triggers. The name is in lower case. */
     boolean writes(String table) {
         return changed.containsKey(table) || derived.get(table) == Upkeep.TRIGGERS;
+    }
+
+    /**
+     * Returns a warning for each table that a trigger newer than the entry would write if the script let it fire. No
+     * trial can show whether that table is a total that should follow, or a log that should not.
+     */
+    List<String> warnings() {
+        Map<String, String> byTable = new LinkedHashMap<>();
+        for (TriggerText trigger : now.triggers()) {
+            SchemaObject definition = trigger.definition();
+            boolean isNewer = !Schema.isSame(definition, after.definitions().get(Schema.id(definition)));
+            if (!isNewer || !writes(trigger.table())) {
+                continue;
+            }
+            for (TriggerText.Step step : trigger.steps()) {
+                String target = step.target();
+                if (!target.isEmpty() && !derived.containsKey(target) && !excepted.contains(target)) {
+                    byTable.putIfAbsent(
+                            target,
+                            SqlDump.WARNING + "table " + target + " may be out of date after the undo: trigger "
+                                    + definition.name()
+                                    + " is newer than the entry, and doesn't fire for the reversed rows."
+                                    + " If it maintains a total, recompute that.");
+                }
+            }
+        }
+        return List.copyOf(byTable.values());
     }
 
     @Nullable

@@ -293,6 +293,9 @@ final class UndoScript {
                 SELECT '%1$sthe undo is incomplete: ' || count(reason) || ' of %2$s rows were skipped, wholly or in some'
                   || ' columns. Check the rows listed above; the script has their old values.'
                   AS %3$s FROM %4$s HAVING count(reason) > 0""".formatted(SqlDump.WARNING, plan.rows(), SqlDump.REPORT_COLUMN, SKIPPED));
+        for (String warning : plan.warnings()) {
+            statement("SELECT " + literal(warning) + " AS " + SqlDump.REPORT_COLUMN);
+        }
         List<String> temporary = new ArrayList<>(List.of(GUARD, SKIPPED, NEEDS, OVERWRITTEN, REPORT));
         plan.changed.values().forEach(table -> temporary.addAll(List.of(table.oldRows(), table.newRows())));
         for (String table : temporary) {

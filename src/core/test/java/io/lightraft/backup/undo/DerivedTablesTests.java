@@ -151,6 +151,51 @@ class DerivedTablesTests {
         assertThat(db.rows("SELECT total FROM worth")).isEqualTo("50");
     }
 
+    /** Each case has the statements that are run after the entry, and the table to warn of. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CREATE TRIGGER newer AFTER INSERT ON line BEGIN UPDATE invoice SET lines = lines + 1; END | invoice
+            CREATE TRIGGER newer AFTER INSERT ON line BEGIN UPDATE line SET share = 1; END            | line
+            CREATE TABLE days(n) & CREATE TRIGGER newer AFTER INSERT ON line BEGIN REPLACE INTO days VALUES(1); END | days
+            CREATE TABLE sales(n) & CREATE TRIGGER newer AFTER UPDATE ON invoice BEGIN UPDATE sales SET n = 1; END  | sales
+            DROP TRIGGER added & CREATE TRIGGER added AFTER INSERT ON line BEGIN UPDATE invoice SET total = 1; END  | invoice
+            """)
+    void aTableThatANewerTriggerWritesIsWarnedOf(String later, String table) throws IOException {
+        long wrong = deleteLinesOfATotal();
+        db.run(later.split(" & "));
+
+        String script = db.script(wrong, Undo.WHOLE_ENTRY);
+
+        String warning = "WARNING: table " + table + " may be out of date";
+        assertThat(script).contains("-- " + warning);
+        assertThat(db.load(script)).anyMatch(line -> line.startsWith(warning));
+    }
+
+    @Test
+    void newerTriggersThatDoNotMatterAreNotWarnedOf() throws IOException {
+        long wrong = deleteLinesOfATotal();
+        db.run(
+                "CREATE TABLE audit(id)",
+                "CREATE TRIGGER audited AFTER INSERT ON line BEGIN INSERT INTO audit VALUES(new.id); END",
+                "CREATE TRIGGER checked BEFORE INSERT ON line WHEN new.amount < 0 BEGIN SELECT raise(ABORT, 'negative'); END",
+                "CREATE TRIGGER elsewhere AFTER INSERT ON unrelated BEGIN UPDATE unrelated SET a = 1; END");
+
+        assertThat(db.load(db.script(wrong, Undo.WHOLE_ENTRY, "audit"))).noneMatch(line -> line.startsWith("WARNING"));
+
+        assertThat(db.rows("SELECT total FROM invoice")).isEqualTo("21");
+    }
+
+    private long deleteLinesOfATotal() {
+        return db.run(
+                "CREATE TABLE invoice(id INTEGER PRIMARY KEY, total, lines)",
+                "CREATE TABLE line(id INTEGER PRIMARY KEY, amount, share)",
+                "CREATE TRIGGER added AFTER INSERT ON line BEGIN UPDATE invoice SET total = total + new.amount; END",
+                "CREATE TRIGGER gone AFTER DELETE ON line BEGIN UPDATE invoice SET total = total - old.amount; END",
+                "INSERT INTO invoice VALUES(1, 0, 0)",
+                "INSERT INTO line(amount) VALUES(1), (20)",
+                "DELETE FROM line");
+    }
+
     @Test
     void aTotalCountsTheRestoredRowsAndLaterOnesButNotTheSkipped() throws IOException {
         db.run(
