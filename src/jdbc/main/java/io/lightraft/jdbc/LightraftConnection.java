@@ -53,7 +53,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
         this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)));
-        this.uuids = new UuidParameters(session.tableKeys, (sql, names) -> query(sql, (Object[]) names));
+        this.uuids = new UuidParameters(session.tableKeys, this::query);
         this.moments = new DateTimes(url.zone(), url.writesMillis());
     }
 
@@ -79,7 +79,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     TableKey keyOf(String table, Call call) throws SQLException {
         return session.tableKeys.get(
                 table,
-                (sql, names) -> session.query(new BoundStatement(sql, Arrays.asList((Object[]) names)), call)
+                (sql, names) -> session.query(new BoundStatement(sql, Arrays.asList(names)), call)
                         .drain());
     }
 

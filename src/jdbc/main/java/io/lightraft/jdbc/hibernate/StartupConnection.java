@@ -22,7 +22,7 @@ final class StartupConnection implements TableKeys.Query, AutoCloseable {
     }
 
     @Override
-    public List<@Nullable Object[]> run(String sql, String... values) throws SQLException {
+    public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
         if (connection == null) {
             connection = connections.obtainConnection();
         }

@@ -18,10 +18,10 @@ public final class ConnectionQuery implements TableKeys.Query {
     }
 
     @Override
-    public List<@Nullable Object[]> run(String sql, String... values) throws SQLException {
+    public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(sql)) {
             for (int i = 0; i < values.length; i++) {
-                query.setString(i + 1, values[i]);
+                query.setObject(i + 1, values[i]);
             }
             return rows(query.executeQuery());
         }

@@ -18,7 +18,7 @@ public final class TableKeys {
 
     /** Runs a query. */
     public interface Query {
-        List<@Nullable Object[]> run(String sql, String... values) throws SQLException;
+        List<@Nullable Object[]> run(String sql, Object... values) throws SQLException;
     }
 
     private static final long LIFETIME_MILLIS = 60_000;
@@ -26,8 +26,19 @@ public final class TableKeys {
 
     private record Name(List<Host> cluster, String table) {}
 
-    /** @param uuidForms by column, for those that have had a UUID parameter */
-    private record Entry(TableKey key, Map<String, UuidForm> uuidForms, long generation, Deadline expiry) {}
+    /** What is known of one table. The forms of its UUIDs are read when a parameter first needs them. */
+    private static final class Entry {
+        final TableKey key;
+        final long generation;
+        final Deadline expiry = Deadline.in(LIFETIME_MILLIS);
+        final Map<String, UuidForm> uuidForms = new ConcurrentHashMap<>();
+        volatile @Nullable Map<String, UuidForm> storedUuids;
+
+        Entry(TableKey key, long generation) {
+            this.key = key;
+            this.generation = generation;
+        }
+    }
 
     private static final Map<Name, Entry> SHARED = new ConcurrentHashMap<>();
 
@@ -60,6 +71,17 @@ public final class TableKeys {
         return form;
     }
 
+    /** Returns the columns of a table or view that are seen to hold UUIDs, with their forms. */
+    public Map<String, UuidForm> storedUuids(String table, Query query) throws SQLException {
+        Entry entry = entry(table, query);
+        Map<String, UuidForm> known = entry.storedUuids;
+        if (known == null) {
+            known = new StoredUuids(query).read(table, entry.key).orElse(null);
+            entry.storedUuids = known;
+        }
+        return known == null ? Map.of() : known;
+    }
+
     private Entry entry(String table, Query query) throws SQLException {
         Map<Name, Entry> cache = entries;
         Name name = new Name(cluster, table);
@@ -68,11 +90,11 @@ public final class TableKeys {
         if (known != null && known.generation == generation && !known.expiry.hasPassed()) {
             return known;
         }
-        TableKey key = TableKey.of(query.run(TableKey.QUERY, table));
+        TableKey key = TableKey.read(query, table);
         if (cache.size() >= MAX_ENTRIES) {
             cache.clear();
         }
-        Entry entry = new Entry(key, new ConcurrentHashMap<>(), generation, Deadline.in(LIFETIME_MILLIS));
+        Entry entry = new Entry(key, generation);
         if (!key.columns().isEmpty()) {
             cache.put(name, entry);
         }

@@ -75,7 +75,7 @@ public record UuidColumn(Set<UuidForm> stored, UuidForm declared) {
         return Optional.of(new UuidColumn(stored, UuidForm.ofDeclaredType((String) definition[0])));
     }
 
-    private static String quote(String name) {
+    static String quote(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
