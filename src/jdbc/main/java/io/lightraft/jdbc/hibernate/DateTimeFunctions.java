@@ -141,7 +141,7 @@ final class DateTimeFunctions {
 
     /** Returns the modifier that turns the cluster's clock, which is UTC, into the zone in which a type is stored. */
     String offset(FunctionExpression call) {
-        return zone(storedType(call)).getRules().getOffset(Instant.now()).getTotalSeconds() + " seconds";
+        return DateTimeSql.offsetAt(zone(storedType(call)), Instant.now());
     }
 
     private ZoneId zone(@Nullable JdbcMapping type) {

@@ -162,15 +162,21 @@ final class DateTimeSql {
             if (next == null) {
                 break;
             }
-            cases.append(" when unixepoch()<" + next.toEpochSecond() + " then " + modifier(next.getOffsetBefore()));
+            cases.append(
+                    " when unixepoch()<" + next.toEpochSecond() + " then '" + modifier(next.getOffsetBefore()) + "'");
             since = next.getInstant();
         }
-        String last = modifier(rules.getOffset(since));
+        String last = "'" + offsetAt(zone, since) + "'";
         return cases.isEmpty() ? last : "case" + cases + " else " + last + " end";
     }
 
+    /** Returns the modifier for one moment as a value, for a statement that takes it as a parameter each time it runs. */
+    static String offsetAt(ZoneId zone, Instant moment) {
+        return modifier(zone.getRules().getOffset(moment));
+    }
+
     private static String modifier(ZoneOffset offset) {
-        return "'" + offset.getTotalSeconds() + " seconds'";
+        return offset.getTotalSeconds() + " seconds";
     }
 
     static String truncate(String unit, Operand value) {
