@@ -22,10 +22,12 @@ final class ExistingSchema {
     /** The names of the tables as they are stored, by their names in lower case. */
     private final Map<String, String> tableNames = new HashMap<>();
 
+    private final boolean wasRead;
     private boolean hasJsonArrays;
 
     /** @param metadata null if Hibernate may not connect while it starts */
     ExistingSchema(@Nullable DatabaseMetaData metadata) {
+        wasRead = metadata != null;
         if (metadata == null) {
             return;
         }
@@ -39,6 +41,11 @@ final class ExistingSchema {
         } catch (SQLException e) {
             throw new JDBCException("Could not read the tables of the Lightraft database", e);
         }
+    }
+
+    /** Returns this schema, or reads it now if the dialect was created without a connection. */
+    ExistingSchema orRead(@Nullable DatabaseMetaData metadata) {
+        return wasRead ? this : new ExistingSchema(metadata);
     }
 
     boolean hasJsonArrays() {

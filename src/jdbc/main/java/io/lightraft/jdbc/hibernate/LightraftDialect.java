@@ -179,7 +179,7 @@ public class LightraftDialect extends Dialect {
         }
         builder.setAutoQuoteKeywords(true);
         builder.applyReservedWords(RESERVED);
-        return new ExistingSchema(metadata).withStoredNames(builder.build());
+        return existing.orRead(metadata).withStoredNames(builder.build());
     }
 
     @Override

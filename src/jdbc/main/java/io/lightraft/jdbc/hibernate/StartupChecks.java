@@ -1,11 +1,13 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.keys.ColumnTypes;
 import io.lightraft.jdbc.metadata.SchemaNames;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hibernate.JDBCException;
@@ -146,11 +148,9 @@ final class StartupChecks implements SessionFactoryObserver {
     }
 
     private static void requireColumns(Table table, StartupConnection database) throws SQLException {
-        List<String> existing = database.run("SELECT name FROM pragma_table_xinfo(?)", table.getName()).stream()
-                .map(row -> String.valueOf(row[0]))
-                .toList();
+        Set<String> existing = ColumnTypes.read(database, table.getName()).keySet();
         for (Column column : table.getColumns()) {
-            if (existing.stream().noneMatch(column.getName()::equalsIgnoreCase)) {
+            if (!existing.contains(column.getName())) {
                 String missing = existing.isEmpty()
                         ? "table " + table.getName()
                         : "column " + table.getName() + "." + column.getName();
