@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.jdbc.OneNode;
+import io.lightraft.jdbc.text.ColumnDefaults;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import liquibase.Liquibase;
@@ -168,6 +171,54 @@ class LiquibaseTests {
             assertThat(sql(check)).first().isEqualTo(expected);
         }
         assertTheRestIsIntact();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2026-01-02",
+                "2026-01-02T03:04:05",
+                "2026-01-02 03:04:05",
+                "2026-01-02T03:04:05.5",
+                "2026-01-02 03:04:05.120",
+                "2026-01-02T03:04:05.007",
+                "2026-01-02T03:04:05.123456",
+                "2026-01-02 03:04:05.120000"
+            })
+    void aTimestampIsStoredAlikeFromTextFromCsvAndByTheDriver(String written) throws Exception {
+        Files.writeString(folder.resolve("rows.csv"), "way,at\ncsv," + written + "\n");
+        sql("CREATE TABLE made(way TEXT, at TIMESTAMP)");
+        String iso = written.contains(":") ? written.replace(' ', 'T') : written + "T00:00";
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO made VALUES ('driver', ?)")) {
+            insert.setObject(1, LocalDateTime.parse(iso));
+            insert.execute();
+        }
+
+        update("", """
+                {insert: {tableName: made, columns: [{column: {name: way, value: text}}, {column: {name: at, value: '%s'}}]}},
+                {loadData: {tableName: made, file: rows.csv}}""".formatted(written));
+
+        String stored = sql("SELECT at FROM made WHERE way = 'driver'").get(0);
+        assertThat(sql("SELECT way || ' ' || at FROM made WHERE way <> 'driver'"))
+                .containsExactly("text " + stored, "csv " + stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"date, now()", "DATE, CURRENT_TIMESTAMP", "java.sql.Types.DATE, localtimestamp", "date, current_date()"
+    })
+    void aDateThatDefaultsToNowGetsNoTimeOfDayAsWithHibernate(String type, String function) throws Exception {
+        String ofHibernate = new ColumnDefaults("strftime('%F %T', 'now')", "uuid4()")
+                .inStatement("ALTER TABLE made ADD COLUMN of_hibernate date DEFAULT " + function);
+
+        update("", """
+                {createTable: {tableName: made, columns: [{column: {name: of_liquibase, type: %s, defaultValueComputed: '%s'}}]}}
+                """.formatted(type, function));
+        sql(ofHibernate);
+
+        assertThat(
+                        sql(
+                                "INSERT INTO made DEFAULT VALUES RETURNING of_liquibase = of_hibernate AND of_hibernate = date()"))
+                .containsExactly("1");
     }
 
     @Test

@@ -205,8 +205,7 @@ public final class AlterGenerator extends LightraftGenerator {
                 sql.addAll(rebuild(name, table -> removeConstraints(table, columns)));
             }
             for (String index : indexes(name)) {
-                String create = TableRebuild.query(database, "SELECT sql FROM sqlite_schema WHERE name = ?", index)
-                        .get(0);
+                String create = database.schema().definition("index", index).orElseThrow();
                 String body = create.substring(create.indexOf('('));
                 if (columns.stream().anyMatch(column -> CreateTable.mentions(body, column))) {
                     sql.add("DROP INDEX " + quote(index));
@@ -231,7 +230,7 @@ public final class AlterGenerator extends LightraftGenerator {
         }
 
         private List<String> indexes(String table) {
-            return TableRebuild.query(database, "SELECT name FROM pragma_index_list(?) WHERE origin = 'c'", table);
+            return database.schema().firstColumn("SELECT name FROM pragma_index_list(?) WHERE origin = 'c'", table);
         }
 
         private List<String> modifyType(ModifyDataTypeStatement modify) {
@@ -306,10 +305,7 @@ public final class AlterGenerator extends LightraftGenerator {
         private List<String> dropTable(DropTableStatement drop) {
             String name = drop.getTableName();
             List<String> sql = new ArrayList<>();
-            String children = """
-                    SELECT DISTINCT t.name FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
-                    WHERE t.type = 'table' AND k."table" = ? COLLATE NOCASE AND t.name <> ? COLLATE NOCASE""";
-            for (String child : TableRebuild.query(database, children, name, name)) {
+            for (String child : database.schema().children(name)) {
                 if (drop.isCascadeConstraints()) {
                     sql.addAll(rebuild(child, table -> table.remove(key -> key.references(name))));
                 } else {
@@ -326,28 +322,25 @@ public final class AlterGenerator extends LightraftGenerator {
             String keys = """
                     SELECT group_concat(format('"%w" NOT NULL', "from"), ' AND ') FROM pragma_foreign_key_list(?)
                     WHERE "table" = ? COLLATE NOCASE GROUP BY id""";
-            return quote(child) + " WHERE " + String.join(" OR ", TableRebuild.query(database, keys, child, parent));
+            return quote(child) + " WHERE "
+                    + String.join(" OR ", database.schema().firstColumn(keys, child, parent));
         }
 
         /** SQLite can't rename a view, and wouldn't carry the new name into what uses it. */
         private List<String> renameView(String name, String newName) {
-            String view = "SELECT sql FROM sqlite_schema WHERE type = 'view' AND name = ? COLLATE NOCASE";
-            String others =
-                    "SELECT sql FROM sqlite_schema WHERE type IN ('view', 'trigger') AND name <> ? COLLATE NOCASE";
-            List<String> found = TableRebuild.query(database, view, name);
-            if (found.isEmpty()) {
-                throw new UnexpectedLiquibaseException("No such view: " + name);
-            } else if (TableRebuild.query(database, others, name).stream()
+            String create = database.schema()
+                    .definition("view", name)
+                    .orElseThrow(() -> new UnexpectedLiquibaseException("No such view: " + name));
+            if (database.schema().viewsAndTriggersExcept(name).stream()
                     .anyMatch(sql -> CreateTable.mentions(sql, name))) {
                 throw new UnexpectedLiquibaseException(
                         "A view or trigger uses " + name + ". Drop it before renaming the view.");
             }
-            SqlScanner words = new SqlScanner(found.get(0));
+            SqlScanner words = new SqlScanner(create);
             for (int i = 0; i < WORDS_UP_TO_VIEW_NAME; i++) {
                 words.next();
             }
-            return List.of(
-                    "CREATE VIEW " + quote(newName) + found.get(0).substring(words.end()), "DROP VIEW " + quote(name));
+            return List.of("CREATE VIEW " + quote(newName) + create.substring(words.end()), "DROP VIEW " + quote(name));
         }
 
         private String target(String table, String columns) {

@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import io.lightraft.jdbc.text.ColumnDefaults;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -62,8 +63,8 @@ final class ColumnSql {
         DataTypeFactory types = DataTypeFactory.getInstance();
         if (value instanceof DatabaseFunction function) {
             String sql = database.generateDatabaseFunctionValue(function);
-            if ("date".equalsIgnoreCase(type) && sql.equalsIgnoreCase("CURRENT_TIMESTAMP")) {
-                return "DEFAULT CURRENT_DATE"; // with a time of day, it would equal no date
+            if ("date".equalsIgnoreCase(type) && LightraftDatabase.FUNCTIONS.isNow(sql)) {
+                return "DEFAULT " + ColumnDefaults.TODAY;
             }
             return sql.regionMatches(true, 0, "GENERATED ", 0, 10) ? sql : "DEFAULT (" + sql + ")";
         }

@@ -1,21 +1,20 @@
 package io.lightraft.jdbc.liquibase;
 
-import io.lightraft.jdbc.keys.ConnectionQuery;
 import io.lightraft.jdbc.keys.UuidColumn;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.UuidForm;
-import java.sql.SQLException;
 import java.sql.Types;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import liquibase.change.core.LoadDataChange.LOAD_DATA_TYPE;
 import liquibase.change.core.LoadDataColumnConfig;
-import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.statement.DatabaseFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the texts of a changelog to the types of a table's columns, as other databases do by themselves. SQLite would
@@ -27,11 +26,12 @@ final class ColumnValues {
     private static final Pattern TRUE = Pattern.compile("(?i)true|t|yes|y");
     private static final Pattern FALSE = Pattern.compile("(?i)false|f|no|n");
     private static final Pattern DATE_TIME =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d:\\d\\d)(?:\\.(\\d{1,3}))?)?");
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d:\\d\\d)(?:\\.(\\d{1,9}))?)?");
 
     private final LightraftDatabase database;
     private final String table;
     private final Map<String, Optional<UuidForm>> uuidForms = new HashMap<>();
+    private @Nullable Map<String, DeclaredType> types;
 
     ColumnValues(LightraftDatabase database, String table) {
         this.database = database;
@@ -57,14 +57,27 @@ final class ColumnValues {
         if ((isTrue || FALSE.matcher(text).matches()) && type(column).jdbcType(null) == Types.BOOLEAN) {
             return isTrue;
         }
-        Matcher time = DATE_TIME.matcher(text);
-        if (time.matches() && type(column).jdbcType(null) == Types.TIMESTAMP) {
-            String clock = time.group(2) == null ? "00:00:00" : time.group(2);
-            String millis = time.group(3) == null ? "000" : (time.group(3) + "00").substring(0, 3);
-            return time.group(1) + " " + clock + "." + millis;
+        Optional<String> timestamp = timestamp(column, text);
+        if (timestamp.isPresent()) {
+            return timestamp.get();
         }
         Optional<UuidForm> form = uuidForm(column, text);
         return form.isPresent() ? new DatabaseFunction(form.get().literal(UUID.fromString(text))) : text;
+    }
+
+    /**
+     * Returns a date in the form that the driver writes: with a time, and with three digits of a second, or more if they
+     * are not zero. Returns empty unless the text is a date, and the column is declared for timestamps.
+     */
+    Optional<String> timestamp(String column, String text) {
+        Matcher time = DATE_TIME.matcher(text);
+        if (!time.matches() || type(column).jdbcType(null) != Types.TIMESTAMP) {
+            return Optional.empty();
+        }
+        String clock = Objects.requireNonNullElse(time.group(2), "00:00:00");
+        String fraction = Objects.requireNonNullElse(time.group(3), "") + "000";
+        String finerThanMillis = fraction.substring(3).replaceFirst("0+$", "");
+        return Optional.of(time.group(1) + " " + clock + "." + fraction.substring(0, 3) + finerThanMillis);
     }
 
     /** Returns empty unless the text is a UUID, and the column is declared for UUIDs or holds them as bytes. */
@@ -75,20 +88,16 @@ final class ColumnValues {
     }
 
     private Optional<UuidForm> readUuidForm(String column) {
-        try {
-            return UuidColumn.read(new ConnectionQuery(database.jdbc()), table, column, 1)
-                    .map(UuidColumn::form)
-                    .filter(form ->
-                            form == UuidForm.BYTES || type(column).name().startsWith("UUID"));
-        } catch (SQLException e) {
-            throw new UnexpectedLiquibaseException("Could not read the schema: " + e.getMessage(), e);
-        }
+        return database.schema()
+                .uuidColumn(table, column)
+                .map(UuidColumn::form)
+                .filter(form -> form == UuidForm.BYTES || type(column).name().startsWith("UUID"));
     }
 
     private DeclaredType type(String column) {
-        String sql = "SELECT type FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE";
-        return DeclaredType.of(TableRebuild.query(database, sql, table, column).stream()
-                .findFirst()
-                .orElse(null));
+        if (types == null) {
+            types = database.schema().columnTypes(table);
+        }
+        return types.getOrDefault(column, DeclaredType.of(null));
     }
 }

@@ -36,8 +36,8 @@ public final class ExistenceSnapshots implements SnapshotGenerator {
     }
 
     private static boolean isSequence(LightraftDatabase database, String name) {
-        return TableRebuild.query(database, "SELECT lower(name) FROM pragma_table_info(?)", name)
-                .equals(List.of("next_val"));
+        Set<String> columns = database.schema().columnTypes(name).keySet();
+        return columns.size() == 1 && columns.contains("next_val");
     }
 
     /** A constraint that was added later is an index. The others have their names only in CREATE TABLE. */
@@ -47,8 +47,7 @@ public final class ExistenceSnapshots implements SnapshotGenerator {
         if (name == null) {
             return false;
         }
-        String definition = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
-        Stream<String> declared = TableRebuild.query(database, definition, table).stream()
+        Stream<String> declared = database.schema().definition("table", table).stream()
                 .flatMap(sql -> Stream.ofNullable(CreateTable.parse(sql)))
                 .flatMap(parsed -> parsed.allConstraints().stream())
                 .filter(constraint -> constraint.kind().equals("UNIQUE"))
@@ -60,15 +59,15 @@ public final class ExistenceSnapshots implements SnapshotGenerator {
         Set<String> columns = lowerCase(wanted.getColumns().stream().map(Column::getName));
         String ofIndex = "SELECT coalesce(name, '') FROM pragma_index_info(?)";
         return uniqueIndexes(database, wanted.getRelation().getName()).stream()
-                .map(index -> lowerCase(TableRebuild.query(database, ofIndex, index).stream()))
+                .map(index -> lowerCase(database.schema().firstColumn(ofIndex, index).stream()))
                 .anyMatch(columns::equals);
     }
 
     private static List<String> uniqueIndexes(LightraftDatabase database, String table) {
-        return TableRebuild.query(
-                database,
-                "SELECT name FROM pragma_index_list(?) WHERE \"unique\" AND origin <> 'pk' AND NOT partial",
-                table);
+        return database.schema()
+                .firstColumn(
+                        "SELECT name FROM pragma_index_list(?) WHERE \"unique\" AND origin <> 'pk' AND NOT partial",
+                        table);
     }
 
     private static Set<String> lowerCase(Stream<String> names) {

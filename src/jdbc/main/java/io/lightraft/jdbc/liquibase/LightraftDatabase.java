@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Lightraft as Liquibase sees it. It is still {@code sqlite} in a changelog's {@code dbms}, and has SQLite's types. */
 public class LightraftDatabase extends SQLiteDatabase {
 
-    private static final ColumnDefaults FUNCTIONS = new ColumnDefaults("CURRENT_TIMESTAMP", "uuid4()");
+    static final ColumnDefaults FUNCTIONS = new ColumnDefaults("CURRENT_TIMESTAMP", "uuid4()");
     private static final Pattern TIME = Pattern.compile("(:\\d\\d:\\d\\d)(?:\\.(\\d{1,2}))?'$");
 
     /** Words that SQLite refuses as names. Liquibase quotes them for other databases, but knows none of SQLite's. */
@@ -123,7 +123,7 @@ public class LightraftDatabase extends SQLiteDatabase {
     }
 
     boolean writesDatesAsText() {
-        return TableRebuild.query(this, "SELECT typeof(?)", Instant.EPOCH).equals(List.of("text"));
+        return schema().firstColumn("SELECT typeof(?)", Instant.EPOCH).equals(List.of("text"));
     }
 
     /** A rebuild that fails in a change set with {@code runInTransaction="false"} has left its savepoint open. */
@@ -137,6 +137,10 @@ public class LightraftDatabase extends SQLiteDatabase {
                 throw new DatabaseException(e);
             }
         }
+    }
+
+    SchemaQueries schema() {
+        return new SchemaQueries(jdbc());
     }
 
     Connection jdbc() {

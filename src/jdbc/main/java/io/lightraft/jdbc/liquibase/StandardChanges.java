@@ -143,15 +143,16 @@ public final class StandardChanges {
                 ColumnValues values = new ColumnValues(lightraft, getTableName());
                 rows.forEach(row -> row.getColumns().forEach(values::markUuid));
                 if (lightraft.writesDatesAsText()) {
-                    rows.forEach(row -> row.getColumns().forEach(value -> writeDateAsText(value, database)));
+                    rows.forEach(row -> row.getColumns().forEach(value -> writeDateAsText(value, values, database)));
                 }
             }
             return super.generateStatementsFromRows(database, rows);
         }
 
-        private static void writeDateAsText(LoadDataColumnConfig value, Database database) {
+        private static void writeDateAsText(LoadDataColumnConfig value, ColumnValues values, Database database) {
             if (value.getValueDate() != null) {
-                value.setValue(database.getDateLiteral(value.getValueDate()).replace("'", ""));
+                String text = database.getDateLiteral(value.getValueDate()).replace("'", "");
+                value.setValue(values.timestamp(value.getName(), text).orElse(text));
                 value.setValueDate((Date) null);
                 value.setType(LOAD_DATA_TYPE.STRING);
             }

@@ -1,9 +1,6 @@
 package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,12 +28,10 @@ final class TableRebuild {
             throw new UnexpectedLiquibaseException("This change to " + table + " depends on the table's current"
                     + " definition, so it is not available in SQL output mode. Run update instead.");
         }
-        List<String> sql = query(
-                database, "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE", table);
-        if (sql.isEmpty()) {
-            throw new UnexpectedLiquibaseException("No such table: " + table);
-        }
-        return new TableDefinition(sql.get(0));
+        return database.schema()
+                .definition("table", table)
+                .map(TableDefinition::new)
+                .orElseThrow(() -> new UnexpectedLiquibaseException("No such table: " + table));
     }
 
     /** @param edit may add columns, and change types and constraints; it may not remove columns */
@@ -73,15 +68,15 @@ final class TableRebuild {
             sql.add("INSERT INTO sqlite_sequence SELECT * FROM " + COPY + "_counter");
             sql.add("DROP TABLE " + COPY + "_counter");
         }
-        sql.addAll(attached(database, table, "index")); // a foreign key to the table itself may need one
+        sql.addAll(database.schema().definitionsOn(table, "index")); // a foreign key to the table itself may need one
         // OR ABORT overrules an ON CONFLICT clause, which would drop rows without a word.
         sql.add("INSERT OR ABORT INTO " + name + "(" + names + ") SELECT * FROM " + COPY);
         sql.add("DROP TABLE " + COPY);
-        if (query(database, "PRAGMA foreign_keys").contains("1")) {
+        if (database.schema().firstColumn("PRAGMA foreign_keys").contains("1")) {
             sql.addAll(checkReferencesFrom(table));
         }
         sql.add(checkReferencesTo(table));
-        sql.addAll(attached(database, table, "trigger"));
+        sql.addAll(database.schema().definitionsOn(table, "trigger"));
         sql.add("RELEASE rebuild");
         return sql;
     }
@@ -113,32 +108,6 @@ final class TableRebuild {
 
     private static boolean isGenerated(Column column) {
         return column.has("GENERATED") || column.has("AS");
-    }
-
-    private static List<String> attached(LightraftDatabase database, String table, String type) {
-        return query(
-                database,
-                "SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND type = ? AND sql NOT NULL ORDER BY rowid",
-                table,
-                type);
-    }
-
-    /** Returns the first column of each row. */
-    static List<String> query(LightraftDatabase database, String sql, Object... values) {
-        try (PreparedStatement query = database.jdbc().prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                query.setObject(i + 1, values[i]);
-            }
-            List<String> result = new ArrayList<>();
-            try (ResultSet rows = query.executeQuery()) {
-                while (rows.next()) {
-                    result.add(rows.getString(1));
-                }
-            }
-            return result;
-        } catch (SQLException e) {
-            throw new UnexpectedLiquibaseException("Could not read the schema: " + e.getMessage(), e);
-        }
     }
 
     static String quote(String name) {

@@ -6,6 +6,9 @@ import java.util.Optional;
 /** Translates the computed column defaults of PostgreSQL, H2 and MySQL, for the tools that generate tables. */
 public final class ColumnDefaults {
 
+    /** What the current time becomes in a DATE column. With a time of day, it would equal no date. */
+    public static final String TODAY = "CURRENT_DATE";
+
     private final String now;
     private final String randomUuid;
 
@@ -35,13 +38,18 @@ public final class ColumnDefaults {
         boolean isParenthesized = tokens.is(first, "(");
         String written = tokens.source(isParenthesized ? new Range(first + 1, last - 1) : new Range(first, last));
         Optional<String> translated = function(written);
-        boolean isNow = translated.equals(Optional.of(now)) || written.equalsIgnoreCase("CURRENT_TIMESTAMP");
-        if (isNow && isInDateColumn(tokens, first)) {
-            translated = Optional.of("CURRENT_DATE"); // with a time of day, it would equal no date
+        if (isNow(written) && isInDateColumn(tokens, first)) {
+            translated = Optional.of(TODAY);
         }
         if (translated.isPresent() || isCall) {
             tokens.replace(first, last, "(" + translated.orElse(written) + ")");
         }
+    }
+
+    /** Whether an expression is the current date and time, however a database spells that. */
+    public boolean isNow(String expression) {
+        return expression.equalsIgnoreCase("CURRENT_TIMESTAMP")
+                || function(expression).equals(Optional.of(now));
     }
 
     private static boolean isInDateColumn(Tokens tokens, int token) {
