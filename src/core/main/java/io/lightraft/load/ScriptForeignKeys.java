@@ -118,6 +118,7 @@ final class ScriptForeignKeys {
         return !schema.triggersOn(table).isEmpty()
                 || schema.temporaryObjects().stream()
                         .filter(object -> object.type() == SchemaObject.Type.TRIGGER)
+                        .filter(trigger -> !trigger.name().startsWith(SqlText.RESERVED_PREFIX))
                         .anyMatch(trigger -> trigger.table().equalsIgnoreCase(table));
     }
 
