@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.keys;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,13 +15,12 @@ import org.jspecify.annotations.Nullable;
 public record TableKey(List<String> columns, List<String> primaryKey, boolean isRowid, boolean isVirtual) {
 
     /** Every primary key has an index, except for the rowid's alias. */
-    private static final String QUERY = """
+    static final String QUERY = """
             SELECT name, pk, EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'),
               EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ?1 COLLATE NOCASE AND type <> 'trigger' AND rootpage = 0)
             FROM pragma_table_xinfo(?1) WHERE hidden <> 1 ORDER BY cid""";
 
-    static TableKey read(TableKeys.Query query, String table) throws SQLException {
-        List<@Nullable Object[]> rows = query.run(QUERY, table);
+    static TableKey of(List<@Nullable Object[]> rows) {
         List<String> columns = new ArrayList<>();
         List<String> primaryKey = new ArrayList<>();
         for (@Nullable Object[] row : rows) {

@@ -26,19 +26,8 @@ public final class TableKeys {
 
     private record Name(List<Host> cluster, String table) {}
 
-    /** What is known of one table. The forms of its UUIDs are read when a parameter first needs them. */
-    private static final class Entry {
-        final TableKey key;
-        final long generation;
-        final Deadline expiry = Deadline.in(LIFETIME_MILLIS);
-        final Map<String, UuidForm> uuidForms = new ConcurrentHashMap<>();
-        volatile @Nullable Map<String, UuidForm> storedUuids;
-
-        Entry(TableKey key, long generation) {
-            this.key = key;
-            this.generation = generation;
-        }
-    }
+    /** @param uuidForms by column, for those that have had a UUID parameter */
+    private record Entry(TableKey key, Map<String, UuidForm> uuidForms, long generation, Deadline expiry) {}
 
     private static final Map<Name, Entry> SHARED = new ConcurrentHashMap<>();
 
@@ -71,17 +60,6 @@ public final class TableKeys {
         return form;
     }
 
-    /** Returns the columns of a table or view that are seen to hold UUIDs, with their forms. */
-    public Map<String, UuidForm> storedUuids(String table, Query query) throws SQLException {
-        Entry entry = entry(table, query);
-        Map<String, UuidForm> known = entry.storedUuids;
-        if (known == null) {
-            known = new StoredUuids(query).read(table, entry.key).orElse(null);
-            entry.storedUuids = known;
-        }
-        return known == null ? Map.of() : known;
-    }
-
     private Entry entry(String table, Query query) throws SQLException {
         Map<Name, Entry> cache = entries;
         Name name = new Name(cluster, table);
@@ -90,11 +68,11 @@ public final class TableKeys {
         if (known != null && known.generation == generation && !known.expiry.hasPassed()) {
             return known;
         }
-        TableKey key = TableKey.read(query, table);
+        TableKey key = TableKey.of(query.run(TableKey.QUERY, table));
         if (cache.size() >= MAX_ENTRIES) {
             cache.clear();
         }
-        Entry entry = new Entry(key, generation);
+        Entry entry = new Entry(key, new ConcurrentHashMap<>(), generation, Deadline.in(LIFETIME_MILLIS));
         if (!key.columns().isEmpty()) {
             cache.put(name, entry);
         }

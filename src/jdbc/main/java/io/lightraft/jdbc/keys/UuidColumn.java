@@ -75,7 +75,7 @@ public record UuidColumn(Set<UuidForm> stored, UuidForm declared) {
         return Optional.of(new UuidColumn(stored, UuidForm.ofDeclaredType((String) definition[0])));
     }
 
-    static String quote(String name) {
+    private static String quote(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 

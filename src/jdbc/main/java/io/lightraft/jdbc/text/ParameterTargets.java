@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the columns of a statement's parameters: in {@code c = ?} and the like, {@code c IN (?, ?)}, and INSERT. */
 final class ParameterTargets {
 
-    static final String[] COMPARISONS = {"=", "==", "<>", "!=", "<", "<=", ">", ">=", "IS"};
+    private static final String[] COMPARISONS = {"=", "==", "<>", "!=", "<", "<=", ">", ">=", "IS"};
     private static final String[] AFTER_FROM = {"WHERE", "GROUP", "ORDER", "LIMIT", "RETURNING", "SELECT", "SET"};
 
     /** @param level the parenthesis around the query that names the table, or -1 */
@@ -43,12 +43,6 @@ final class ParameterTargets {
             }
         }
         return Map.copyOf(targets);
-    }
-
-    /** Returns the tables and views that a statement reads or writes. */
-    static List<String> tables(Tokens tokens) {
-        return new ParameterTargets(tokens)
-                .tables.stream().map(Table::name).distinct().toList();
     }
 
     private void findTables() {

@@ -32,7 +32,6 @@ public final class ParsedSql {
     private volatile @Nullable List<String> statements;
     private volatile @Nullable InsertOrNot insert;
     private volatile @Nullable Map<Integer, ParameterTarget> targets;
-    private volatile @Nullable StatementOutline outline;
 
     /** Not volatile: a second check does no harm. */
     private boolean castsChecked;
@@ -130,15 +129,6 @@ public final class ParsedSql {
             targets = known;
         }
         return known.get(parameter);
-    }
-
-    public StatementOutline outline() {
-        StatementOutline known = outline;
-        if (known == null) {
-            known = StatementOutline.of(text);
-            outline = known;
-        }
-        return known;
     }
 
     /** What the text says about generated keys, or null if it is not one INSERT or REPLACE. */
