@@ -120,14 +120,28 @@ final class SchemaChanges {
             return null;
         }
         List<Token> tokens = SqlLexer.tokens(sql);
-        if (creates && tokens.get(1).isWord("VIRTUAL")) {
-            return refusal(ShadowTables.violationOfNew(writer.connection(), table));
+        boolean hasKeys = tokens.stream().anyMatch(token -> token.isWord("REFERENCES"));
+        String violation = hasKeys ? violationOfKeys(table) : null;
+        if (violation != null) {
+            return refusal(violation);
         }
         if (!creates) {
-            String last = tokens.get(tokens.size() - 1).text(); // the new name, if it was renamed
-            return refusal(ShadowTables.violationOfNew(writer.connection(), last));
+            return violationOfNew(tokens.get(tokens.size() - 1).text()); // the new name, if it was renamed
+        }
+        if (tokens.get(1).isWord("VIRTUAL")) {
+            return violationOfNew(table);
         }
         new RandomColumnNames(writer).renumber(sql, table, head.temporary() ? "temp" : "main");
         return null;
+    }
+
+    /** Checks what may be a new virtual table against the definitions that name its shadow tables. */
+    private StatementResult.@Nullable Failed violationOfNew(String table) throws SQLException {
+        String violation = ShadowTables.violationOfNew(writer.connection(), table);
+        return refusal(violation != null ? violation : violationOfKeys(table));
+    }
+
+    private @Nullable String violationOfKeys(String table) throws SQLException {
+        return rules.refuseKeysToShadowTables() ? ShadowTables.violationOfKeys(writer.connection(), table) : null;
     }
 }

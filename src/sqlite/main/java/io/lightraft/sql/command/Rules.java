@@ -153,6 +153,11 @@ public record Rules(int version) {
         return areAtLeast(6);
     }
 
+    /** Whether a definition is refused if it leaves a foreign key that refers to a shadow table. */
+    public boolean refuseKeysToShadowTables() {
+        return areAtLeast(6);
+    }
+
     /** Whether the result of an import counts all the rows that it has inserted, not those of its last statement. */
     public boolean countImportedRows() {
         return areAtLeast(6);

@@ -1,8 +1,10 @@
 package io.lightraft.sql.guard;
 
+import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableList;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.WrittenTables;
 import java.sql.Connection;
@@ -103,6 +105,26 @@ public final class ShadowTables {
                 if (shadows.contains(written)) {
                     return "\"" + object.name() + "\" is on \"" + written + "\" or writes to it, and \"" + table
                             + "\" would keep its own data there; drop it first, or take another name";
+                }
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Checks the foreign keys of a table that was just defined, and those to its shadow tables. Such a key becomes part
+     * of the virtual table's own writes, and SQLite reports a mistake in it as a corrupt file.
+     *
+     * @return an error message if one of them refers to a shadow table, or else null
+     */
+    public static @Nullable String violationOfKeys(Connection connection, String table) throws SQLException {
+        String defined = AsciiCase.lower(table);
+        for (SchemaObject child : new CurrentSchema(connection).all()) {
+            for (String parent : child.parents()) {
+                boolean isNew = AsciiCase.lower(child.name()).equals(defined) || parent.startsWith(defined + "_");
+                if (isNew && isSuspect(parent) && names(connection).contains(parent)) {
+                    return "\"" + child.name() + "\" can't have a foreign key to \"" + parent
+                            + "\": a virtual table keeps its own data in it; refer to an ordinary table";
                 }
             }
         }

@@ -45,6 +45,27 @@ class FrozenResultsTests {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CREATE TABLE c(a REFERENCES F_data(block))       | BLOCKED
+            ALTER TABLE t ADD COLUMN b REFERENCES f_idx      | BLOCKED
+            CREATE VIRTUAL TABLE g USING fts5(a)             | BLOCKED
+            ALTER TABLE f RENAME TO g                        | BLOCKED
+            CREATE TABLE c(a REFERENCES other_data)          | done
+            """)
+    void aForeignKeyToAShadowTableIsRefusedFromVersion6(String sql, String underVersion6, @TempDir Path directory) {
+        for (int rules : List.of(5, 6)) {
+            try (SqliteStateMachine node =
+                    SqliteStateMachine.open(directory.resolve("node" + rules), ClusterLimits.DEFAULT)) {
+                node.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+                node.apply(List.of(new Log(1).entry(new Command.RaiseRules(rules))));
+                Log.run(node, "CREATE TABLE t(a REFERENCES g_data)", "CREATE VIRTUAL TABLE f USING fts5(a)");
+
+                assertThat(outcome(node, sql)).isEqualTo(rules == 6 ? underVersion6 : DONE);
+            }
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"5, [-0]", "6, [0]"})
     void aVectorsNegativeZeroKeepsItsSignInWritesAndHashesOfVersion5(int rules, String text, @TempDir Path directory)
             throws SQLException {
