@@ -191,6 +191,9 @@ final class DriverSession {
 
     /** Runs one of the driver's own queries, without beginning a transaction. */
     Rows query(BoundStatement query, Call call) throws SQLException {
+        if (!autoCommit && !readOnly) {
+            sender.stream().preferLeader(); // the transaction that follows could no longer move there
+        }
         Rows rows = execute(query, query.kind(), Rows.ALL, call, false).rows();
         return rows == null ? new Rows(List.of(), List.of()) : rows;
     }
