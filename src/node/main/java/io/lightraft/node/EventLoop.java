@@ -30,6 +30,10 @@ final class EventLoop implements Runnable {
 
     private static final Logger log = LoggerFactory.getLogger(EventLoop.class);
     private static final int MAX_EVENTS_PER_TURN = 1024;
+
+    /** Callbacks often post the next event, such as the next round of reads. But the caller has work of its own. */
+    private static final int MAX_TURNS_OF_CALLER = 2;
+
     private static final int MAX_REMEMBERED_EVENTS = 64;
     private static final long TIMEOUT_MILLIS = 500;
 
@@ -95,7 +99,9 @@ final class EventLoop implements Runnable {
         try {
             if (!stopping) {
                 queue.add(new Event(what, action, () -> {}));
-                runTurn(System.nanoTime(), false);
+                for (int i = 0; i < MAX_TURNS_OF_CALLER && !stopping && !queue.isEmpty(); i++) {
+                    runTurn(System.nanoTime(), false);
+                }
                 leavesWork = stopping || driven().raft.hasReady();
             }
         } catch (RuntimeException | Error e) {
