@@ -62,6 +62,7 @@ public final class ClientTransaction {
                     + " Check their logs before you send it again");
 
     private final TransactionEnvironment environment;
+    private final LikelyWriters likelyWriters;
     private final SessionValues session;
     private volatile UUID name = newName();
     private long sequence;
@@ -69,10 +70,21 @@ public final class ClientTransaction {
     private boolean concurrent;
     /** The term of the transaction's first write; 0 while it only reads. */
     private long term;
+    /** The term in which it began without a read point, as it was expected to write; 0 if it had one. */
+    private long unconfirmedTerm;
+
+    /** Null until it is sent, and unless this is a client's concurrent transaction. */
+    private @Nullable String firstStatement;
+
     /** The id of the node where the transaction runs; null until something has been sent. */
     private volatile @Nullable NodeId host;
 
-    ClientTransaction(TransactionEnvironment environment, SessionValues session, Supplier<String> client) {
+    ClientTransaction(
+            TransactionEnvironment environment,
+            LikelyWriters likelyWriters,
+            SessionValues session,
+            Supplier<String> client) {
+        this.likelyWriters = likelyWriters;
         this.environment = environment;
         this.session = session;
         this.client = client;
@@ -91,9 +103,9 @@ public final class ClientTransaction {
         return reply;
     }
 
-    /** Whether it has neither written nor taken the write lock. */
+    /** Whether its COMMIT would do nothing: it has neither written nor taken the write lock, and its reads are confirmed. */
     public boolean hasOnlyRead() {
-        return term == 0;
+        return term == 0 && unconfirmedTerm == 0;
     }
 
     /** Takes the write lock, and runs one statement. */
@@ -136,10 +148,11 @@ public final class ClientTransaction {
      * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN if the outcome is not known in time
      */
     public TransactionReply commit(@Nullable IdempotencyKey given, Deadline deadline, Duration work) {
+        noteEnd();
         NodeId where = host;
         if (term == 0 || where == null) {
-            close(); // it has only read
-            return TransactionReply.of(Status.COMMITTED, "");
+            close();
+            return confirmReads(deadline);
         }
         IdempotencyKey key = given != null ? given : IdempotencyKey.ofTransaction(name);
         TransactionRequest request = new TransactionRequest(
@@ -190,6 +203,20 @@ public final class ClientTransaction {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Makes up for the read point that a transaction skipped, if it has only read after all. */
+    private TransactionReply confirmReads(Deadline deadline) {
+        if (unconfirmedTerm == 0 || environment.isLatestTerm(unconfirmedTerm, Duration.ofNanos(remaining(deadline)))) {
+            return TransactionReply.of(Status.COMMITTED, "");
+        }
+        return TransactionReply.of(Status.GONE, "the leader changed, or can't reach a majority");
+    }
+
+    private void noteEnd() {
+        if (firstStatement != null) {
+            likelyWriters.ended(firstStatement, term != 0);
         }
     }
 
@@ -252,6 +279,7 @@ public final class ClientTransaction {
 
     /** Like {@link #close}, but waits briefly for reserved rowids to be released, so that the session gets them again. */
     public void rollback() {
+        noteEnd();
         NodeId where = host;
         if (!concurrent || term == 0 || where == null) {
             close();
@@ -295,6 +323,10 @@ public final class ClientTransaction {
     private TransactionReply run(Command.Write command, Locking locking, Purpose purpose, Deadline end, Duration work) {
         NodeId where = host;
         if (sequence == 0 || where == null) {
+            boolean isPredictable = concurrent
+                    && purpose == Purpose.INTERACTIVE
+                    && !command.statements().isEmpty();
+            firstStatement = isPredictable ? command.statements().get(0).sql() : null;
             return runFirst(command, new Options(concurrent, locking, client.get(), purpose), end, work);
         }
         Options options = new Options(concurrent, locking, "", purpose);
@@ -325,7 +357,7 @@ public final class ClientTransaction {
                 host = leader;
                 long sentNanos = environment.time().nanoTime();
                 try {
-                    TransactionReply reply = send(leader, command, options, end, work);
+                    TransactionReply reply = send(leader, command, withReadPointDecided(options, leader), end, work);
                     if (reply.status() != Status.NOT_LEADER) {
                         return reply;
                     }
@@ -345,6 +377,18 @@ public final class ClientTransaction {
             }
             environment.time().pause(RETRY_NANOS);
         }
+    }
+
+    /**
+     * A read point takes a round of heartbeats, and a COMMIT through the log proves the same. So a transaction that is
+     * expected to write begins without one, if this node has just shown that it leads.
+     */
+    private Options withReadPointDecided(Options options, NodeId leader) {
+        boolean willWrite = firstStatement != null && likelyWriters.willWrite(firstStatement);
+        unconfirmedTerm = willWrite ? environment.justConfirmedTerm(leader) : 0;
+        return unconfirmedTerm == 0
+                ? options
+                : new Options(options.concurrent(), options.locking(), options.client(), Purpose.LIKELY_WRITER);
     }
 
     private TransactionReply giveUp(StatementResult failure) {

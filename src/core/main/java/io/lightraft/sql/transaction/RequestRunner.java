@@ -48,6 +48,9 @@ final class RequestRunner {
     private final LeaderServices leader;
     private boolean fresh;
     private volatile boolean concurrent;
+
+    /** See {@link Purpose#LIKELY_WRITER}. */
+    private boolean isLikelyWriter;
     /** Why a deferred transaction can no longer write; null if it may try. */
     private StatementResult.@Nullable Failed stale;
 
@@ -139,6 +142,7 @@ final class RequestRunner {
             throws SQLException, TransactionLost, TransactionEndedException {
         Locking locking = request.options().locking();
         concurrent |= request.options().concurrent() && stale == null;
+        isLikelyWriter = request.options().purpose() == Purpose.LIKELY_WRITER;
         if (locking == Locking.RELEASE) {
             return releaseLock();
         } else if (locking != Locking.AS_NEEDED) {
@@ -205,7 +209,7 @@ final class RequestRunner {
                 return;
             }
         }
-        awaitFreshness(false, deadline);
+        awaitFreshness(isLikelyWriter, deadline);
         if (text.control().isBegin()) {
             statements.answer(StatementResult.NOTHING);
         } else if (isControl(text)) {

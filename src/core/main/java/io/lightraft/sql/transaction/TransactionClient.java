@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,7 @@ public final class TransactionClient implements TransactionEnvironment {
     private final PeerCalls peers;
     private final Executor threads;
     private final TransactionCodec codec = new TransactionCodec();
+    private final LikelyWriters likelyWriters = new LikelyWriters();
 
     /**
      * Creates the client of one node.
@@ -83,7 +85,7 @@ public final class TransactionClient implements TransactionEnvironment {
      * @param client says who uses the session, for operators
      */
     public ClientTransaction open(SessionValues session, Supplier<String> client) {
-        return new ClientTransaction(this, session, client);
+        return new ClientTransaction(this, likelyWriters, session, client);
     }
 
     @Override
@@ -107,6 +109,18 @@ public final class TransactionClient implements TransactionEnvironment {
         return leadership.term() == term && host.equals(leadership.leaderId());
     }
 
+    @Override
+    public long justConfirmedTerm(NodeId host) {
+        long term = replicator.leadership().term();
+        return host.equals(nodeId) && here.wasJustConfirmed(term) ? term : 0;
+    }
+
+    @Override
+    public boolean isLatestTerm(long term, Duration timeout) {
+        return succeeds(replicator.readIndex(timeout), timeout)
+                && replicator.leadership().term() == term;
+    }
+
     /**
      * {@inheritDoc}
      *
@@ -117,7 +131,7 @@ public final class TransactionClient implements TransactionEnvironment {
             NodeId host, TransactionRequest request, Duration timeout, Supplier<@Nullable TransactionReply> otherwise)
             throws IOException {
         // A heavy write gets its own thread, so that its caller can give up if it hangs.
-        if (host.equals(nodeId) && request.options().purpose() == Purpose.INTERACTIVE) {
+        if (host.equals(nodeId) && request.options().purpose() != Purpose.HEAVY_WRITE) {
             return here.handleLocal(nodeId, request);
         }
         Deadline deadline = Deadline.in(timeout);
@@ -166,13 +180,19 @@ public final class TransactionClient implements TransactionEnvironment {
         if (index != 0 && here.appliedIndex() >= index) {
             return;
         }
+        // The entry is committed even if this times out.
+        succeeds(index == 0 ? replicator.readIndex(timeout) : replicator.awaitApplied(index, timeout), timeout);
+    }
+
+    private static boolean succeeds(Future<?> wait, Duration timeout) {
         try {
-            (index == 0 ? replicator.readIndex(timeout) : replicator.awaitApplied(index, timeout))
-                    .get(timeout.toMillis() + 1, TimeUnit.MILLISECONDS);
+            wait.get(timeout.toMillis() + 1, TimeUnit.MILLISECONDS);
+            return true;
         } catch (ExecutionException | TimeoutException e) {
-            // The entry is committed all the same.
+            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -23,6 +23,12 @@ interface TransactionEnvironment {
     /** Whether that node is still the leader in that term, as far as this node knows. */
     boolean leadsStill(NodeId host, long term);
 
+    /** Returns the term in which the host has just committed a group as leader. 0 if it hasn't, or is another node. */
+    long justConfirmedTerm(NodeId host);
+
+    /** Whether a majority confirms in time that no term has begun after this one. */
+    boolean isLatestTerm(long term, Duration timeout);
+
     /**
      * Sends a request to a node and waits for the reply.
      *

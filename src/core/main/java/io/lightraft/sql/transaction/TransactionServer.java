@@ -292,6 +292,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return machine.appliedIndex();
     }
 
+    /** See {@link GroupCommit#wasJustConfirmed}. */
+    boolean wasJustConfirmed(long term) {
+        return services.groups().wasJustConfirmed(term);
+    }
+
     private synchronized ServedTransaction open(NodeId origin, TransactionRequest request, Runnable freeSlot) {
         ServedTransaction known = find(request.transaction());
         if (known != null) {

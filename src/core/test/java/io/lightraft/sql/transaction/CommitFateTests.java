@@ -79,7 +79,8 @@ class CommitFateTests {
             try (CommitWorld world = new CommitWorld(directory.resolve(seconds + "s"))) {
                 Deadline deadline = new Deadline(world.nanoTime() + timeout.toNanos());
                 world.begin(new Branches(0, 0), deadline, false);
-                ClientTransaction transaction = new ClientTransaction(world, SessionValues.NONE, () -> "");
+                ClientTransaction transaction =
+                        new ClientTransaction(world, new LikelyWriters(), SessionValues.NONE, () -> "");
                 transaction.run(List.of(Statement.of("INSERT INTO t VALUES(1)")), true, deadline, timeout);
                 world.commitsFrom(Duration.ofSeconds(seconds));
                 TransactionReply reply = transaction.commit(null, deadline, Duration.ofSeconds(60));
@@ -106,7 +107,7 @@ class CommitFateTests {
 
     private Status commit(CommitWorld world, Branches branches, @Nullable IdempotencyKey key, String way) {
         int row = ++rows;
-        ClientTransaction transaction = new ClientTransaction(world, SessionValues.NONE, () -> "");
+        ClientTransaction transaction = new ClientTransaction(world, new LikelyWriters(), SessionValues.NONE, () -> "");
         Deadline deadline = new Deadline(world.nanoTime() + TIMEOUT.toNanos());
         world.begin(branches, deadline, concurrent);
         if (concurrent) {

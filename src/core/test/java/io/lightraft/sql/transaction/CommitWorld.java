@@ -231,6 +231,16 @@ final class CommitWorld
     }
 
     @Override
+    public long justConfirmedTerm(NodeId host) {
+        return 0;
+    }
+
+    @Override
+    public boolean isLatestTerm(long term, Duration timeout) {
+        throw new AssertionError("every transaction had a read point");
+    }
+
+    @Override
     public boolean leadsStill(NodeId host, long ofTerm) {
         return !cutOff && leader.equals(host) && term == ofTerm;
     }

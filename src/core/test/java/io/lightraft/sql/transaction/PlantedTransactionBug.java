@@ -58,6 +58,11 @@ enum PlantedTransactionBug {
             "leftOut.isEmpty() ? transcript : null",
             "transcript",
             "transaction.PartialReplayTests#theNextStatementSeesTheWritesThatWereLeftOut"),
+    READS_WITHOUT_A_READ_POINT_ARE_NEVER_CONFIRMED(
+            "transaction/TransactionClient.java",
+            "replicator.leadership().term() == term;",
+            "true;",
+            "transaction.LikelyWritersTests#oneThatOnlyReadsFailsIfAnotherNodeMayHaveLedMeanwhile"),
     A_PARKED_TRANSACTION_TAKES_THE_LOCK_WITHOUT_ITS_WRITES(
             "transaction/LiveTransaction.java",
             "known.replay(fresh, -1)",

@@ -48,7 +48,7 @@ class SilentLeadersTests {
 
     private TransactionReply sendWhileLeadersDie(int deaths) {
         Command.Write write = new Command.Write(List.of(Statement.of("DELETE FROM t")), Command.Mode.EACH);
-        return new ClientTransaction(new DyingLeaders(deaths), SessionValues.NONE, () -> "")
+        return new ClientTransaction(new DyingLeaders(deaths), new LikelyWriters(), SessionValues.NONE, () -> "")
                 .runHeavy(write, false, Deadline.in(TIMEOUT), TIMEOUT);
     }
 
@@ -84,6 +84,16 @@ class SilentLeadersTests {
         @Override
         public TransactionTime time() {
             return TransactionTime.SYSTEM;
+        }
+
+        @Override
+        public long justConfirmedTerm(NodeId host) {
+            return 0;
+        }
+
+        @Override
+        public boolean isLatestTerm(long term, Duration timeout) {
+            throw new AssertionError("every transaction had a read point");
         }
 
         @Override

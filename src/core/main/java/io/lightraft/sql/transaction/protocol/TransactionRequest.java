@@ -45,6 +45,11 @@ public record TransactionRequest(
     public enum Purpose {
         /** A client has sent BEGIN. */
         INTERACTIVE,
+        /**
+         * Like {@link #INTERACTIVE}, but its first read needs no read point: its COMMIT will prove that the node led.
+         * Never sent to another node.
+         */
+        LIKELY_WRITER,
         /** It runs one write that can't be a log entry. Its first request has all statements. */
         HEAVY_WRITE
     }
