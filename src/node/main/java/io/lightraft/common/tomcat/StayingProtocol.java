@@ -144,14 +144,25 @@ public final class StayingProtocol extends Http11NioProtocol {
         private final Endpoint endpoint;
         private final ConnectionSelector selector = new ConnectionSelector();
 
+        /** Whether the last thing done was to write. The client has not had time to answer that. */
+        private volatile boolean hasJustWritten;
+
         PlainChannel(SocketBufferHandler buffers, Endpoint endpoint) {
             super(buffers);
             this.endpoint = endpoint;
         }
 
         @Override
+        public int write(ByteBuffer source) throws IOException {
+            hasJustWritten = true;
+            return super.write(source);
+        }
+
+        @Override
         public int read(ByteBuffer target) throws IOException {
-            int count = super.read(target);
+            boolean waitsFirst = hasJustWritten && endpoint.mayStay(); // saves a system call that would find nothing
+            hasJustWritten = false;
+            int count = waitsFirst ? 0 : super.read(target);
             return count == 0 && endpoint.isReadable(sc, selector) ? super.read(target) : count;
         }
 
