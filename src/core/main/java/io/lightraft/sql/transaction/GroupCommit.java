@@ -33,13 +33,16 @@ final class GroupCommit {
      *
      * @param outcome completed with the results of its entry, or with a conflict as its only result. It fails with a
      *     {@link TransactionEndedException}, or as {@link WriteLock#append} does
+     * @param sinceNanos when its COMMIT arrived
+     * @param ranNanos how long it had been open by then
      */
     record Member(
             LiveTransaction live,
             IdempotencyKey key,
             Deadline deadline,
             CompletableFuture<List<StatementResult>> outcome,
-            long sinceNanos) {}
+            long sinceNanos,
+            long ranNanos) {}
 
     /** A majority has stored entries that this node appended at that time, as the leader of that term. */
     private record Confirmation(long term, long nanos) {}
@@ -103,9 +106,10 @@ final class GroupCommit {
 
     /** Returns until when to wait for the lock, or null if no group begins now. */
     private synchronized @Nullable Deadline startGroup() {
+        Member oldest = waiting.peekFirst();
         if (active
-                || waiting.isEmpty()
-                || !pacing.isDue(waiting.size(), waiting.getFirst().sinceNanos, this::requestLock)) {
+                || oldest == null
+                || !pacing.isDue(waiting.size(), oldest.sinceNanos, oldest.ranNanos, this::requestLock)) {
             return null;
         }
         active = true;

@@ -52,10 +52,11 @@ final class Pacing {
      * Whether a round should begin now.
      *
      * @param sinceNanos when the oldest transaction began to wait
+     * @param ranNanos how long it had run before
      * @param askAgain otherwise runs later, on the timer's thread
      */
-    boolean isDue(int waiting, long sinceNanos, Runnable askAgain) {
-        long delay = delayNanos(waiting, System.nanoTime() - sinceNanos);
+    boolean isDue(int waiting, long sinceNanos, long ranNanos, Runnable askAgain) {
+        long delay = delayNanos(waiting, System.nanoTime() - sinceNanos, ranNanos);
         if (delay > 0 && !delayed) {
             delayed = true;
             try {
@@ -74,9 +75,13 @@ final class Pacing {
         return delay == 0;
     }
 
-    /** Returns how much longer to wait. After a round that served one transaction, nobody waits. */
-    long delayNanos(int waiting, long waitedNanos) {
+    /**
+     * Returns how much longer to wait: for a few rounds' time, or a part of the transaction's own. After a round that
+     * served one transaction, nobody waits.
+     */
+    long delayNanos(int waiting, long waitedNanos, long ranNanos) {
         int wanted = Math.min(enough.applyAsInt(lastSize), 2 * lastSize - 1);
-        return waiting >= wanted ? 0 : Math.max(0, Math.min(3 * lastNanos, MAX_DELAY_NANOS) - waitedNanos);
+        long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 2), MAX_DELAY_NANOS);
+        return waiting >= wanted ? 0 : Math.max(0, affordableNanos - waitedNanos);
     }
 }

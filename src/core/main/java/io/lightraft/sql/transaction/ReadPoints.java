@@ -46,7 +46,7 @@ final class ReadPoints {
         int size;
         Deadline deadline;
         synchronized (this) {
-            if (active || waiting == 0 || !pacing.isDue(waiting, sinceNanos, this::startIfDue)) {
+            if (active || waiting == 0 || !pacing.isDue(waiting, sinceNanos, 0, this::startIfDue)) {
                 return;
             }
             active = true;

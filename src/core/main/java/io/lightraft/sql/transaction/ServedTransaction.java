@@ -196,7 +196,7 @@ final class ServedTransaction {
                     : afterFailure(failure);
         });
         if (live.isParked()) {
-            member = new GroupCommit.Member(live, key, deadline, outcome, System.nanoTime());
+            member = new GroupCommit.Member(live, key, deadline, outcome, System.nanoTime(), usedNanos - startNanos);
             leader.groups().add(member);
         } else if (live.isLong()) {
             leader.appenders().execute(() -> append(key, request.work(), outcome));

@@ -14,19 +14,19 @@ class PacingTests {
     @Test
     void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
         open = 256;
-        assertThat(pacing.delayNanos(1, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
         pacing.completed(1, 2 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
     }
 
     @Test
     void underLoadARoundWaitsForAThirdOfTheOpenTransactions() {
         pacing.completed(8, 2 * MILLISECOND);
 
-        assertThat(pacing.delayNanos(9, 0)).isPositive();
-        assertThat(pacing.delayNanos(10, 0)).isZero();
+        assertThat(pacing.delayNanos(9, 0, 0)).isPositive();
+        assertThat(pacing.delayNanos(10, 0, 0)).isZero();
         open = 5;
-        assertThat(pacing.delayNanos(1, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
     }
 
     @Test
@@ -35,8 +35,8 @@ class PacingTests {
         open = 16;
         commits.completed(20, 2 * MILLISECOND);
 
-        assertThat(commits.delayNanos(14, 0)).isPositive();
-        assertThat(commits.delayNanos(15, 0)).isZero();
+        assertThat(commits.delayNanos(14, 0, 0)).isPositive();
+        assertThat(commits.delayNanos(15, 0, 0)).isZero();
     }
 
     @Test
@@ -45,16 +45,26 @@ class PacingTests {
         open = 2;
         commits.completed(2, 2 * MILLISECOND);
 
-        assertThat(commits.delayNanos(1, 0)).isZero();
+        assertThat(commits.delayNanos(1, 0, 0)).isZero();
     }
 
     @Test
     void theWaitIsLimitedByTheTimeThatACommitTakes() {
         pacing.completed(8, 2 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, MILLISECOND)).isEqualTo(5 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 7 * MILLISECOND)).isZero();
+        assertThat(pacing.delayNanos(1, MILLISECOND, 0)).isEqualTo(5 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 7 * MILLISECOND, 0)).isZero();
 
         pacing.completed(8, 5_000 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0)).isEqualTo(30 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 0)).isEqualTo(30 * MILLISECOND);
+    }
+
+    @Test
+    void aLongTransactionMayWaitForHalfOfItsOwnTime() {
+        pacing.completed(8, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isEqualTo(20 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 5_000 * MILLISECOND)).isEqualTo(30 * MILLISECOND);
+
+        pacing.completed(1, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isZero();
     }
 }
