@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -101,9 +102,9 @@ final class BatchApplier {
             }
             if (alone) {
                 DecodedEntry whole = entries.assemble(work);
-                long schemaVersion = schemaVersion(whole);
+                OptionalLong versionBefore = schemaVersion(whole);
                 apply(List.of(whole), results);
-                afterOwnTransaction(whole, schemaVersion);
+                afterOwnTransaction(whole, versionBefore);
             } else {
                 together.add(work);
             }
@@ -153,19 +154,18 @@ final class BatchApplier {
         return command != null && !(command instanceof Command.Part);
     }
 
-    /** Returns the schema's version, or -1 unless it shows all that the entry can change for other connections. */
-    private long schemaVersion(DecodedEntry work) throws SQLException {
+    /** Returns the schema's version, if it shows all that the entry can change for other connections. */
+    private OptionalLong schemaVersion(DecodedEntry work) throws SQLException {
         List<String> verbs = work.heads().stream()
                 .filter(head -> head.changesSchema() || head.isConfiguration())
                 .map(SqlHead::verb)
                 .toList();
         return !verbs.isEmpty() && DEFINITIONS.containsAll(verbs)
-                ? database.writer().number("PRAGMA main.schema_version")
-                : -1;
+                ? OptionalLong.of(database.writer().number("PRAGMA main.schema_version"))
+                : OptionalLong.empty();
     }
 
-    /** @param schemaVersion before the entry */
-    private void afterOwnTransaction(DecodedEntry work, long schemaVersion) throws SQLException {
+    private void afterOwnTransaction(DecodedEntry work, OptionalLong versionBefore) throws SQLException {
         Command command = work.command();
         if (command instanceof Command.HashContent) {
             hashes.hashContent();
@@ -190,11 +190,16 @@ final class BatchApplier {
         if (!engines.equals(EngineChange.recorded(database)) && LoadedDatabase.hasTables(database.writer())) {
             hashes.hashContent(); // the nodes may have computed differently until now
         }
-        // The version stays after TEMP objects, and after CREATE TABLE IF NOT EXISTS for a table that exists.
-        boolean othersSeeNewSchema = changedSchema && (schemaVersion < 0 || schemaVersion != schemaVersion(work));
+        boolean othersSeeNewSchema = changedSchema && !hasKeptVersion(work, versionBefore);
         if (changedCluster || othersSeeNewSchema) {
             gate.nextGeneration(); // every concurrent transaction that has written conflicts
         }
+    }
+
+    /** The version stays after TEMP objects, and after CREATE TABLE IF NOT EXISTS for a table that exists. */
+    private boolean hasKeptVersion(DecodedEntry work, OptionalLong versionBefore) throws SQLException {
+        // The version is a signed counter, and one that has wrapped around is not trusted.
+        return versionBefore.isPresent() && versionBefore.getAsLong() >= 0 && versionBefore.equals(schemaVersion(work));
     }
 
     private void apply(List<DecodedEntry> batch, List<List<StatementResult>> results) throws SQLException {
@@ -223,12 +228,13 @@ final class BatchApplier {
         List<List<StatementResult>> done = new ArrayList<>(batch.size());
         List<AppliedState> states = new ArrayList<>(batch.size());
         AppliedState next = database.state();
-        begin(batch.get(0));
+        begin(first);
         try {
             for (DecodedEntry work : batch) {
                 CommandOutcome outcome = execute(work, next);
                 boolean conflict = outcome != null && outcome.kind() == CommandOutcome.Kind.CONFLICT;
-                if (batch.size() > 1 && (conflict || changedPlanning(work))) {
+                boolean mustRunAlone = batch.size() > 1 && (conflict || changedPlanning(work));
+                if (mustRunAlone) {
                     database.writer().rollback();
                     return new RolledBack();
                 } else if (conflict) {
@@ -250,8 +256,19 @@ final class BatchApplier {
             database.writer().rollback();
             return new RolledBack();
         }
+        Attempt attempt = commit(batch, done);
+        if (attempt instanceof Committed) {
+            database.committed(next);
+            hashes.applied(states);
+        }
+        return attempt;
+    }
+
+    /** Commits a batch that has run. An entry that violates a deferred key, and so runs alone, is refused instead. */
+    private Attempt commit(List<DecodedEntry> batch, List<List<StatementResult>> done) throws SQLException {
         try {
             database.writer().commit();
+            return new Committed(done);
         } catch (SQLException e) {
             List<StatementResult> results = done.get(0);
             if (batch.size() > 1 || results == null || !SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT)) {
@@ -261,9 +278,6 @@ final class BatchApplier {
             batch.get(0).refuse(Collections.nCopies(results.size(), SqlErrors.failed(e)));
             return new RolledBack();
         }
-        database.committed(next);
-        hashes.applied(states);
-        return new Committed(done);
     }
 
     private @Nullable CommandOutcome execute(DecodedEntry work, AppliedState from)
@@ -291,9 +305,9 @@ final class BatchApplier {
         List<StatementResult> done = List.of(StatementResult.NOTHING);
         AppliedState before = database.state();
         AppliedState next = entries.after(before, work, CommandOutcome.of(done, before));
-        StatementResult.Failed refusal = new LoadedDatabase(
-                        database, load, EntryRunner.forFeed(work, next.logClockMillis()))
-                .replacePresent(next, work.parts() == null ? null : work.parts().command());
+        LoadedDatabase loaded = new LoadedDatabase(database, load, EntryRunner.forFeed(work, next.logClockMillis()));
+        StatementResult.Failed refusal = loaded.replacePresent(
+                next, work.parts() == null ? null : work.parts().command());
         if (refusal != null) {
             work.refuse(List.of(refusal));
             return new RolledBack();
@@ -319,6 +333,8 @@ final class BatchApplier {
                     if (waiter == null || !mayPass) {
                         throw e;
                     }
+                    database.writer().rollback();
+                    database.readSchemaAnew(); // a rolled back ANALYZE leaves its statistics in the connection
                     String impediment = impediment(locked);
                     long written = locked ? 0 : WriteAheadLog.discardRolledBack(database.writer());
                     if (written > 0 && batch.size() > 1) {
@@ -345,14 +361,9 @@ final class BatchApplier {
         return work.command() instanceof Command.Write && writtenBytes > MAX_AMPLIFICATION * size;
     }
 
-    /** Rolls back the transaction, and returns a message that says what is blocking it. */
-    private String impediment(boolean locked) throws SQLException {
-        database.writer().rollback();
-        database.readSchemaAnew(); // a rolled back ANALYZE leaves its statistics in the connection
-        String entries = " entries from index " + (database.state().index() + 1);
-        return (locked
-                        ? "another program holds a lock on the database: can't apply" + entries + " to "
-                        : "disk full: can't apply" + entries + " to ")
-                + database.file();
+    private String impediment(boolean locked) {
+        String cause = locked ? "another program holds a lock on the database" : "disk full";
+        long nextIndex = database.state().index() + 1;
+        return cause + ": can't apply entries from index " + nextIndex + " to " + database.file();
     }
 }

@@ -4,6 +4,7 @@ import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.node.api.state.UnappliableEntryException;
+import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
@@ -148,7 +149,7 @@ final class EntryRunner {
         database.executor().feed().beginEntry(forFeed(work, clockMillis));
         List<StatementResult> first = key == null ? null : database.keys().find(key, clockMillis);
         if (first != null) {
-            return CommandOutcome.of(forEach(command, first), from);
+            return CommandOutcome.of(repeatedResults(command, first), from);
         }
         Optional<List<StatementResult>> refusal = work.refusal();
         CommandOutcome outcome = refusal.isEmpty()
@@ -177,13 +178,14 @@ final class EntryRunner {
     }
 
     /** Returns the remembered results of a command. If they were too long to keep, says so once for each statement. */
-    private static List<StatementResult> forEach(Command command, List<StatementResult> first) {
-        return first.size() == 1
-                        && command instanceof Command.Write write
-                        && first.get(0) instanceof StatementResult.Failed failed
-                        && failed.code() == SqlErrors.RESULT_NOT_KEPT
-                ? Collections.nCopies(write.statements().size(), failed)
-                : first;
+    private static List<StatementResult> repeatedResults(Command command, List<StatementResult> first) {
+        boolean wereNotKept = first.size() == 1
+                && first.get(0) instanceof StatementResult.Failed failed
+                && failed.code() == SqlErrors.RESULT_NOT_KEPT;
+        if (wereNotKept && command instanceof Command.Write write) {
+            return Collections.nCopies(write.statements().size(), first.get(0));
+        }
+        return first;
     }
 
     private CommandOutcome runCommand(
@@ -193,22 +195,13 @@ final class EntryRunner {
         if (command instanceof Command.Write write) {
             return runWrite(work, write, header, from);
         } else if (command instanceof Command.Transaction transaction) {
-            try {
-                return Replay.replay(database.executor(), transaction, work.isQuick(), from, work.lost());
-            } catch (Inconclusive e) {
-                work.makeFresh();
-                throw e;
-            }
+            return replay(work, transaction, from);
         } else if (command instanceof Command.FailedWrite failed) {
             return CommandOutcome.of(failed.results(), from);
         } else if (command instanceof Command.Import rows) {
             return new ImportRunner(database, work, header).run(rows, from);
         } else if (command instanceof Command.HashContent) {
-            List<List<@Nullable Object>> index = List.of(List.of(work.entry().index()));
-            return CommandOutcome.of(
-                    List.of(new StatementResult.Rows(
-                            List.of(new Column("index", null)), index, 0, from.lastInsertRowid())),
-                    from);
+            return CommandOutcome.of(List.of(indexAsRow(work, from)), from);
         } else if (command instanceof Command.Part part) {
             CommandParts.add(writer, part, clockMillis);
         } else if (command instanceof Command.ChangeSettings settings) {
@@ -216,11 +209,7 @@ final class EntryRunner {
         } else if (command instanceof Command.Register register) {
             InternalTables.register(writer, register.name(), register.value());
         } else if (command instanceof Command.RaiseRules raise) {
-            if (LineageTable.isIncomplete(database.lineage())) {
-                InternalTables.downgradeForNewCluster(writer, raise.version());
-            }
-            InternalTables.raise(writer, raise.version());
-            EngineChange.apply(database, raise.version(), raise.engines(), header);
+            raiseRules(raise, header);
         } else if (command instanceof Command.Assembled whole) {
             CommandParts.giveUp(writer, whole);
             return CommandOutcome.of(List.of(PARTS_MISSING), from);
@@ -228,6 +217,29 @@ final class EntryRunner {
             throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
         return CommandOutcome.of(List.of(), from);
+    }
+
+    private static StatementResult indexAsRow(DecodedEntry work, AppliedState from) {
+        List<List<@Nullable Object>> rows = List.of(List.of(work.entry().index()));
+        return new StatementResult.Rows(List.of(new Column("index", null)), rows, 0, from.lastInsertRowid());
+    }
+
+    private void raiseRules(Command.RaiseRules raise, EntryHeader header) throws SQLException {
+        if (LineageTable.isIncomplete(database.lineage())) {
+            InternalTables.downgradeForNewCluster(database.writer(), raise.version());
+        }
+        InternalTables.raise(database.writer(), raise.version());
+        EngineChange.apply(database, raise.version(), raise.engines(), header);
+    }
+
+    private CommandOutcome replay(DecodedEntry work, Command.Transaction transaction, AppliedState from)
+            throws TransactionLost, SQLException {
+        try {
+            return Replay.replay(database.executor(), transaction, work.isQuick(), from, work.lost());
+        } catch (Inconclusive e) {
+            work.makeFresh();
+            throw e;
+        }
     }
 
     private CommandOutcome runWrite(DecodedEntry work, Command.Write write, EntryHeader header, AppliedState from)
@@ -259,23 +271,32 @@ final class EntryRunner {
         }
         EntryHeader header = entry.header();
         CommandOutcome after = outcome != null ? outcome : CommandOutcome.of(List.of(), before);
-        boolean ran =
-                work.command() instanceof Command.Transaction && new Rules(database.rulesVersion()).allowGroupCommit()
-                        ? after.ran()
-                        : !after.results().isEmpty();
-        long hash = database.executor().feed().foldInto(before.runningHash(), entry.index());
+        ConfState conf = entry.confState() != null ? entry.confState() : before.confState();
+        long clockMillis = before.logClockMillis();
+        if (header != null && outcome != null) {
+            clockMillis = database.keys().advance(clockMillis, header.clockMillis());
+        }
+        long lastSqlIndex = countsAsSql(work, after) ? entry.index() : before.lastSqlIndex();
+        long hash = before.runningHash();
+        if (outcome != null || database.skips(entry.index())) {
+            long withChanges = database.executor().feed().foldInto(hash, entry.index());
+            hash = RunningHash.fold(withChanges, entry.index(), after.results());
+        }
         return new AppliedState(
                 entry.index(),
                 entry.term(),
-                entry.confState() != null ? entry.confState() : before.confState(),
-                header == null || outcome == null
-                        ? before.logClockMillis()
-                        : database.keys().advance(before.logClockMillis(), header.clockMillis()),
+                conf,
+                clockMillis,
                 after.lastInsertRowid(),
                 after.rowsAffected(),
-                ran ? entry.index() : before.lastSqlIndex(),
-                outcome == null && !database.skips(entry.index())
-                        ? before.runningHash()
-                        : RunningHash.fold(hash, entry.index(), after.results()));
+                lastSqlIndex,
+                hash);
+    }
+
+    /** Whether an entry becomes the one on which later transactions must be based. */
+    private boolean countsAsSql(DecodedEntry work, CommandOutcome after) {
+        boolean mayBeInGroup =
+                work.command() instanceof Command.Transaction && new Rules(database.rulesVersion()).allowGroupCommit();
+        return mayBeInGroup ? after.ran() : !after.results().isEmpty();
     }
 }

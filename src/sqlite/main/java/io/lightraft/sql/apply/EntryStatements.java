@@ -89,15 +89,19 @@ public final class EntryStatements {
         if (results.contains(StatementRunner.TOO_HEAVY)) {
             return Outcome.TOO_HEAVY;
         }
-        boolean rolledBack = command instanceof Command.Transaction
-                ? results.contains(Replay.CONFLICT)
-                        || results.stream().allMatch(StatementResult.Failed.class::isInstance)
-                : results.stream().anyMatch(StatementResult.Failed.class::isInstance)
-                        && !(command instanceof Command.Write write && write.mode() != Command.Mode.ATOMIC);
-        if (rolledBack) {
+        if (isRolledBack(command, results)) {
             return Outcome.ROLLED_BACK;
         }
         return command instanceof Command.Load ? Outcome.LOADED : Outcome.APPLIED;
+    }
+
+    private static boolean isRolledBack(@Nullable Command command, List<StatementResult> results) {
+        if (command instanceof Command.Transaction) {
+            return results.contains(Replay.CONFLICT)
+                    || results.stream().allMatch(StatementResult.Failed.class::isInstance);
+        }
+        boolean keepsOtherStatements = command instanceof Command.Write write && write.mode() != Command.Mode.ATOMIC;
+        return !keepsOtherStatements && results.stream().anyMatch(StatementResult.Failed.class::isInstance);
     }
 
     /** Commits only the first statements of an entry. */

@@ -116,7 +116,7 @@ final class OpenDatabase {
         return limits;
     }
 
-    /** See {@link InternalTables#lineage}. */
+    /** See {@link LineageTable#latest}. */
     String lineage() {
         return lineage;
     }

@@ -40,6 +40,19 @@ public final class RefusedStatements {
     /** The hashes of the refused values, by the hash of the statement's text and then by the index of its entry. */
     private final Map<String, Map<Long, Set<String>>> byHash = new HashMap<>();
 
+    /** An entry of the registry, whose value is the hashes of the refused values, a space, and the statement's text. */
+    private record Stored(long index, String textHash, String valueHashes, String shownText) {
+        static Stored parse(String name, String value) {
+            int slash = name.lastIndexOf('/');
+            int space = value.indexOf(' ');
+            return new Stored(
+                    Long.parseLong(name.substring(PREFIX.length(), slash)),
+                    name.substring(slash + 1),
+                    value.substring(0, space),
+                    value.substring(space + 1));
+        }
+    }
+
     private RefusedStatements() {}
 
     /** Whether a name in the registry stands for a refused statement. */
@@ -51,12 +64,10 @@ public final class RefusedStatements {
         RefusedStatements refused = new RefusedStatements();
         InternalTables.registry(writer.jdbc()).forEach((name, value) -> {
             if (isRefusal(name)) {
-                String[] parts = name.split("/");
+                Stored stored = Stored.parse(name, value);
                 refused.byHash
-                        .computeIfAbsent(parts[2], hash -> new TreeMap<>())
-                        .put(
-                                Long.parseLong(parts[1]),
-                                Set.of(value.substring(0, value.indexOf(' ')).split(",")));
+                        .computeIfAbsent(stored.textHash, hash -> new TreeMap<>())
+                        .put(stored.index, Set.of(stored.valueHashes.split(",")));
             }
         });
         return refused;
@@ -122,8 +133,8 @@ public final class RefusedStatements {
         Map<Long, Map<String, String>> refused = new TreeMap<>();
         registry.forEach((name, value) -> {
             if (isRefusal(name)) {
-                refused.computeIfAbsent(Long.parseLong(name.split("/")[1]), index -> new TreeMap<>())
-                        .put(name, value.substring(value.indexOf(' ') + 1));
+                Stored stored = Stored.parse(name, value);
+                refused.computeIfAbsent(stored.index, index -> new TreeMap<>()).put(name, stored.shownText);
             }
         });
         return refused;

@@ -70,6 +70,7 @@ final class StatementRunner implements AutoCloseable {
     private boolean mayHavePickedRowid;
 
     private boolean isTransaction;
+    private boolean isReading;
     private boolean usesCache;
     /** Whether a statement since {@link #begin} came from the cache. */
     private boolean hasReused;
@@ -156,6 +157,7 @@ final class StatementRunner implements AutoCloseable {
         }
         long returnable = returnableBytes;
         returnableBytes = limits.maxReturnedBytes();
+        isReading = true;
         ofNode.reading(true);
         try {
             StatementResult result = execute(recorded.statement(), text, READ, recorded.moment(), 0);
@@ -168,6 +170,7 @@ final class StatementRunner implements AutoCloseable {
             }
             return SqlErrors.failed(e);
         } finally {
+            isReading = false;
             if (guarded) {
                 writer.execute("PRAGMA query_only = 0");
             }
@@ -297,20 +300,12 @@ final class StatementRunner implements AutoCloseable {
     private StatementResult runWithTextLimits(Statement statement, CachedStatement text, SqlHead head)
             throws SQLException {
         StatementFacts facts = StatementFacts.of(text);
-        boolean limited = false;
         boolean hasPatches = !isTransaction && rules.limitAmplification() && facts.hasPatches(patches);
         if (hasPatches && !patches.isLimitSafe()) {
             return TOO_HEAVY;
         }
         boolean hasSlowCalls = facts.hasSlowCalls(texts);
-        if (hasSlowCalls && !mayLimitLengths()) {
-            texts.replaceFunctions(); // hitting the length limit would end the transaction, or damage an index
-        } else if (hasSlowCalls) {
-            if (texts.hasReplacedFunctions()) {
-                writer.markForReopen(); // so that the next connection has the fast built-in functions again
-            }
-            limited = texts.limit(statement.sql());
-        }
+        boolean limited = hasSlowCalls && limitOrReplaceSlowCalls(statement);
         if (hasPatches) {
             patches.limit(statement.sql());
         }
@@ -334,15 +329,27 @@ final class StatementRunner implements AutoCloseable {
         }
         texts.allowLongPatterns(statement, false);
         writer.markForReopen();
-        if (head != READ) {
+        if (!isReading) {
             counts.restore(rowid, affected);
             counts.runSavepointStatement(EntrySavepoint.ROLLBACK_TO);
         }
         return run(statement, text, head, false);
     }
 
-    private boolean mayLimitLengths() throws SQLException {
-        return !isTransaction && (!rules.protectFullTextBlocks() || texts.isLimitSafe());
+    /** Lowers the length limit if that is safe, and otherwise replaces the functions. Returns whether it was lowered. */
+    private boolean limitOrReplaceSlowCalls(Statement statement) throws SQLException {
+        if (isTransaction || mayDamageFullText()) {
+            texts.replaceFunctions(); // hitting the length limit would end the transaction, or damage an index
+            return false;
+        }
+        if (texts.hasReplacedFunctions()) {
+            writer.markForReopen(); // so that the next connection has the fast built-in functions again
+        }
+        return texts.limit(statement.sql());
+    }
+
+    private boolean mayDamageFullText() throws SQLException {
+        return rules.protectFullTextBlocks() && !texts.isLimitSafe();
     }
 
     private void unlimit() throws SQLException {
@@ -362,7 +369,7 @@ final class StatementRunner implements AutoCloseable {
         if (!usesCache || changedSchema || writer.needsReopen()) {
             return false;
         }
-        return head == READ ? StatementFacts.of(text).isPlainQuery(writer.connection()) : head.countsRows();
+        return isReading ? StatementFacts.of(text).isPlainQuery(writer.connection()) : head.countsRows();
     }
 
     private StatementResult run(Statement statement, CachedStatement text, SqlHead head, boolean cached)
@@ -412,7 +419,7 @@ final class StatementRunner implements AutoCloseable {
                             + " bytes (returnedBytes); ask for less of them at once");
         }
         budget.count(false);
-        if (head != READ) {
+        if (!isReading) {
             counts.succeeded(head.countsRows());
         }
         StatementResult.Changed changed = new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
