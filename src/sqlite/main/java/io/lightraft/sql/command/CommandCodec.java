@@ -54,6 +54,9 @@ public final class CommandCodec {
     private static final byte FAILED_WRITE = 9;
     private static final byte IMPORT = 20;
 
+    /** The first format version. It has only writes, and no byte for the kind. */
+    private static final int FORMAT_1 = 1;
+
     /** The format version of the other commands that format 1 can't express. */
     private static final int FORMAT_2 = 2;
 
@@ -67,6 +70,8 @@ public final class CommandCodec {
     private static final int FORMAT_6 = 6;
 
     private static final int SHA256_BYTES = 32;
+
+    /** The format, the kind and the replace flag of a load, followed by the file's length and hash. */
     private static final int BYTES_BEFORE_FILE = 3 + Long.BYTES + SHA256_BYTES;
 
     private CommandCodec() {}
@@ -94,79 +99,85 @@ public final class CommandCodec {
         if (command instanceof Command.HashContent) {
             write(out, new Command.Write(List.of(Statement.of(HASH_CONTENT)), Mode.EACH));
         } else if (command instanceof Command.Write write) {
-            boolean old = write.mode() != Mode.UNTIL_FAILURE && write.session().settings() == null;
-            out.writeByte(old ? 1 : FORMAT_2);
-            if (!old) {
-                out.writeByte(WRITE);
-            }
-            writeSession(out, write.mode(), write.session(), write.key());
-            ValueCodec.writeVarint(out, write.statements().size());
-            for (Statement statement : write.statements()) {
-                write(out, statement);
-            }
+            writeStatements(out, write);
         } else if (command instanceof Command.Transaction transaction) {
             writeHead(out, transaction);
             for (RecordedStatement recorded : transaction.statements()) {
                 write(out, recorded);
             }
         } else if (command instanceof Command.Load load) {
-            out.writeByte(FORMAT_3);
-            out.writeByte(LOAD);
+            writeKind(out, FORMAT_3, LOAD);
             out.writeBoolean(load.replace());
             out.writeLong(load.bytes());
             out.write(load.sha256());
         } else if (command instanceof Command.Import rows) {
-            out.writeByte(FORMAT_5);
-            out.writeByte(IMPORT);
+            writeKind(out, FORMAT_5, IMPORT);
             ImportCodec.writeHead(out, rows);
         } else if (command instanceof Command.Register register) {
-            out.writeByte(FORMAT_3);
-            out.writeByte(REGISTER);
+            writeKind(out, FORMAT_3, REGISTER);
             ValueCodec.writeText(out, register.name());
             ValueCodec.writeValue(out, register.value());
         } else if (command instanceof Command.FailedWrite failed) {
-            out.writeByte(FORMAT_6);
-            out.writeByte(FAILED_WRITE);
+            writeKind(out, FORMAT_6, FAILED_WRITE);
             ValueCodec.writeText(out, failed.key().text());
             ValueCodec.writeText(out, failed.key().requestHash());
             ValueCodec.writeBytes(out, ResultCodec.encode(failed.results()));
         } else if (command instanceof Command.Part part) {
-            out.writeByte(FORMAT_2);
-            out.writeByte(PART);
+            writeKind(out, FORMAT_2, PART);
             write(out, part.command());
             ValueCodec.writeVarint(out, part.number());
             ValueCodec.writeBytes(out, part.bytes());
         } else if (command instanceof Command.Assembled assembled) {
-            out.writeByte(FORMAT_2);
-            out.writeByte(ASSEMBLED);
+            writeKind(out, FORMAT_2, ASSEMBLED);
             write(out, assembled.command());
             ValueCodec.writeVarint(out, assembled.parts());
         } else if (command instanceof Command.ChangeSettings settings) {
-            out.writeByte(FORMAT_2);
-            out.writeByte(CHANGE_SETTINGS);
+            writeKind(out, FORMAT_2, CHANGE_SETTINGS);
             ValueCodec.writeVarint(out, settings.changes().size());
             for (Map.Entry<String, Long> change : settings.changes().entrySet()) {
                 ValueCodec.writeText(out, change.getKey());
                 out.writeLong(change.getValue());
             }
-        } else if (command instanceof Command.RaiseRules raise
-                && !raise.engines().isEmpty()) {
-            out.writeByte(FORMAT_5);
-            out.writeByte(RAISE_RULES_WITH_ENGINES);
-            ValueCodec.writeVarint(out, raise.version());
-            ValueCodec.writeText(out, raise.engines());
         } else if (command instanceof Command.RaiseRules raise) {
-            out.writeByte(FORMAT_2);
-            out.writeByte(RAISE_RULES);
-            ValueCodec.writeVarint(out, raise.version());
+            writeRules(out, raise);
         } else {
             throw new IllegalStateException("can't encode a command of " + command.getClass());
         }
     }
 
+    private static void writeKind(DataOutputStream out, int format, byte kind) throws IOException {
+        out.writeByte(format);
+        out.writeByte(kind);
+    }
+
+    private static void writeStatements(DataOutputStream out, Command.Write write) throws IOException {
+        boolean fitsFormat1 =
+                write.mode() != Mode.UNTIL_FAILURE && write.session().settings() == null;
+        if (fitsFormat1) {
+            out.writeByte(FORMAT_1);
+        } else {
+            writeKind(out, FORMAT_2, WRITE);
+        }
+        writeSession(out, write.mode(), write.session(), write.key());
+        ValueCodec.writeVarint(out, write.statements().size());
+        for (Statement statement : write.statements()) {
+            write(out, statement);
+        }
+    }
+
+    private static void writeRules(DataOutputStream out, Command.RaiseRules raise) throws IOException {
+        if (raise.engines().isEmpty()) {
+            writeKind(out, FORMAT_2, RAISE_RULES);
+            ValueCodec.writeVarint(out, raise.version());
+        } else {
+            writeKind(out, FORMAT_5, RAISE_RULES_WITH_ENGINES);
+            ValueCodec.writeVarint(out, raise.version());
+            ValueCodec.writeText(out, raise.engines());
+        }
+    }
+
     private static void writeHead(DataOutputStream out, Command.Transaction transaction) throws IOException {
-        out.writeByte(TRANSACTION_FORMAT);
-        out.writeByte(TRANSACTION);
+        writeKind(out, TRANSACTION_FORMAT, TRANSACTION);
         writeSession(out, Mode.EACH, transaction.session(), transaction.key());
         out.writeLong(transaction.base());
         out.writeLong(transaction.digest());
@@ -207,10 +218,10 @@ public final class CommandCodec {
             case EACH -> 0;
         };
         out.writeByte(modeFlag
-                | (rowid != null ? HAS_ROWID : 0)
-                | (key != null ? HAS_KEY : 0)
-                | (session.changes() != 0 ? HAS_CHANGES : 0)
-                | (settings != null ? HAS_SETTINGS : 0));
+                | flagIf(rowid != null, HAS_ROWID)
+                | flagIf(key != null, HAS_KEY)
+                | flagIf(session.changes() != 0, HAS_CHANGES)
+                | flagIf(settings != null, HAS_SETTINGS));
         if (rowid != null) {
             out.writeLong(rowid);
         }
@@ -224,6 +235,10 @@ public final class CommandCodec {
             ValueCodec.writeText(out, key.text());
             ValueCodec.writeText(out, key.requestHash());
         }
+    }
+
+    private static int flagIf(boolean condition, int flag) {
+        return condition ? flag : 0;
     }
 
     /**
@@ -246,12 +261,12 @@ public final class CommandCodec {
         return ValueCodec.reading(() -> {
             DataInputStream in = new DataInputStream(source.get());
             int version = in.readByte();
-            if (version < 1 || version > Rules.NEWEST.version()) {
+            if (version < FORMAT_1 || version > Rules.NEWEST.version()) {
                 throw new IllegalArgumentException(
                         "command format version " + version + " is not supported by this release (it supports up to "
                                 + Rules.NEWEST.version() + "); start a newer release");
             }
-            byte kind = version == 1 ? WRITE : in.readByte();
+            byte kind = version == FORMAT_1 ? WRITE : in.readByte();
             Command command = read(in, kind, source);
             boolean whole = !(command instanceof Command.Transaction || kind == LOAD || kind == IMPORT);
             if (whole && in.read() >= 0) {
@@ -371,8 +386,8 @@ public final class CommandCodec {
         int count = ValueCodec.reading(() -> {
             in.readShort(); // version and kind
             readHead(in);
-            in.readLong();
-            in.readLong();
+            in.readLong(); // base
+            in.readLong(); // digest
             return ValueCodec.readCount(in);
         });
         return ValueCodec.iterate(count, () -> readRecorded(in));
