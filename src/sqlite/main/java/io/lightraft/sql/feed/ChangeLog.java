@@ -27,6 +27,9 @@ final class ChangeLog {
     /** A full feed is trimmed by this fraction more than needed, so that not every write has to trim. */
     private static final int SLACK_DIVISOR = 64;
 
+    /** One transaction may take this fraction of the feed's size. */
+    private static final int TRANSACTION_DIVISOR = 4;
+
     private static final String APPEND = "INSERT INTO main._lightraft_changes VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String STATE = """
             SELECT coalesce(c.number, trimmed_number), coalesce(c.total_bytes, trimmed_bytes),
@@ -100,7 +103,7 @@ final class ChangeLog {
 
     /** Whether the transaction is so large that it would push too much else out of the feed. */
     boolean isTransactionOversized() {
-        return totalBytes - bytesBeforeTransaction > writer.limits().changeBytes() / 4;
+        return totalBytes - bytesBeforeTransaction > writer.limits().changeBytes() / TRANSACTION_DIVISOR;
     }
 
     void undoTransaction() throws SQLException {
@@ -138,8 +141,8 @@ final class ChangeLog {
     private long id(Change.Layout layout) throws SQLException {
         Long id = layouts.get(layout);
         if (id == null) {
-            Object[] names = {layout.table(), RowCodec.encodeNames(layout.key()), RowCodec.encodeNames(layout.columns())
-            };
+            byte[] key = RowCodec.encodeNames(layout.key());
+            Object[] names = {layout.table(), key, RowCodec.encodeNames(layout.columns())};
             String find = "SELECT id FROM main._lightraft_layouts WHERE (name, key_names, column_names) = (?, ?, ?)";
             if (statements.run(find, names) == null) {
                 statements.run("INSERT INTO main._lightraft_layouts VALUES(NULL, ?, ?, ?)", names);
@@ -171,6 +174,24 @@ final class ChangeLog {
             return;
         }
         long keptBytes = full ? maxBytes - maxBytes / SLACK_DIVISOR : maxBytes;
+        int seed = passOldest(keptBytes, expiredBefore, addedBytes);
+        if (rules.trackTrimmedTables()) {
+            statements.run(NOTE_TRIMMED, trimmedNumber);
+        }
+        statements.run("DELETE FROM main._lightraft_changes WHERE number <= ?", trimmedNumber);
+        statements.run(
+                "UPDATE main._lightraft_feed SET trimmed_number = ?, trimmed_seed = ?, trimmed_bytes = ?",
+                trimmedNumber,
+                seed,
+                trimmedBytes);
+    }
+
+    /**
+     * Counts the oldest changes as trimmed while they are due, up to one entry's share.
+     *
+     * @return the seed of the last of them
+     */
+    private int passOldest(long keptBytes, long expiredBefore, long addedBytes) throws SQLException {
         long lastNumber = trimmedNumber + TRIMMED_PER_ENTRY;
         long lastBytes = trimmedBytes + addedBytes;
         int seed = 0;
@@ -189,15 +210,7 @@ final class ChangeLog {
                 trimmedBytes = change.getLong(4);
             }
         }
-        if (rules.trackTrimmedTables()) {
-            statements.run(NOTE_TRIMMED, trimmedNumber);
-        }
-        statements.run("DELETE FROM main._lightraft_changes WHERE number <= ?", trimmedNumber);
-        statements.run(
-                "UPDATE main._lightraft_feed SET trimmed_number = ?, trimmed_seed = ?, trimmed_bytes = ?",
-                trimmedNumber,
-                seed,
-                trimmedBytes);
+        return seed;
     }
 
     private boolean isExpired(long number, long logMillis, long expiredBefore) throws SQLException {

@@ -92,23 +92,44 @@ final class WatchedTable {
         columns = definition.columns();
         List<TableColumn> keyColumns = definition.keyColumns();
         List<String> key = keyColumns.stream().map(TableColumn::name).toList();
-        List<String> stored = columns.stream()
-                .filter(column -> column.kind() != TableColumn.Kind.VIRTUAL)
-                .map(TableColumn::name)
-                .toList();
+        List<String> stored = storedNames(columns);
         UniqueIndex primary = definition.primaryIndex();
         String rowid = definition.rowidNames().stream().findFirst().orElse(null);
         keyHasDefault = primary != null && keyColumns.stream().anyMatch(column -> column.nullReplacement() != null);
         boolean hidesRowid = definition.hasRowid() && rowid == null;
         resetsOnly = hidesRowid || String.join("", columnNames()).length() > MAX_NAMES_CHARS;
         keyLayout = new Change.Layout(name, key, stored);
-        rowidLayout = rowid == null
-                ? keyLayout
-                : new Change.Layout(
-                        name,
-                        List.of(rowid),
-                        Stream.concat(Stream.of(rowid), stored.stream()).toList());
+        rowidLayout = rowid == null ? keyLayout : layoutByRowid(name, rowid, stored);
 
+        addIdentity(rowid, key, stored);
+        from = " FROM main." + Token.quoted(name);
+        selectAll = stored.stream()
+                .map(Token::quoted)
+                .collect(Collectors.joining(", ", "SELECT " + identity.get(0) + ", ", from));
+        String hasRowid = " WHERE " + identity.get(0) + " = " + RawStatements.parameter(0);
+        selectByRowid = selectAll + hasRowid;
+        selectByKey = primary == null ? selectByRowid : selectAll + where(primary, this::keyParameter);
+        if (rowid != null) {
+            conflicts.add(new ConflictQuery("SELECT " + String.join(", ", identity) + from + hasRowid, List.of(0)));
+        }
+        ConflictOrder.sorted(definition.uniqueIndexes()).forEach(index -> conflicts.add(conflictQuery(index)));
+        indexesComputeWithRowid = rules.findAllReplacedRows() && rowid != null && computesWith(rowid, definition);
+    }
+
+    private static List<String> storedNames(List<TableColumn> columns) {
+        return columns.stream()
+                .filter(column -> column.kind() != TableColumn.Kind.VIRTUAL)
+                .map(TableColumn::name)
+                .toList();
+    }
+
+    private static Change.Layout layoutByRowid(String table, String rowid, List<String> stored) {
+        List<String> row = Stream.concat(Stream.of(rowid), stored.stream()).toList();
+        return new Change.Layout(table, List.of(rowid), row);
+    }
+
+    /** Notes the columns of an identity, and where a row has them. Triggers always report those. */
+    private void addIdentity(@Nullable String rowid, List<String> key, List<String> stored) {
         identity.add(rowid == null ? "NULL" : Token.quoted(rowid));
         identityInRow.add(0);
         for (String column : key) {
@@ -116,20 +137,11 @@ final class WatchedTable {
             identityInRow.add(1 + stored.indexOf(column));
         }
         reported.addAll(identity);
-        from = " FROM main." + Token.quoted(name);
-        selectAll = stored.stream()
-                .map(Token::quoted)
-                .collect(Collectors.joining(", ", "SELECT " + identity.get(0) + ", ", from));
-        String hasRowid = " WHERE " + identity.get(0) + " = " + RawStatements.parameter(0);
-        selectByRowid = selectAll + hasRowid;
-        selectByKey = primary == null
-                ? selectByRowid
-                : selectAll + where(primary, term -> RawStatements.parameter(identity.lastIndexOf(term.sql()) - 1));
-        if (rowid != null) {
-            conflicts.add(new ConflictQuery("SELECT " + String.join(", ", identity) + from + hasRowid, List.of(0)));
-        }
-        ConflictOrder.sorted(definition.uniqueIndexes()).forEach(index -> conflicts.add(conflictQuery(index)));
-        indexesComputeWithRowid = rules.findAllReplacedRows() && rowid != null && computesWith(rowid, definition);
+    }
+
+    /** Returns the parameter for a column of the primary key. The key follows the rowid in an identity. */
+    private String keyParameter(Term term) {
+        return RawStatements.parameter(identity.lastIndexOf(term.sql()) - 1);
     }
 
     /** Whether a unique index has an expression or a generated column whose value may depend on a column. */
@@ -217,7 +229,8 @@ final class WatchedTable {
             if (!reported.contains(Token.quoted(needed.name()))) {
                 reported.add(Token.quoted(needed.name()));
             }
-            if (needed.nullReplacement() != null && (column.generated() || constant(needed) == null)) {
+            boolean hasKnownDefault = !column.generated() && constant(needed) != null;
+            if (needed.nullReplacement() != null && !hasKnownDefault) {
                 unpredictable.add(reported.indexOf(Token.quoted(needed.name())));
             }
         }
