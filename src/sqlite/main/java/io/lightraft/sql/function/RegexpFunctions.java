@@ -24,7 +24,7 @@ final class RegexpFunctions {
 
     /** A group by its number or name, as Go and PCRE2 write it, or as Python does. */
     private static final java.util.regex.Pattern ENCLOSED_GROUP =
-            java.util.regex.Pattern.compile("\\$\\{(\\w++)}|\\\\g<(\\w++)>");
+            java.util.regex.Pattern.compile("\\$\\{(?<braced>\\w++)}|\\\\g<(?<angled>\\w++)>");
 
     private interface Body {
         @Nullable
@@ -48,6 +48,7 @@ final class RegexpFunctions {
         functions.define("regexp_replace", 3, 1, (matcher, text, in) -> functions.replace(matcher, text, text(in, 2)));
     }
 
+    /** @param patternIndex which of the first two arguments is the pattern; the other is the text */
     private void define(String name, int arguments, int patternIndex, Body body) throws SQLException {
         OverridingFunction.define(connection, name, arguments, OverridingFunction.DETERMINISTIC, in -> {
             String pattern = text(in, patternIndex);
@@ -113,28 +114,39 @@ final class RegexpFunctions {
     private int expand(String replacement, int at, Matcher matcher, StringBuilder result) throws SQLException {
         char c = replacement.charAt(at);
         char next = at + 1 < replacement.length() ? replacement.charAt(at + 1) : ' ';
-        if ((c == '$' || c == '\\') && next >= '0' && next <= '9') {
-            if (next - '0' > matcher.groupCount()) {
+        boolean isSign = c == '$' || c == '\\';
+        if (isSign && next >= '0' && next <= '9') {
+            int number = next - '0';
+            if (number > matcher.groupCount()) {
                 throw noGroup(String.valueOf(next), c);
             }
-            String group = matcher.group(next - '0');
-            result.append(group == null ? "" : group);
+            appendGroup(matcher, number, result);
             return at + 2;
         }
         boolean mayEnclose = (c == '$' && next == '{') || (c == '\\' && next == 'g');
         if (mayEnclose && rules.extendRegexpSyntax()) {
             var enclosed = ENCLOSED_GROUP.matcher(replacement).region(at, replacement.length());
             if (enclosed.lookingAt()) {
-                String group = matcher.group(groupNumber(matcher.pattern(), enclosed.group(c == '$' ? 1 : 2), c));
-                result.append(group == null ? "" : group);
+                String name = enclosed.group(c == '$' ? "braced" : "angled");
+                appendGroup(matcher, groupNumber(matcher.pattern(), name, c), result);
                 return enclosed.end();
             }
         }
         boolean isDoubledDollar = c == '$' && next == '$';
         boolean isBackslashEscape = c == '\\' && (next == '\\' || next == '$');
-        boolean escapes = isDoubledDollar || isBackslashEscape;
-        result.append(escapes ? next : c);
-        return at + (escapes ? 2 : 1);
+        if (isDoubledDollar || isBackslashEscape) {
+            result.append(next);
+            return at + 2;
+        }
+        result.append(c);
+        return at + 1;
+    }
+
+    private static void appendGroup(Matcher matcher, int number, StringBuilder result) {
+        String group = matcher.group(number);
+        if (group != null) {
+            result.append(group);
+        }
     }
 
     private static int groupNumber(Pattern pattern, String name, char sign) throws SQLException {

@@ -97,9 +97,8 @@ public final class VectorFunctions {
             return new Vector(format, format.read(blob));
         }
         if (!(value instanceof String text)) {
-            String type = value == null ? "NULL" : value instanceof Long ? "INTEGER" : "FLOAT";
             throw new IllegalArgumentException(
-                    "vector: unexpected value type: got " + type + ", expected TEXT or BLOB");
+                    "vector: unexpected value type: got " + typeName(value) + ", expected TEXT or BLOB");
         }
         if (wanted == VectorFormat.FLOAT64) {
             return new Vector(wanted, parse(text));
@@ -113,6 +112,13 @@ public final class VectorFunctions {
         return known;
     }
 
+    private static String typeName(@Nullable Object numberOrNull) {
+        if (numberOrNull == null) {
+            return "NULL";
+        }
+        return numberOrNull instanceof Long ? "INTEGER" : "FLOAT";
+    }
+
     private static double[] parse(String text) throws SQLException {
         if (text.length() > MAX_TEXT) {
             throw org.sqlite.core.DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");
@@ -122,18 +128,19 @@ public final class VectorFunctions {
         if (!list.startsWith("[")) {
             throw new IllegalArgumentException("vector: must start with '['");
         }
-        String[] numbers = end == 1
-                ? new String[0]
-                : list.substring(1, end < 0 ? list.length() : end).split(",", -1);
+        boolean isClosed = end >= 0;
+        String content = list.substring(1, isClosed ? end : list.length());
+        String[] numbers = isClosed && content.isEmpty() ? new String[0] : content.split(",", -1);
         double[] vector = new double[VectorFormat.checked(numbers.length)];
         // If the closing bracket is missing, the last number is not checked.
-        for (int i = 0; i < (end < 0 ? numbers.length - 1 : numbers.length); i++) {
+        int complete = isClosed ? numbers.length : numbers.length - 1;
+        for (int i = 0; i < complete; i++) {
             if (!NUMBER.matcher(numbers[i]).matches()) {
                 throw new IllegalArgumentException("vector: invalid float at position " + i + ": '" + numbers[i] + "'");
             }
             vector[i] = Double.parseDouble(numbers[i]);
         }
-        if (end < 0) {
+        if (!isClosed) {
             throw new IllegalArgumentException("vector: must end with ']'");
         }
         if (end < list.length() - 1) {
@@ -169,7 +176,7 @@ public final class VectorFunctions {
                 : rounded.toPlainString();
     }
 
-    private double distance(OverridingFunction.Arguments given, boolean ofAngle) throws SQLException {
+    private double distance(OverridingFunction.Arguments given, boolean cosine) throws SQLException {
         Vector a = vector(given.get(0), VectorFormat.FLOAT32);
         Vector b = vector(given.get(1), VectorFormat.FLOAT32);
         if (a.format != b.format) {
@@ -181,15 +188,23 @@ public final class VectorFunctions {
                     + " != " + b.numbers.length);
         }
         return switch (a.format) {
-            case FLOAT1BIT -> signs(a.numbers, b.numbers, ofAngle);
-            case FLOAT64 -> (float) (ofAngle ? cosineDistance(a.numbers, b.numbers) : length(a.numbers, b.numbers));
-            default -> ofAngle ? floatAngle(a.numbers, b.numbers) : floatLength(a.numbers, b.numbers);
+            case FLOAT1BIT -> hammingDistance(a.numbers, b.numbers, cosine);
+            case FLOAT64 -> (float) doubleDistance(a.numbers, b.numbers, cosine);
+            default -> floatDistance(a.numbers, b.numbers, cosine);
         };
     }
 
+    private static double doubleDistance(double[] a, double[] b, boolean cosine) {
+        return cosine ? cosineDistance(a, b) : euclideanDistance(a, b);
+    }
+
+    private static float floatDistance(double[] a, double[] b, boolean cosine) {
+        return cosine ? floatCosineDistance(a, b) : floatEuclideanDistance(a, b);
+    }
+
     /** Counts the numbers whose signs differ. */
-    private static double signs(double[] a, double[] b, boolean ofAngle) {
-        if (!ofAngle) {
+    private static double hammingDistance(double[] a, double[] b, boolean cosine) {
+        if (!cosine) {
             throw new IllegalArgumentException("vector_distance: l2 distance is not supported for float1bit vectors");
         }
         int different = 0;
@@ -212,7 +227,7 @@ public final class VectorFunctions {
     }
 
     /** Computes the cosine distance in floats, so that the last digits match libSQL's. */
-    private static float floatAngle(double[] a, double[] b) {
+    private static float floatCosineDistance(double[] a, double[] b) {
         float product = 0;
         float ofA = 0;
         float ofB = 0;
@@ -226,7 +241,7 @@ public final class VectorFunctions {
         return (float) (1 - product / Math.sqrt(ofA * ofB));
     }
 
-    private static double length(double[] a, double[] b) {
+    private static double euclideanDistance(double[] a, double[] b) {
         double squares = 0;
         for (int i = 0; i < a.length; i++) {
             squares += (a[i] - b[i]) * (a[i] - b[i]);
@@ -234,7 +249,7 @@ public final class VectorFunctions {
         return Math.sqrt(squares);
     }
 
-    private static float floatLength(double[] a, double[] b) {
+    private static float floatEuclideanDistance(double[] a, double[] b) {
         float squares = 0;
         for (int i = 0; i < a.length; i++) {
             float difference = (float) a[i] - (float) b[i];
