@@ -40,16 +40,15 @@ public final class LargestRowid {
 
         /** Whether the hook may mean this table. The driver garbles a name from its first emoji or the like on. */
         boolean mayBe(Table reported) {
-            int sound = 0;
-            while (sound < name.length() && !Character.isSurrogate(name.charAt(sound))) {
-                sound++;
+            int intact = 0;
+            while (intact < name.length() && !Character.isSurrogate(name.charAt(intact))) {
+                intact++;
             }
-            return sound == name.length()
-                    ? equals(reported)
-                    : schema.equals(reported.schema)
-                            && reported.name.length() > sound
-                            && reported.name.regionMatches(0, name, 0, sound)
-                            && reported.name.charAt(sound) > Byte.MAX_VALUE;
+            if (intact == name.length()) {
+                return equals(reported);
+            }
+            boolean hasSameStart = schema.equals(reported.schema) && reported.name.regionMatches(0, name, 0, intact);
+            return hasSameStart && reported.name.length() > intact && !isAscii(reported.name.charAt(intact));
         }
     }
 
@@ -132,7 +131,11 @@ public final class LargestRowid {
             return object.isVirtualTable();
         }
         return AsciiCase.contains(object.sql(), "autoincrement")
-                || object.name().chars().anyMatch(c -> c > Byte.MAX_VALUE);
+                || object.name().chars().anyMatch(c -> !isAscii(c));
+    }
+
+    private static boolean isAscii(int character) {
+        return character <= Byte.MAX_VALUE;
     }
 
     /** What one statement has written. It runs no SQL, which is not allowed within the hook. */

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
@@ -27,7 +28,13 @@ import org.sqlite.SQLiteLimits;
  */
 public final class LongTexts {
 
+    /** The length limit of a statement without slow calls. */
+    static final int NO_LIMIT = Integer.MAX_VALUE;
+
     private static final int SHORT_PATTERN = 500;
+
+    /** SQLite counts a pattern in bytes, of which a character takes up to four. */
+    private static final int SHORT_PATTERN_CHARS = SHORT_PATTERN / 4;
 
     /** By function name, the text length up to which a call takes at most a few tenths of a second. */
     private static final Map<String, Integer> SHORT = Map.of(
@@ -43,6 +50,7 @@ public final class LongTexts {
     /** Functions with quadratic time that have no replacement. A write that exceeds their limit is heavy. */
     private static final Map<String, Integer> PATCHES = Map.of("json_patch", 100_000, "jsonb_patch", 100_000);
 
+    /** The letters in which the names of all those functions end. They rule out most other calls quickly. */
     private static final String LAST_LETTERS = "mxrehMXREH";
 
     /** Commands that evaluate the indexes and constraints of tables that they don't name. */
@@ -58,6 +66,8 @@ public final class LongTexts {
 
     private boolean replaced;
     private boolean takesPatterns;
+
+    /** The length limit to restore; 0 while it is not lowered. */
     private int usual;
     /** The result of {@link #callLimit} for each view, trigger and table with such calls, by the name that uses it. */
     private final CurrentSchema.Fact<Map<String, Integer>> definitions;
@@ -109,8 +119,8 @@ public final class LongTexts {
      * @return whether the limit was lowered; it stays so until {@link #unlimit}
      */
     public boolean limit(String sql) throws SQLException {
-        int callLimit = replaced ? 0 : statementLimit(sql);
-        if (callLimit == 0) {
+        int callLimit = replaced ? NO_LIMIT : statementLimit(sql);
+        if (callLimit == NO_LIMIT) {
             return false;
         }
         usual = connection.getDatabase().limit(SQLiteLimits.SQLITE_LIMIT_LENGTH.getId(), -1);
@@ -120,26 +130,26 @@ public final class LongTexts {
 
     /** Whether the statement, or a definition that it uses, has calls that are slow on long texts. */
     public boolean hasSlowCalls(String sql) throws SQLException {
-        return statementLimit(sql) > 0;
+        return statementLimit(sql) < NO_LIMIT;
     }
 
-    /** Returns the longest text that is safe for the statement, or 0 if it needs no limit. */
+    /** Returns the longest text that is safe for the statement, or {@link #NO_LIMIT}. */
     private int statementLimit(String sql) throws SQLException {
         Map<String, Integer> slow = definitions.get();
         int callLimit = callLimit(sql, functions);
         if (!slow.isEmpty()) {
-            callLimit = shorter(callLimit, ofDefinitions(sql, slow));
+            callLimit = Math.min(callLimit, ofDefinitions(sql, slow));
         }
-        return callLimit < maxValueBytes ? callLimit : 0;
+        return callLimit < maxValueBytes ? callLimit : NO_LIMIT;
     }
 
     private static int ofDefinitions(String sql, Map<String, Integer> known) {
-        int callLimit = 0;
+        int callLimit = NO_LIMIT;
         String text = AsciiCase.lower(sql);
         boolean all = CHECKS_ALL.stream().anyMatch(text::contains);
         for (Map.Entry<String, Integer> definition : known.entrySet()) {
             if (all || text.contains(definition.getKey())) {
-                callLimit = shorter(callLimit, definition.getValue());
+                callLimit = Math.min(callLimit, definition.getValue());
             }
         }
         return callLimit;
@@ -162,7 +172,7 @@ public final class LongTexts {
         Map<String, String> others = new HashMap<>();
         for (SchemaObject object : schema.main().objects()) {
             if (!object.sql().isEmpty()) {
-                sort(object.isTableOrView() ? object.name() : object.table(), object.sql(), found, others);
+                classify(object.isTableOrView() ? object.name() : object.table(), object.sql(), found, others);
             }
         }
         if (found.isEmpty()) {
@@ -172,7 +182,7 @@ public final class LongTexts {
         SchemaReader reader = SchemaReader.of(connection);
         for (SchemaObject table : schema.main().objects(SchemaObject.Type.TABLE)) {
             if (AsciiCase.contains(table.sql(), "references")) {
-                reader.cascadingParents(table.name()).forEach(parent -> sort(parent, table.name(), found, others));
+                reader.cascadingParents(table.name()).forEach(parent -> classify(parent, table.name(), found, others));
             }
         }
         // A view that uses such a view needs the limit too.
@@ -180,7 +190,7 @@ public final class LongTexts {
             before = found.size();
             others.forEach((name, definition) -> {
                 int callLimit = ofDefinitions(definition, found);
-                if (callLimit > 0) {
+                if (callLimit < NO_LIMIT) {
                     found.put(name, callLimit);
                 }
             });
@@ -195,46 +205,56 @@ public final class LongTexts {
      * @param found receives the length limit if the definition has slow calls
      * @param others receives a definition without such calls
      */
-    private void sort(String name, String definition, Map<String, Integer> found, Map<String, String> others) {
+    private void classify(String name, String definition, Map<String, Integer> found, Map<String, String> others) {
         String key = FROM_A_QUOTE_ON.matcher(AsciiCase.lower(name)).replaceFirst("");
         int callLimit = callLimit(definition, functions);
-        if (callLimit > 0) {
+        if (callLimit < NO_LIMIT) {
             found.merge(key, callLimit, Math::min);
         } else {
             others.merge(key, definition, String::concat);
         }
     }
 
-    private static int shorter(int a, int b) {
-        return a == 0 || b == 0 ? Math.max(a, b) : Math.min(a, b);
-    }
-
-    /** Returns the lowest length limit of the calls in a statement, or 0 if it has no slow call. */
+    /** Returns the lowest length limit of the calls in a statement, or {@link #NO_LIMIT} if it has no slow call. */
     static int callLimit(String text) {
         return callLimit(text, SHORT);
     }
 
     private static int callLimit(String text, Map<String, Integer> functions) {
         String sql = withoutComments(text);
-        int callLimit = 0;
+        int callLimit = NO_LIMIT;
         for (int open = sql.indexOf('('); open >= 0; open = sql.indexOf('(', open + 1)) {
-            int end = open;
-            while (end > 0 && (sql.charAt(end - 1) <= ' ' || "\"`]".indexOf(sql.charAt(end - 1)) >= 0)) {
-                end--;
-            }
-            if (end == 0 || LAST_LETTERS.indexOf(sql.charAt(end - 1)) < 0) {
-                continue;
-            }
-            int start = end;
-            while (start > 0 && (Character.isLetterOrDigit(sql.charAt(start - 1)) || sql.charAt(start - 1) == '_')) {
-                start--;
-            }
-            Integer known = functions.get(sql.substring(start, end).toLowerCase(Locale.ROOT));
+            String name = nameBefore(sql, open);
+            Integer known = name == null ? null : functions.get(name);
             if (known != null && hasSeveralArguments(sql, open + 1)) {
-                callLimit = shorter(callLimit, known);
+                callLimit = Math.min(callLimit, known);
             }
         }
         return callLimit;
+    }
+
+    /** Returns the name before a parenthesis in lower case, or null if it can't be that of a slow function. */
+    private static @Nullable String nameBefore(String sql, int open) {
+        int end = open;
+        while (end > 0 && isSpaceOrClosingQuote(sql.charAt(end - 1))) {
+            end--;
+        }
+        if (end == 0 || LAST_LETTERS.indexOf(sql.charAt(end - 1)) < 0) {
+            return null;
+        }
+        int start = end;
+        while (start > 0 && isPartOfName(sql.charAt(start - 1))) {
+            start--;
+        }
+        return sql.substring(start, end).toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean isSpaceOrClosingQuote(char c) {
+        return c <= ' ' || "\"`]".indexOf(c) >= 0;
+    }
+
+    private static boolean isPartOfName(char c) {
+        return Character.isLetterOrDigit(c) || c == '_';
     }
 
     private static String withoutComments(String sql) {
@@ -293,7 +313,7 @@ public final class LongTexts {
     public void allowLongPatterns(Statement statement, boolean keepsPlan) throws SQLException {
         takesPatterns = true;
         boolean mayChangeOrder = keepsPlan && patterns(statement.sql()) > 1;
-        if (isHarmless(statement) || mayChangeOrder) {
+        if (hasOnlyLongPrefixes(statement) || mayChangeOrder) {
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LIKE_PATTERN_LENGTH, LongTextFunctions.MAX_PATTERN);
         } else {
             LongTextFunctions.replaceLike(connection);
@@ -306,21 +326,21 @@ public final class LongTexts {
                 .count();
     }
 
-    private static boolean isHarmless(Statement statement) {
-        boolean found = false;
-        for (String text : (Iterable<String>) texts(statement)::iterator) {
-            if (text.length() > SHORT_PATTERN / 4) {
-                found = true;
-                int wildcard = 0;
-                while (wildcard < text.length() && "%*".indexOf(text.charAt(wildcard)) < 0) {
-                    wildcard++;
-                }
-                if (text.length() - wildcard > SHORT_PATTERN / 4) {
-                    return false;
-                }
-            }
+    /** Whether a statement has long texts, all of which are short from their first wildcard on. */
+    private static boolean hasOnlyLongPrefixes(Statement statement) {
+        List<String> longTexts = texts(statement)
+                .filter(text -> text.length() > SHORT_PATTERN_CHARS)
+                .toList();
+        return !longTexts.isEmpty()
+                && longTexts.stream().allMatch(text -> lengthFromWildcard(text) <= SHORT_PATTERN_CHARS);
+    }
+
+    private static int lengthFromWildcard(String text) {
+        int wildcard = 0;
+        while (wildcard < text.length() && "%*".indexOf(text.charAt(wildcard)) < 0) {
+            wildcard++;
         }
-        return found;
+        return text.length() - wildcard;
     }
 
     private static Stream<String> texts(Statement statement) {

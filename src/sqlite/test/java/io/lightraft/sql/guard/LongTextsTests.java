@@ -14,22 +14,22 @@ import org.sqlite.SQLiteConnection;
 class LongTextsTests {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-        SELECT trim(a)                      | 0
+    @CsvSource(delimiter = '|', quoteCharacter = '^', nullValues = "none", textBlock = """
+        SELECT trim(a)                      | none
         SELECT trim(a, b)                   | 4000
         SELECT "RTrim" (a, 'x')             | 4000
         SELECT instr(a, b)                  | 200000
         SELECT instr(a, trim(b, 'x'))       | 4000
-        INSERT INTO trim VALUES(1, 2)       | 0
-        REPLACE INTO t(a) VALUES(1)         | 0
-        SELECT subtrim(a, b)                | 0
+        INSERT INTO trim VALUES(1, 2)       | none
+        REPLACE INTO t(a) VALUES(1)         | none
+        SELECT subtrim(a, b)                | none
         SELECT trim/**/(a, b)               | 4000
         SELECT trim(/*)*/a, b)              | 4000
         SELECT '--', instr /*(*/ (a, b)     | 200000
-        SELECT 1 -- trim(a, b)              | 0
+        SELECT 1 -- trim(a, b)              | none
         """)
-    void knowsWhichCallsLongTextsAreNotGoodFor(String sql, int shortest) {
-        assertThat(LongTexts.callLimit(sql)).isEqualTo(shortest);
+    void knowsWhichCallsLongTextsAreNotGoodFor(String sql, Integer shortest) {
+        assertThat(LongTexts.callLimit(sql)).isEqualTo(shortest == null ? LongTexts.NO_LIMIT : shortest);
     }
 
     @ParameterizedTest
