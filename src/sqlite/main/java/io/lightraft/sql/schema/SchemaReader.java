@@ -45,6 +45,41 @@ public final class SchemaReader {
     private static final List<TableColumn.Kind> KINDS = List.of(
             TableColumn.Kind.ORDINARY, TableColumn.Kind.HIDDEN, TableColumn.Kind.VIRTUAL, TableColumn.Kind.STORED);
 
+    /** The pragmas that describe one object, each with the names of its first columns. */
+    private enum Pragma {
+        TABLE_XINFO("cid name type notnull dflt_value pk hidden"),
+        INDEX_LIST("seq name unique origin partial"),
+        INDEX_INFO("seqno cid name"),
+        INDEX_XINFO("seqno cid name desc coll key"),
+        FOREIGN_KEY_LIST("id seq table from to on_update on_delete");
+
+        private final String columns;
+
+        Pragma(String columns) {
+            this.columns = columns;
+        }
+    }
+
+    /** A row of a pragma. A {@link Source} returns only the values. */
+    private record Row(List<String> columns, List<@Nullable Object> values) {
+        String text(String column) {
+            return SchemaReader.text(values, columns.indexOf(column));
+        }
+
+        @Nullable
+        String textOrNull(String column) {
+            return values.get(columns.indexOf(column)) == null ? null : text(column);
+        }
+
+        int number(String column) {
+            return SchemaReader.number(values, columns.indexOf(column));
+        }
+
+        boolean flag(String column) {
+            return number(column) != 0;
+        }
+    }
+
     private final Source source;
     private final String database;
 
@@ -124,9 +159,12 @@ public final class SchemaReader {
 
     /** Returns the names of the tables, sorted, without those of SQLite, of Lightraft and of virtual tables. */
     public List<String> tableNames() throws SQLException {
-        return source.rows("PRAGMA " + database + ".table_list").stream() // schema, name, type
-                .filter(row -> text(row, 2).equals("table") || text(row, 2).equals("virtual"))
-                .map(row -> text(row, 1))
+        List<String> columns = List.of("schema", "name", "type");
+        return source.rows("PRAGMA " + database + ".table_list").stream()
+                .map(values -> new Row(columns, values))
+                .filter(row ->
+                        row.text("type").equals("table") || row.text("type").equals("virtual"))
+                .map(row -> row.text("name"))
                 .filter(name -> !name.startsWith("sqlite_") && !name.startsWith(SqlText.RESERVED_PREFIX + "_"))
                 .sorted()
                 .toList();
@@ -192,28 +230,27 @@ public final class SchemaReader {
     public TableDefinition table(SchemaObject table) throws SQLException {
         List<TableColumn> columns = columns(table.name());
         List<UniqueIndex> indexes = new ArrayList<>();
-        for (List<@Nullable Object> row : pragma("index_list", table.name())) { // seq, name, unique, origin
-            if (number(row, 2) != 0) {
-                indexes.add(uniqueIndex(text(row, 1), text(row, 3).equals("pk"), columns));
+        for (Row row : pragma(Pragma.INDEX_LIST, table.name())) {
+            if (row.flag("unique")) {
+                indexes.add(uniqueIndex(row.text("name"), row.text("origin").equals("pk"), columns));
             }
         }
         // Only a table without a rowid is its own primary index.
-        boolean hasRowid = pragma("index_info", table.name()).isEmpty();
+        boolean hasRowid = pragma(Pragma.INDEX_INFO, table.name()).isEmpty();
         return new TableDefinition(table.name(), table.sql(), columns, List.copyOf(indexes), hasRowid);
     }
 
     /** Returns the columns of any table or view, or an empty list if there is none of that name. */
     public List<TableColumn> columns(String table) throws SQLException {
         List<TableColumn> columns = new ArrayList<>();
-        for (List<@Nullable Object> row :
-                pragma("table_xinfo", table)) { // cid, name, type, notnull, default, pk, hidden
+        for (Row row : pragma(Pragma.TABLE_XINFO, table)) {
             columns.add(new TableColumn(
-                    text(row, 1),
-                    text(row, 2),
-                    number(row, 3) != 0,
-                    row.get(4) == null ? null : text(row, 4),
-                    number(row, 5),
-                    KINDS.get(number(row, 6))));
+                    row.text("name"),
+                    row.text("type"),
+                    row.flag("notnull"),
+                    row.textOrNull("dflt_value"),
+                    row.number("pk"),
+                    KINDS.get(row.number("hidden"))));
         }
         return List.copyOf(columns);
     }
@@ -235,8 +272,8 @@ public final class SchemaReader {
 
     /** Returns what an index or a WITHOUT ROWID table stores; an empty list for any other name. */
     public List<IndexColumn> indexColumns(String index) throws SQLException {
-        return pragma("index_xinfo", index).stream() // seqno, cid, name, desc, coll, key
-                .map(row -> new IndexColumn(number(row, 1), number(row, 3) != 0, text(row, 4), number(row, 5) != 0))
+        return pragma(Pragma.INDEX_XINFO, index).stream()
+                .map(row -> new IndexColumn(row.number("cid"), row.flag("desc"), row.text("coll"), row.flag("key")))
                 .toList();
     }
 
@@ -244,9 +281,9 @@ public final class SchemaReader {
     public List<String> computedIndexes(String table) throws SQLException {
         List<TableColumn> columns = columns(table);
         List<String> computed = new ArrayList<>();
-        for (List<@Nullable Object> row : pragma("index_list", table)) { // seq, name, unique, origin, partial
-            String index = text(row, 1);
-            boolean isPartial = number(row, 4) != 0;
+        for (Row row : pragma(Pragma.INDEX_LIST, table)) {
+            String index = row.text("name");
+            boolean isPartial = row.flag("partial");
             if (isPartial || indexColumns(index).stream().anyMatch(indexed -> isComputed(indexed, columns))) {
                 computed.add(index);
             }
@@ -276,12 +313,13 @@ public final class SchemaReader {
 
     public List<ForeignKey> foreignKeys(String table) throws SQLException {
         Map<Integer, ForeignKey> keys = new TreeMap<>();
-        for (List<@Nullable Object> row : pragma("foreign_key_list", table)) { // id, seq, table, from, to
+        for (Row row : pragma(Pragma.FOREIGN_KEY_LIST, table)) {
             ForeignKey key = keys.computeIfAbsent(
-                    number(row, 0), id -> new ForeignKey(new ArrayList<>(), text(row, 2), new ArrayList<>()));
-            key.columns().add(text(row, 3));
-            if (row.get(4) != null) {
-                key.parentColumns().add(text(row, 4));
+                    row.number("id"), id -> new ForeignKey(new ArrayList<>(), row.text("table"), new ArrayList<>()));
+            key.columns().add(row.text("from"));
+            String parentColumn = row.textOrNull("to");
+            if (parentColumn != null) {
+                key.parentColumns().add(parentColumn);
             }
         }
         return List.copyOf(keys.values());
@@ -289,14 +327,19 @@ public final class SchemaReader {
 
     /** Returns the tables whose changes cascade to this one, once for each column that refers to them. */
     public List<String> cascadingParents(String table) throws SQLException {
-        return pragma("foreign_key_list", table).stream() // id, seq, table, from, to, on_update, on_delete
-                .filter(row -> !text(row, 5).equals(NO_ACTION) || !text(row, 6).equals(NO_ACTION))
-                .map(row -> text(row, 2))
+        return pragma(Pragma.FOREIGN_KEY_LIST, table).stream()
+                .filter(row -> !row.text("on_update").equals(NO_ACTION)
+                        || !row.text("on_delete").equals(NO_ACTION))
+                .map(row -> row.text("table"))
                 .toList();
     }
 
-    private List<List<@Nullable Object>> pragma(String name, String object) throws SQLException {
-        return source.rows("PRAGMA " + database + "." + name + "(" + Token.quoted(object) + ")");
+    private List<Row> pragma(Pragma pragma, String object) throws SQLException {
+        String name = pragma.name().toLowerCase(Locale.ROOT);
+        List<String> columns = List.of(pragma.columns.split(" "));
+        return source.rows("PRAGMA " + database + "." + name + "(" + Token.quoted(object) + ")").stream()
+                .map(values -> new Row(columns, values))
+                .toList();
     }
 
     private static String text(List<@Nullable Object> row, int column) {
