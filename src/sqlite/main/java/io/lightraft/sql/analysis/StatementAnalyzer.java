@@ -31,6 +31,11 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
     /** The generation to pass for a transaction with TEMP objects or DDL of its own. Its statements use every table. */
     public static final int OWN_SCHEMA = -1;
 
+    /** The number of the generation before the first. No caller passes it. */
+    private static final int NO_GENERATION = -2;
+
+    private static final long NO_SCHEMA_VERSION = -1;
+
     private static final Logger log = LoggerFactory.getLogger(StatementAnalyzer.class);
 
     private static final class Generation {
@@ -47,7 +52,7 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
 
     private final Path file;
     private final Supplier<ClusterLimits> limits;
-    private volatile Generation current = new Generation(OWN_SCHEMA - 1, -1);
+    private volatile Generation current = new Generation(NO_GENERATION, NO_SCHEMA_VERSION);
 
     /** Guarded by this, like the following fields. */
     private @Nullable AnalysisConnection connection;

@@ -28,7 +28,7 @@ public final class WriteConnection implements AutoCloseable {
 
     private ClusterLimits limits;
     private boolean writing;
-    private boolean worn;
+    private boolean markedForReopen;
     private long rollbacks;
     private long transactions;
 
@@ -69,12 +69,12 @@ public final class WriteConnection implements AutoCloseable {
 
     /** Whether this connection plans statements differently from a fresh one. If so, close it after its transaction. */
     public boolean needsReopen() {
-        return worn || settings.needsReopen();
+        return markedForReopen || settings.needsReopen();
     }
 
     /** Marks the connection as planning statements differently from a fresh one; see {@link #needsReopen}. */
     public void markForReopen() {
-        worn = true;
+        markedForReopen = true;
     }
 
     /** Tells a listener the table and rowid of each row that is inserted or updated. It must not run SQL. */

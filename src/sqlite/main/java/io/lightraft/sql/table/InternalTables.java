@@ -63,16 +63,18 @@ public final class InternalTables {
             "UPDATE _lightraft_state SET applied_index=?, applied_term=?, conf_state=?, log_clock_millis=?,"
                     + " last_insert_rowid=?, rows_affected=?, last_sql_index=?, outcome_hash=? WHERE id=1";
 
+    private record SettingColumn(String table, String name) {}
+
     /** The column of each setting of the cluster, by its name in lightraft.toml. */
-    private static final Map<String, String> COLUMNS = Map.of(
-            "steps", "_lightraft_state SET opcode_budget",
-            "returnedBytes", "_lightraft_state SET max_returned_bytes",
-            "statementBytes", "_lightraft_state SET max_statement_bytes",
-            "valueBytes", "_lightraft_state SET max_value_bytes",
-            "foreignKeys", "_lightraft_state SET foreign_keys",
-            "keyLifetimeMs", "_lightraft_key_limits SET lifetime_millis",
-            "changeKeepMs", "_lightraft_feed SET keep_millis",
-            "changeBytes", "_lightraft_feed SET max_bytes");
+    private static final Map<String, SettingColumn> COLUMNS = Map.of(
+            "steps", new SettingColumn("_lightraft_state", "opcode_budget"),
+            "returnedBytes", new SettingColumn("_lightraft_state", "max_returned_bytes"),
+            "statementBytes", new SettingColumn("_lightraft_state", "max_statement_bytes"),
+            "valueBytes", new SettingColumn("_lightraft_state", "max_value_bytes"),
+            "foreignKeys", new SettingColumn("_lightraft_state", "foreign_keys"),
+            "keyLifetimeMs", new SettingColumn("_lightraft_key_limits", "lifetime_millis"),
+            "changeKeepMs", new SettingColumn("_lightraft_feed", "keep_millis"),
+            "changeBytes", new SettingColumn("_lightraft_feed", "max_bytes"));
 
     private InternalTables() {}
 
@@ -89,20 +91,7 @@ public final class InternalTables {
                         "the file is a SQLite database that Lightraft did not create; move it out of the"
                                 + " data directory, and import it with the load command");
             }
-            writer.begin();
-            writer.execute(CREATE_STATE);
-            for (String table : CREATE_OTHERS) {
-                writer.execute(table);
-            }
-            IdempotencyStore.create(writer);
-            createNewIn2(writer);
-            createNewIn3(writer);
-            createNewIn4(writer);
-            FeedTables.create(writer);
-            FeedTables.createTrimmed(writer);
-            writer.execute(INSERT, Rules.NEWEST.version(), ConfStateText.format(ConfState.EMPTY));
-            change(writer, limits.seed().settingsByName());
-            writer.commit();
+            create(writer, limits);
         }
         checkFormat(writer.jdbc());
         if (new Rules(version(writer.jdbc())).trackTrimmedTables() && !schema.contains("_lightraft_trimmed")) {
@@ -111,6 +100,23 @@ public final class InternalTables {
             FeedTables.createTrimmed(writer);
             writer.commit();
         }
+    }
+
+    private static void create(WriteConnection writer, ClusterLimits limits) throws SQLException {
+        writer.begin();
+        writer.execute(CREATE_STATE);
+        for (String table : CREATE_OTHERS) {
+            writer.execute(table);
+        }
+        IdempotencyStore.create(writer);
+        createNewIn2(writer);
+        createNewIn3(writer);
+        createNewIn4(writer);
+        FeedTables.create(writer);
+        FeedTables.createTrimmed(writer);
+        writer.execute(INSERT, Rules.NEWEST.version(), ConfStateText.format(ConfState.EMPTY));
+        change(writer, limits.seed().settingsByName());
+        writer.commit();
     }
 
     /**
@@ -244,15 +250,15 @@ public final class InternalTables {
 
     public static void change(WriteConnection writer, Map<String, Long> settings) throws SQLException {
         for (Map.Entry<String, Long> setting : settings.entrySet()) {
-            String column = COLUMNS.get(setting.getKey());
+            SettingColumn column = COLUMNS.get(setting.getKey());
             if (column != null && hasTableOf(writer, column)) {
-                writer.execute("UPDATE " + column + " = ?", setting.getValue());
+                writer.execute("UPDATE " + column.table + " SET " + column.name + " = ?", setting.getValue());
             }
         }
     }
 
-    private static boolean hasTableOf(WriteConnection writer, String column) {
-        return !column.startsWith("_lightraft_feed") || new Rules(version(writer.jdbc())).haveChangeFeed();
+    private static boolean hasTableOf(WriteConnection writer, SettingColumn column) {
+        return !column.table.equals("_lightraft_feed") || new Rules(version(writer.jdbc())).haveChangeFeed();
     }
 
     public static void write(WriteConnection writer, AppliedState state) throws SQLException {

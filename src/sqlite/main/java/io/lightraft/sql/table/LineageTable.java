@@ -12,7 +12,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /** The table {@code _lightraft_recoveries}: the lineage that the cluster got at each of its beginnings. */
 public final class LineageTable {
 
+    /** The end of a UUID whose lower half is zero. */
     private static final String INCOMPLETE = "-0000-000000000000";
+
+    /** Matches a UUID of version 3, which is a hash of a name. */
+    private static final String NAME_BASED = "\\p{XDigit}{8}-\\p{XDigit}{4}-3.*";
 
     private LineageTable() {}
 
@@ -36,7 +40,7 @@ public final class LineageTable {
 
     /** Whether a lineage comes from {@link #first}. Those of restored and recovered clusters are random UUIDs. */
     public static boolean isFirst(String lineage) {
-        return lineage.matches("\\p{XDigit}{8}-\\p{XDigit}{4}-3.*");
+        return lineage.matches(NAME_BASED);
     }
 
     public static boolean isIncomplete(String lineage) {
