@@ -61,12 +61,14 @@ public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
             Token next = lexer.next();
             if (token.isOther('|')) {
                 bars++;
-            } else if ((token.isName() || token.isOther('*')) && !token.isWord("NULL")) {
+            } else if (isNameOrStar(token)) {
                 String name = AsciiCase.lower(token.text());
-                QueryCost relation = next != null && next.isOther('.') ? NONE : relations.apply(name);
+                boolean isQualifier = next != null && next.isOther('.');
+                QueryCost relation = isQualifier ? NONE : relations.apply(name);
                 slow |= relation.slowCall || SLOW.contains(name);
                 computed += relation.values;
-                if (next != null && next.isOther('(') && token.isName() && !NO_VALUE.contains(name)) {
+                boolean isCall = token.isName() && next != null && next.isOther('(');
+                if (isCall && !NO_VALUE.contains(name)) {
                     computed++;
                 } else if (endsColumn(next) && !NO_VALUE.contains(name) && !token.isWord("END")) {
                     copies = Math.max(copies, selected.merge(name, 1, Integer::sum));
@@ -74,7 +76,13 @@ public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
             }
             token = next;
         }
-        return new QueryCost((int) Math.min(MAX_VALUES, computed + bars / 2 + copies), slow, slow && callsSnippet(sql));
+        int concatenations = bars / 2; // the lexer returns || as two tokens
+        int values = (int) Math.min(MAX_VALUES, computed + concatenations + copies);
+        return new QueryCost(values, slow, slow && callsSnippet(sql));
+    }
+
+    private static boolean isNameOrStar(Token token) {
+        return token.isOther('*') || (token.isName() && !token.isWord("NULL"));
     }
 
     /** A table may have that name too, and be followed by its columns. */

@@ -21,6 +21,9 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
     /** The keywords that come right before the name. Most of them can also be names themselves. */
     private static final Set<String> BEFORE_NAME = Set.of("INTO", "FROM", "TABLE", "INDEX", "VIEW", "TRIGGER");
 
+    /** How the names of the query planner's tables begin. */
+    private static final String STATISTICS = "sqlite_stat";
+
     public static SqlHead of(String sql) {
         return read(sql, false);
     }
@@ -47,23 +50,30 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
         if (!WRITES_ROWS.contains(verb) && !CHANGES_SCHEMA.contains(verb)) {
             return new SqlHead(verb, "", null, false);
         }
+        return readTarget(lexer, verb, mistakesNames);
+    }
+
+    /** Reads on from the verb to the name of the object that is written to or defined. */
+    private static SqlHead readTarget(SqlLexer lexer, String verb, boolean mistakesNames) {
         boolean temporary = false;
         String word = "";
         Token name = lexer.next();
-        if (!verb.equals("UPDATE") && !verb.equals("ANALYZE")) {
-            while (name != null && !(name.kind() == Token.Kind.WORD && BEFORE_NAME.contains(upperCase(name)))) {
+        boolean nameFollowsVerb = verb.equals("UPDATE") || verb.equals("ANALYZE");
+        if (!nameFollowsVerb) {
+            while (name != null && !precedesName(name)) {
                 temporary |= name.isWord("TEMP") || name.isWord("TEMPORARY");
                 name = lexer.next();
             }
             word = name == null ? "" : upperCase(name);
             name = lexer.next();
         } else if (name != null && name.isWord("OR")) {
-            lexer.next();
+            lexer.next(); // the conflict resolution, such as IGNORE
             name = lexer.next();
         }
+
         Token next = lexer.next();
         boolean mayHaveCondition = mistakesNames || verb.equals("CREATE") || verb.equals("DROP");
-        if (mayHaveCondition && name != null && name.isWord("IF") && next != null && next.kind() == Token.Kind.WORD) {
+        if (mayHaveCondition && next != null && beginsCondition(name, next)) {
             if (next.isWord("NOT")) {
                 lexer.next(); // EXISTS
             }
@@ -74,8 +84,24 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
             temporary |= name.text().equalsIgnoreCase("temp");
             name = lexer.next();
         }
-        String table = name != null && (name.isName() || name.kind() == Token.Kind.STRING) ? name.text() : null;
-        return new SqlHead(verb, word, table, temporary);
+        return new SqlHead(verb, word, asName(name), temporary);
+    }
+
+    private static boolean precedesName(Token token) {
+        return token.kind() == Token.Kind.WORD && BEFORE_NAME.contains(upperCase(token));
+    }
+
+    /** Whether two tokens begin IF EXISTS or IF NOT EXISTS. */
+    private static boolean beginsCondition(@Nullable Token first, Token second) {
+        return first != null && first.isWord("IF") && second.kind() == Token.Kind.WORD;
+    }
+
+    /** SQLite also takes a string where it expects a name. */
+    private static @Nullable String asName(@Nullable Token token) {
+        if (token == null) {
+            return null;
+        }
+        return token.isName() || token.kind() == Token.Kind.STRING ? token.text() : null;
     }
 
     /** Returns the first word. After WITH, that is the one that follows the last table's closing parenthesis. */
@@ -121,7 +147,7 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
 
     /** Whether the statement changes the schema or the query planner's statistics. */
     public boolean changesSchema() {
-        boolean isStatisticsTable = table != null && table.regionMatches(true, 0, "sqlite_stat", 0, 11);
+        boolean isStatisticsTable = table != null && table.regionMatches(true, 0, STATISTICS, 0, STATISTICS.length());
         return CHANGES_SCHEMA.contains(verb) || isSchemaTable() || isStatisticsTable;
     }
 
