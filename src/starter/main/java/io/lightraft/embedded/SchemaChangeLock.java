@@ -56,10 +56,16 @@ final class SchemaChangeLock implements BeanPostProcessor {
      * instances.
      */
     private boolean changesSchema(Object bean, String name) {
-        return isOneOf(ALWAYS, bean)
-                || isOneOf(Set.of(SCRIPTS), bean) && (schemaSqlChanges || !name.equals(SCHEMA_SQL))
-                || isOneOf(Set.of(FLYWAY), bean) && migratesByItself(name)
-                || isOneOf(Set.of(HIBERNATE), bean) && new JpaSchemaChanges(bean).arePossible();
+        if (isOneOf(Set.of(SCRIPTS), bean)) {
+            return schemaSqlChanges || !name.equals(SCHEMA_SQL);
+        }
+        if (isOneOf(Set.of(FLYWAY), bean)) {
+            return migratesByItself(name);
+        }
+        if (isOneOf(Set.of(HIBERNATE), bean)) {
+            return new JpaSchemaChanges(bean).arePossible();
+        }
+        return isOneOf(ALWAYS, bean);
     }
 
     /**
