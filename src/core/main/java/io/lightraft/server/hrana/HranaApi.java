@@ -11,7 +11,6 @@ import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.SqlEngine;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.springframework.web.HttpRequestHandler;
 
@@ -20,6 +19,9 @@ public final class HranaApi implements AutoCloseable {
 
     private final ClientStreams streams;
     private final FrameEndpoint frames;
+    private final StreamForwarding forwarding;
+    private final BodyReader bodies;
+    private final ClientWatch clients;
     private final List<Route> routes;
 
     /**
@@ -36,45 +38,62 @@ public final class HranaApi implements AutoCloseable {
      */
     public HranaApi(
             Node node, SqlEngine engine, BodyReader bodies, ClientWatch clients, NodeClient nodes, Login login) {
-        Supplier<Leadership> leadership = node.leadership();
+        this.bodies = bodies;
+        this.clients = clients;
         streams = new ClientStreams(engine, node.id());
-        frames = new FrameEndpoint(streams, node.status(), leadership, bodies, clients, login);
-        StreamForwarding forwarding = new StreamForwarding(node.status(), nodes, clients);
-        Function<StreamHandler.Replies, HttpRequestHandler> handler =
-                replies -> new StreamHandler(replies, streams, forwarding, bodies, clients);
-        HttpRequestHandler pipeline =
-                handler.apply(new StreamHandler.Replies(PipelineReply::new, "application/json", true));
-        ReplyWriter.Kind lines = (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, leadership);
-        HttpRequestHandler cursor = handler.apply(new StreamHandler.Replies(lines, "text/plain", true));
-        Function<ReplyWriter.Kind, HttpRequestHandler> once =
-                kind -> handler.apply(new StreamHandler.Replies(kind, "application/json", false));
-        HttpRequestHandler simple = once.apply(SimpleReply::new);
+        frames = new FrameEndpoint(streams, node.status(), node.leadership(), bodies, clients, login);
+        forwarding = new StreamForwarding(node.status(), nodes, clients);
+        routes = createRoutes(node.leadership());
+    }
+
+    private List<Route> createRoutes(Supplier<Leadership> leadership) {
+        HttpRequestHandler pipeline = withBatons(PipelineReply::new, "application/json");
+        HttpRequestHandler cursor = withBatons(
+                (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, leadership), "text/plain");
         HttpRequestHandler execute =
-                once.apply((body, stream, baton, json) -> new Version1Reply(body, stream, json, false));
+                withoutBatons((body, stream, baton, json) -> new Version1Reply(body, stream, json, false));
         HttpRequestHandler batch =
-                once.apply((body, stream, baton, json) -> new Version1Reply(body, stream, json, true));
+                withoutBatons((body, stream, baton, json) -> new Version1Reply(body, stream, json, true));
         String version = HranaApi.class.getPackage().getImplementationVersion();
-        HttpRequestHandler spoken = text("This node supports libSQL's protocol (Hrana) over HTTP, with JSON.");
-        HttpRequestHandler welcome =
-                text("This is a Lightraft node (replicated SQLite). GET /openapi.yaml describes its API.\n");
-        routes = List.of(
-                new Route("/v1", UserRole.ANYBODY, spoken),
+        HttpRequestHandler supported = text("This node supports libSQL's protocol (Hrana) over HTTP, with JSON.");
+        return List.of(
+                new Route("/v1", UserRole.ANYBODY, supported),
                 new Route("/v1/execute", UserRole.READ, execute),
                 new Route("/v1/batch", UserRole.READ, batch),
-                new Route("/v2", UserRole.ANYBODY, spoken),
-                new Route("/v3", UserRole.ANYBODY, spoken),
+                new Route("/v2", UserRole.ANYBODY, supported),
+                new Route("/v3", UserRole.ANYBODY, supported),
                 new Route("/v2/pipeline", UserRole.READ, pipeline),
                 new Route("/v3/pipeline", UserRole.READ, pipeline),
                 new Route("/v3/cursor", UserRole.READ, cursor),
                 new Route(Frames.PATH, UserRole.READ, frames),
-                // Any method but POST comes from a person with a browser, or from a health check.
-                new Route(
-                        "/",
-                        UserRole.READ,
-                        (request, response) -> (request.getMethod().equals("POST") ? simple : welcome)
-                                .handleRequest(request, response)),
+                new Route("/", UserRole.READ, root()),
                 new Route("/health", UserRole.ANYBODY, text("")),
                 new Route("/version", UserRole.ANYBODY, text(version == null ? "Lightraft" : "Lightraft " + version)));
+    }
+
+    /** Any method but POST comes from a person with a browser, or from a health check. */
+    private HttpRequestHandler root() {
+        HttpRequestHandler statements = withoutBatons(SimpleReply::new);
+        HttpRequestHandler welcome =
+                text("This is a Lightraft node (replicated SQLite). GET /openapi.yaml describes its API.\n");
+        return (request, response) -> {
+            HttpRequestHandler handler = request.getMethod().equals("POST") ? statements : welcome;
+            handler.handleRequest(request, response);
+        };
+    }
+
+    /** Returns a handler whose clients can continue their streams in later requests. */
+    private HttpRequestHandler withBatons(ReplyWriter.Kind kind, String contentType) {
+        return handler(new StreamHandler.Replies(kind, contentType, true));
+    }
+
+    /** Returns a handler whose streams last for one request. */
+    private HttpRequestHandler withoutBatons(ReplyWriter.Kind kind) {
+        return handler(new StreamHandler.Replies(kind, "application/json", false));
+    }
+
+    private HttpRequestHandler handler(StreamHandler.Replies replies) {
+        return new StreamHandler(replies, streams, forwarding, bodies, clients);
     }
 
     private static HttpRequestHandler text(String text) {

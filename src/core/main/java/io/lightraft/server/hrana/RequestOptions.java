@@ -31,29 +31,21 @@ record RequestOptions(ReadOptions reading, boolean driver) {
         String timeout = parameter(request, "timeout");
         String level = parameter(request, "level");
         String age = parameter(request, "freshness");
-        if (age != null && DurationText.parseOrSeconds(age) == null) {
+        Duration freshness = age == null ? null : DurationText.parseOrSeconds(age);
+        if (age != null && freshness == null) {
             throw new HranaException("freshness must be a duration such as 2500ms or 2s.", "ARGS_INVALID");
         }
-        boolean driver = "jdbc".equals(request.getHeader(CLIENT_HEADER));
-        try {
-            Duration given = timeout == null ? null : DurationText.parseOrSeconds(timeout);
-            if (given == null && timeout != null) {
-                throw new IllegalArgumentException("no duration");
-            }
-            ReadLevel fresh =
-                    level == null ? ReadLevel.LINEARIZABLE : ReadLevel.valueOf(level.toUpperCase(Locale.ROOT));
-            Duration freshness = age == null ? null : DurationText.parseOrSeconds(age);
-            ReadOptions reading = given == null
-                    ? new ReadOptions(fresh, freshness, ReadOptions.DEFAULT.timeout(), false)
-                    : new ReadOptions(fresh, freshness, given, true);
-            return new RequestOptions(reading, driver);
-        } catch (IllegalArgumentException e) {
+        Duration limit = timeout == null ? ReadOptions.DEFAULT.timeout() : DurationText.parseOrSeconds(timeout);
+        ReadLevel readLevel = level == null ? ReadLevel.LINEARIZABLE : parseLevel(level);
+        if (limit == null || readLevel == null) {
             throw new HranaException(
                     "invalid ?timeout=" + timeout + "&level=" + level
                             + ". timeout must be a duration such as 2500ms or 2s, and level one of none, weak, auto,"
                             + " linearizable, strong.",
                     "ARGS_INVALID");
         }
+        boolean driver = "jdbc".equals(request.getHeader(CLIENT_HEADER));
+        return new RequestOptions(new ReadOptions(readLevel, freshness, limit, timeout != null), driver);
     }
 
     /**
@@ -62,10 +54,18 @@ record RequestOptions(ReadOptions reading, boolean driver) {
      * @throws HranaException if there is none
      */
     static ReadLevel level(String name) {
+        ReadLevel level = parseLevel(name);
+        if (level == null) {
+            throw new HranaException("level must be one of none, weak, auto, linearizable, strong.", "ARGS_INVALID");
+        }
+        return level;
+    }
+
+    private static @Nullable ReadLevel parseLevel(String name) {
         try {
             return ReadLevel.valueOf(name.toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
-            throw new HranaException("level must be one of none, weak, auto, linearizable, strong.", "ARGS_INVALID");
+            return null;
         }
     }
 

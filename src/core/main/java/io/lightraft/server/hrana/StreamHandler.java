@@ -63,29 +63,7 @@ final class StreamHandler implements HttpRequestHandler {
     @Override
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = bodies.share(ReadOptions.DEFAULT.timeout())) {
-            byte[] bytes = bodies.read(request, memory);
-            HranaRequestBody body = Json.readRequest(bytes);
-            RequestOptions options = RequestOptions.of(request);
-            String baton = body.baton() == null ? StreamUrl.baton(request) : body.baton();
-            NodeId node = streams.otherNode(baton);
-            ClientStream stream = null;
-            try {
-                if (node == null) {
-                    stream = streams.take(baton);
-                } else {
-                    forwarding.forward(node, bytes, request, response);
-                }
-            } catch (HranaException e) {
-                if (!request.getRequestURI().startsWith(V3_PREFIX)) {
-                    throw e;
-                }
-                stream = streams.expiredStream(e);
-            }
-            if (stream != null) {
-                checkCapacity(stream, baton);
-                stream.options = options;
-                answer(body, stream, request, response);
-            }
+            serve(bodies.read(request, memory), request, response);
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone
         } catch (BodyReader.BodyTooLongException e) {
@@ -96,6 +74,30 @@ final class StreamHandler implements HttpRequestHandler {
             }
             refuse(response, status(e), HranaError.of(e));
         }
+    }
+
+    /** Answers the request, or forwards it to the node that has its stream. */
+    private void serve(byte[] bytes, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        HranaRequestBody body = Json.readRequest(bytes);
+        RequestOptions options = RequestOptions.of(request);
+        String baton = body.baton() == null ? StreamUrl.baton(request) : body.baton();
+        NodeId otherNode = streams.otherNode(baton);
+        ClientStream stream;
+        try {
+            if (otherNode != null) {
+                forwarding.forward(otherNode, bytes, request, response);
+                return;
+            }
+            stream = streams.take(baton);
+        } catch (HranaException e) {
+            if (!request.getRequestURI().startsWith(V3_PREFIX)) {
+                throw e;
+            }
+            stream = streams.expiredStream(e);
+        }
+        checkCapacity(stream, baton);
+        stream.options = options;
+        answer(body, stream, request, response);
     }
 
     /**
@@ -142,9 +144,7 @@ final class StreamHandler implements HttpRequestHandler {
             ReplyWriter reply = replies.kind.to(body, stream, closes ? null : nextBaton, json);
             reply.writeResults();
             answered.run(); // before another request can use the stream
-            if (stream.session.isInTransaction()
-                    && System.nanoTime() - startNanos > PATIENT_NANOS
-                    && clients.isGone(request)) {
+            if (stream.session.isInTransaction() && hasClientLeft(request, startNanos)) {
                 throw new IOException("the client disconnected, and its open transaction would block other writers");
             }
             boolean transactionGoesOn = body.closesStatement() && stream.isInTransaction();
@@ -166,6 +166,10 @@ final class StreamHandler implements HttpRequestHandler {
                 stream.end();
             }
         }
+    }
+
+    private boolean hasClientLeft(HttpServletRequest request, long startNanos) {
+        return System.nanoTime() - startNanos > PATIENT_NANOS && clients.isGone(request);
     }
 
     /** Refuses a request. The text is sent as both "message" and "error", as clients differ in which they read. */

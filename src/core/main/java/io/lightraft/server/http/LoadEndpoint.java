@@ -40,6 +40,16 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     private static final int MAX_HEADER_CHARS = 4_000;
     private static final ObjectWriter JSON = JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
+    /**
+     * @param result the failure, or the result of the last statement of SQL text; null for a SQLite file
+     * @param report the lines that follow the result
+     */
+    private record Outcome(@Nullable StatementResult result, List<String> report) {
+        static Outcome failed(int code, String message) {
+            return new Outcome(new StatementResult.Failed(code, message), List.of());
+        }
+    }
+
     private final Loads loads;
     private final ClientWatch clients;
 
@@ -51,11 +61,10 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         ReadOptions options = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout());
-        List<String> report = new ArrayList<>();
-        StatementResult result = load(request, query.has("replace"), options, response, report);
+        Outcome outcome = load(request, query.has("replace"), options, response);
         Replies.results(response, query.format(), false, sink -> {
-            writeResult(result, sink);
-            writeReport(report, sink);
+            writeResult(outcome.result(), sink);
+            writeReport(outcome.report(), sink);
         });
     }
 
@@ -63,12 +72,7 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
      * Loads the body. An unknown outcome is reported in the result, not by a status: after an error status some clients
      * would repeat the request.
      */
-    private @Nullable StatementResult load(
-            HttpServletRequest request,
-            boolean replace,
-            ReadOptions options,
-            HttpServletResponse response,
-            List<String> report)
+    private Outcome load(HttpServletRequest request, boolean replace, ReadOptions options, HttpServletResponse response)
             throws BadRequestException {
         clients.checkCapacity();
         Session session = new Session();
@@ -80,14 +84,13 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
                 if (!received.notes().isEmpty()) {
                     response.setHeader(NOTES, inHeader(received.notes()));
                 }
-                report.addAll(received.report());
-                return result;
+                return new Outcome(result, received.report());
             } catch (SqlFailure e) {
-                return new StatementResult.Failed(e.code(), Replies.message(e));
+                return Outcome.failed(e.code(), Replies.message(e));
             } catch (ReplicaException.OutcomeUnknown e) {
-                return new StatementResult.Failed(SqlErrors.OUTCOME_UNKNOWN, Replies.message(e));
+                return Outcome.failed(SqlErrors.OUTCOME_UNKNOWN, Replies.message(e));
             } catch (OutOfMemoryError e) {
-                return new StatementResult.Failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + e.getMessage());
+                return Outcome.failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + e.getMessage());
             } finally {
                 answered.run();
             }

@@ -39,6 +39,9 @@ public final class QueryListener {
      * The longest pause between two checks for lost clients. A lost client's statement may keep others from writing.
      */
     private static final long MAX_PAUSE_MILLIS = 1_000;
+
+    private static final long MIN_PAUSE_MILLIS = 10;
+    private static final int CHECKS_PER_WRITE_TIMEOUT = 8;
     /** How long sessions get, when the listener stops, to tell their clients how the cancelled statements ended. */
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(1);
 
@@ -96,12 +99,12 @@ public final class QueryListener {
         SessionThreads threads = new SessionThreads(nodeId);
         QuerySession.Shared shared =
                 new QuerySession.Shared(nodeId, engine, memory, status, options, login, refusedCertificates);
-        acceptor = start(nodeId, "accept", () -> accept(shared, threads));
-        Thread unused = start(nodeId, "watchdog", this::watch);
+        acceptor = startThread(nodeId, "accept", () -> accept(shared, threads));
+        Thread unused = startThread(nodeId, "watchdog", this::watch);
         LOG.debug("Listening for nc clients on {}:{}", bindAddress, port());
     }
 
-    private static Thread start(NodeId nodeId, String name, Runnable work) {
+    private static Thread startThread(NodeId nodeId, String name, Runnable work) {
         Thread thread = new DaemonThreads(nodeId, "nc-" + name).newThread(work);
         thread.start();
         return thread;
@@ -142,9 +145,9 @@ public final class QueryListener {
         }
         try {
             // The session does the handshake, so that a client that stalls in it holds up nobody else.
-            Socket talk = tls == null ? socket : tls.createSocket(socket, null, false);
-            QuerySession session = new QuerySession(socket, talk, shared, threads);
-            start(session, threads);
+            Socket layered = tls == null ? socket : tls.createSocket(socket, null, false);
+            QuerySession session = new QuerySession(socket, layered, shared, threads);
+            startSession(session, threads);
             if (isStopped()) {
                 session.stop();
             }
@@ -157,7 +160,7 @@ public final class QueryListener {
         }
     }
 
-    private void start(QuerySession session, SessionThreads threads) {
+    private void startSession(QuerySession session, SessionThreads threads) {
         sessions.add(session);
         try {
             threads.start(() -> {
@@ -180,10 +183,10 @@ public final class QueryListener {
             socket.close();
             return;
         }
-        String words = "too many sessions: this node's limit is " + options.maxSessions()
+        String message = "too many sessions: this node's limit is " + options.maxSessions()
                 + ". Try again later, or use another node.";
         try (socket) {
-            socket.getOutputStream().write(Ansi.error(words).getBytes(StandardCharsets.UTF_8));
+            socket.getOutputStream().write(Ansi.error(message).getBytes(StandardCharsets.UTF_8));
             socket.shutdownOutput();
         } catch (IOException e) {
             LOG.trace("A refused client had already disconnected", e);
@@ -198,7 +201,8 @@ public final class QueryListener {
 
     private void watch() {
         long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(options.writeTimeoutMillis());
-        long periodMillis = Math.min(MAX_PAUSE_MILLIS, Math.max(10, options.writeTimeoutMillis() / 8));
+        long wantedMillis = options.writeTimeoutMillis() / CHECKS_PER_WRITE_TIMEOUT;
+        long periodMillis = Math.min(MAX_PAUSE_MILLIS, Math.max(MIN_PAUSE_MILLIS, wantedMillis));
         while (!isStoppedAfter(periodMillis)) {
             TcpConnections connections = new TcpConnections();
             sessions.forEach(session -> session.watch(timeoutNanos, connections));
