@@ -238,17 +238,18 @@ final class ReadConnection extends ProgressHandler {
 
     private void fail(SQLException e, ResultSink sink) throws IOException {
         if (lease.isOver()) { // it was interrupted, or its connection was closed
-            String why = lease.whyEnded();
-            boolean timedOut = why.equals(ReaderLease.TIMED_OUT);
-            sink.failed(
-                    SqlErrors.INTERRUPT,
-                    timedOut && session != null ? session.limits().explain(why) : why);
+            sink.failed(SqlErrors.INTERRUPT, explain(lease.ending()));
         } else if (SqlErrors.isPrimary(e, SqlErrors.READONLY)) {
             sink.failed(SqlErrors.code(e), WRITE_REFUSED);
         } else {
             StatementResult.Failed failure = SqlErrors.failed(e);
             sink.failed(failure.code(), failure.message());
         }
+    }
+
+    /** A timeout may be due to the limits of the session's user. */
+    private String explain(ReaderLease.Ending ending) {
+        return ending.isTimeout() && session != null ? session.limits().explain(ending.message()) : ending.message();
     }
 
     /** Returns the result columns of a statement, without running it. */
@@ -270,8 +271,8 @@ final class ReadConnection extends ProgressHandler {
 
     private void stream(Statement statement, ResultSink sink) throws IOException, SQLException {
         String sql = statement.sql();
-        if (sql.regionMatches(true, 0, "PRAGMA", 0, 6)
-                && INTEGRITY_CHECK.matcher(sql).lookingAt()) {
+        boolean isPragma = sql.regionMatches(true, 0, "PRAGMA", 0, "PRAGMA".length()); // spares queries the matcher
+        if (isPragma && INTEGRITY_CHECK.matcher(sql).lookingAt()) {
             check(statement, sink);
         } else {
             queries.run(statement, sink);

@@ -13,8 +13,18 @@ final class ReaderLease {
 
     static final String TIMED_OUT = "query timeout";
 
-    private static final String OUT_OF_MEMORY = "the query was stopped because this node's memory grew too much while"
-            + " it ran. Compute fewer or shorter values at once, or raise -Xmx";
+    /** Why a lease is over, as the client is told. */
+    record Ending(String message, boolean isTimeout) {
+        Ending(String message) {
+            this(message, false);
+        }
+    }
+
+    private static final Ending TIMEOUT = new Ending(TIMED_OUT, true);
+
+    private static final Ending OUT_OF_MEMORY =
+            new Ending("the query was stopped because this node's memory grew too much while"
+                    + " it ran. Compute fewer or shorter values at once, or raise -Xmx");
 
     /** How long after its end a reader is taken away, even though it is still in use. */
     private static final Duration GRACE = Duration.ofSeconds(1);
@@ -27,7 +37,7 @@ final class ReaderLease {
 
     private final StatementWatch watch;
     private volatile Deadline deadline = Deadline.in(Duration.ZERO);
-    private volatile String whyEnded = TIMED_OUT;
+    private volatile Ending ending = TIMEOUT;
     private volatile boolean abandoned;
     private boolean lent;
 
@@ -47,7 +57,7 @@ final class ReaderLease {
         if (!lent || abandoned) {
             return false;
         }
-        whyEnded = TIMED_OUT;
+        ending = TIMEOUT;
         deadline = Deadline.in(work);
         watch.reset();
         watch.begin(false);
@@ -57,12 +67,12 @@ final class ReaderLease {
     /** Waits for the session's next statement: for the given time, or less if others are waiting for a reader. */
     synchronized void markIdle(Duration idle) {
         if (abandoned) {
-            whyEnded = "its last query could not be interrupted";
+            ending = new Ending("its last query could not be interrupted");
         } else if (lent) {
             watch.end();
             watch.reset();
             watch.waitForClient();
-            whyEnded = "it was idle for more than " + idle.toMillis() + " ms (transactionIdleMs)";
+            ending = new Ending("it was idle for more than " + idle.toMillis() + " ms (transactionIdleMs)");
             deadline = Deadline.in(idle);
         }
     }
@@ -96,13 +106,17 @@ final class ReaderLease {
 
     /** Interrupts the running statement. It and all further ones of the request fail with a timeout. */
     void expire() {
-        interrupt(TIMED_OUT);
+        interrupt(TIMEOUT);
     }
 
     /** Interrupts the running statement. It and all further ones of the request fail with the given reason. */
-    synchronized void interrupt(String reason) {
+    void interrupt(String reason) {
+        interrupt(new Ending(reason));
+    }
+
+    private synchronized void interrupt(Ending reason) {
         if (lent && !deadline.hasPassed()) { // otherwise repeated calls would keep the reader from being taken away
-            whyEnded = reason;
+            ending = reason;
             deadline = Deadline.in(Duration.ZERO);
             watch.stop(StopReason.CANCELLED);
         }
@@ -112,8 +126,12 @@ final class ReaderLease {
         return watch.stopReason() != null || deadline.hasPassed();
     }
 
+    Ending ending() {
+        return watch.stopReason() == StopReason.MEMORY ? OUT_OF_MEMORY : ending;
+    }
+
     String whyEnded() {
-        return watch.stopReason() == StopReason.MEMORY ? OUT_OF_MEMORY : whyEnded;
+        return ending().message();
     }
 
     /** Whether a query in the background should have ended by now. */
