@@ -26,6 +26,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
             "PRAGMA changes can't run inside a transaction, or share a snapshot with other statements. Send it by itself";
 
     private static final String PRAGMA = "PRAGMA ";
+    private static final int MAX_BYTES_PER_CHAR = 3;
 
     /** Creates a statement without parameter values. */
     public static ParsedStatement of(SqlText text) {
@@ -58,26 +59,42 @@ public record ParsedStatement(Statement statement, SqlText text) {
      * @throws ReplicaException.Rejected if the text or a value can't be stored as UTF-8
      */
     public ParsedStatement within(ClusterLimits limits) {
-        if (!limits.hasChangeFeed()
-                && (FeedPragma.of(text.head()) != null || text.sql().equals(FeedPragma.WATCHED))) {
+        if (!limits.hasChangeFeed() && usesChangeFeed()) {
             return refused(ErrorCode.UPGRADE_PENDING.refine(SqlErrors.REFUSED), FeedPragma.NEEDS_UPGRADE);
         }
-        int longest = limits.maxStatementBytes();
-        int length = length(text.sql());
-        int longestValue = 0;
-        for (Object value : statement.positional()) {
-            longestValue = Math.max(longestValue, length(value));
-        }
-        for (Object value : statement.named().values()) {
-            longestValue = Math.max(longestValue, length(value));
-        }
-        boolean mayBeTooLong = length > longest / 3; // a char takes up to three bytes
-        if (length > longest || (mayBeTooLong && text.sql().getBytes(StandardCharsets.UTF_8).length > longest)) {
-            return refused("the statement is longer than " + longest + " bytes (statementBytes)");
+        int maxBytes = limits.maxStatementBytes();
+        boolean isTooLong = isLongerThan(maxBytes);
+        int longestValue = longestValue();
+        if (isTooLong) {
+            return refused("the statement is longer than " + maxBytes + " bytes (statementBytes)");
         }
         return longestValue > limits.maxValueBytes()
                 ? refused("string or blob too big: more than " + limits.maxValueBytes() + " bytes (valueBytes)")
                 : this;
+    }
+
+    private boolean usesChangeFeed() {
+        return FeedPragma.of(text.head()) != null || text.sql().equals(FeedPragma.WATCHED);
+    }
+
+    /** Encodes the text only if its number of chars doesn't decide. */
+    private boolean isLongerThan(int maxBytes) {
+        int chars = length(text.sql());
+        if (chars <= maxBytes / MAX_BYTES_PER_CHAR) {
+            return false;
+        }
+        return chars > maxBytes || text.sql().getBytes(StandardCharsets.UTF_8).length > maxBytes;
+    }
+
+    private int longestValue() {
+        int longest = 0;
+        for (Object value : statement.positional()) {
+            longest = Math.max(longest, length(value));
+        }
+        for (Object value : statement.named().values()) {
+            longest = Math.max(longest, length(value));
+        }
+        return longest;
     }
 
     /** Returns a copy that Lightraft refuses to run, although SQLite would run it. */

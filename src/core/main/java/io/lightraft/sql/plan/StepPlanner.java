@@ -63,21 +63,10 @@ public final class StepPlanner {
             return neighbours(at, now);
         }
         if (plan.singleStep == StepKind.ENTRY && now.mayWrite() && !isSetting(at)) {
-            int end = at + 1;
-            while (end < plan.size() && (plan.mode == Mode.ATOMIC || !isSetting(end))) {
-                end++;
-            }
-            return new Step(
-                    plan.singleStep,
-                    plan.mode,
-                    statements.subList(at, end),
-                    plan.key == null ? null : plan.key.numbered(writes++));
+            return entryOfRequest(at);
         }
         List<ParsedStatement> line = statements.subList(at, plan.endOfLine(at));
-        if (now.mayWrite()
-                && !plan.answersString(at)
-                && line.stream().anyMatch(statement -> statement.kind() == Kind.TEMPORARY)
-                && fitOneEntry(line, now)) {
+        if (now.mayWrite() && !plan.answersString(at) && hasTemporary(line) && fitOneEntry(line, now)) {
             // Its temporary objects last as long as the entry.
             return new Step(StepKind.ENTRY, Mode.UNTIL_FAILURE, line);
         }
@@ -90,6 +79,24 @@ public final class StepPlanner {
         return together != null ? together : neighbours(at, now);
     }
 
+    /** Returns the rest of a request that is one write. Unless it is atomic, the entry ends before the next setting. */
+    private Step entryOfRequest(int at) {
+        boolean atomic = plan.mode == Mode.ATOMIC;
+        int end = at + 1;
+        while (end < plan.size() && (atomic || !isSetting(end))) {
+            end++;
+        }
+        return new Step(
+                StepKind.ENTRY,
+                plan.mode,
+                statements.subList(at, end),
+                plan.key == null ? null : plan.key.numbered(writes++));
+    }
+
+    private static boolean hasTemporary(List<ParsedStatement> statements) {
+        return statements.stream().anyMatch(statement -> statement.kind() == Kind.TEMPORARY);
+    }
+
     /**
      * Returns one entry from the creation of a temporary object to the last statement that names it, or null if that is
      * not possible. The object lasts only as long as its entry. A string may have settings before and after this range,
@@ -98,23 +105,31 @@ public final class StepPlanner {
     private @Nullable Step withTemporary(int at, Situation now) throws IOException {
         boolean single = plan.isString(at);
         int limit = single ? endOfSingles(at) : plan.endOfLine(at);
-        Set<String> temporary = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        int end = at;
-        for (int i = at; i < limit; i++) {
-            SqlText text = statements.get(i).text();
-            if (text.kind() == Kind.TEMPORARY) {
-                temporary.add(String.valueOf(text.head().table()));
-                end = text.head().word().equals("TRIGGER") ? limit : end; // a trigger fires without being named
-            }
-            boolean names = SqlLexer.tokens(text.sql()).stream().anyMatch(token -> temporary.contains(token.text()));
-            end = names ? Math.max(end, i + 1) : end;
-        }
-        List<ParsedStatement> together = statements.subList(at, end);
+        List<ParsedStatement> together = statements.subList(at, endOfTemporaryUse(at, limit));
         int fewest = single ? 2 : 1;
         if (!now.mayWrite() || together.size() < fewest || !fitOneEntry(together, now)) {
             return null;
         }
         return new Step(StepKind.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together);
+    }
+
+    /** The index after the last statement before {@code limit} that may use a temporary object created in this range. */
+    private int endOfTemporaryUse(int at, int limit) {
+        Set<String> temporary = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        int end = at;
+        for (int i = at; i < limit; i++) {
+            SqlText text = statements.get(i).text();
+            if (text.kind() == Kind.TEMPORARY) {
+                if (text.head().word().equals("TRIGGER")) {
+                    return limit; // a trigger fires without being named
+                }
+                temporary.add(String.valueOf(text.head().table()));
+            }
+            if (SqlLexer.tokens(text.sql()).stream().anyMatch(token -> temporary.contains(token.text()))) {
+                end = i + 1;
+            }
+        }
+        return end;
     }
 
     private static boolean fitOneEntry(List<ParsedStatement> statements, Situation now) throws IOException {
@@ -160,22 +175,29 @@ public final class StepPlanner {
         boolean sameLine = !plan.endsLine(at);
         int end = at + 1;
         int length = first.text().sql().length();
-        while (end < plan.size()
-                && !isFull(end - at, length)
-                && plan.endsLine(end - 1) != sameLine
-                && (sameLine || plan.endsLine(end))
-                && !runsAlone(statements.get(end - 1), now)
-                && !runsAlone(statements.get(end), now)
-                && goesWithOthers(now.checked(statements.get(end)), now)) {
-            length += statements.get(end++).text().sql().length();
+        while (end < plan.size() && !isFull(end - at, length) && isNeighbour(end, sameLine) && mayJoin(end, now)) {
+            length += statements.get(end).text().sql().length();
+            end++;
         }
         if (end == at + 1 && first.kind() == Kind.NOTHING) {
             return alone;
         }
-        return new Step(
-                now.isInTransaction() ? StepKind.TRANSACTION : StepKind.ENTRY,
-                sameLine && end > at + 1 ? Mode.UNTIL_FAILURE : Mode.EACH,
-                statements.subList(at, end));
+        StepKind kind = now.isInTransaction() ? StepKind.TRANSACTION : StepKind.ENTRY;
+        Mode mode = sameLine && end > at + 1 ? Mode.UNTIL_FAILURE : Mode.EACH;
+        return new Step(kind, mode, statements.subList(at, end));
+    }
+
+    /** Whether a statement continues the previous one's line if {@code sameLine}, or else has a line to itself. */
+    private boolean isNeighbour(int index, boolean sameLine) {
+        boolean beginsLine = plan.endsLine(index - 1);
+        return sameLine ? !beginsLine : beginsLine && plan.endsLine(index);
+    }
+
+    /** Whether a statement can run in one step with the previous one. */
+    private boolean mayJoin(int index, Situation now) throws IOException {
+        return !runsAlone(statements.get(index - 1), now)
+                && !runsAlone(statements.get(index), now)
+                && goesWithOthers(now.checked(statements.get(index)), now);
     }
 
     private static boolean runsAlone(ParsedStatement statement, Situation now) {
