@@ -1,5 +1,6 @@
 package io.lightraft.sql.feed.read;
 
+import io.lightraft.sql.feed.Change;
 import io.lightraft.sql.feed.ConsumerTables;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
@@ -161,51 +162,87 @@ final class FeedPages {
     static Page read(Connection connection, Place place, int maxBytes, long commits) throws SQLException {
         StoredChanges changes = new StoredChanges(connection);
         if (!place.tables.isEmpty() && !changes.watched().containsAll(place.tables)) {
-            tables(connection, place.tables);
+            tables(connection, place.tables); // throws for a table that is no longer watched
         }
-        class Collected {
-            final List<FeedEvent> events = new ArrayList<>();
-            int bytes;
-            int complete;
-            Position afterComplete = place.after;
-        }
-        Collected page = new Collected();
+        PageBuilder page = new PageBuilder(place, maxBytes);
         Position reached;
         try {
-            reached = changes.read(changes.skipTrimmed(place.after, place.tables), place.tables, change -> {
-                FeedEvent event = ChangeJson.event(change);
-                page.events.add(event);
-                page.bytes += event.bytes();
-                if (change.last()) {
-                    page.complete = page.events.size();
-                    page.afterComplete = change.position();
-                }
-                return page.events.size() < place.limit && page.bytes < maxBytes;
-            });
+            reached = changes.read(changes.skipTrimmed(place.after, place.tables), place.tables, page::add);
         } catch (StoredChanges.PositionUnavailable e) {
             throw gone(place.after, null);
         }
-        boolean cut = page.complete > 0 && page.complete < page.events.size();
-        Place next = new Place(cut ? page.afterComplete : reached, place.tables, place.limit);
-        List<FeedEvent> events = List.copyOf(cut ? page.events.subList(0, page.complete) : page.events);
-        return new Page(events, page.bytes, next, !next.after.equals(changes.newest()), commits);
+        return page.build(reached, changes.newest(), commits);
+    }
+
+    private static final class PageBuilder {
+        private final Place place;
+        private final int maxBytes;
+        private final List<FeedEvent> events = new ArrayList<>();
+        private int bytes;
+
+        /** How many of the events belong to complete transactions. */
+        private int complete;
+
+        private Position afterComplete;
+
+        PageBuilder(Place place, int maxBytes) {
+            this.place = place;
+            this.maxBytes = maxBytes;
+            afterComplete = place.after;
+        }
+
+        /** Adds a change, and returns whether there is room for another. */
+        boolean add(Change change) {
+            FeedEvent event = ChangeJson.event(change);
+            events.add(event);
+            bytes += event.bytes();
+            if (change.last()) {
+                complete = events.size();
+                afterComplete = change.position();
+            }
+            return events.size() < place.limit && bytes < maxBytes;
+        }
+
+        /** Leaves out an incomplete last transaction, unless it is the only one. */
+        Page build(Position reached, Position newest, long commits) {
+            boolean cut = complete > 0 && complete < events.size();
+            Place next = new Place(cut ? afterComplete : reached, place.tables, place.limit);
+            List<FeedEvent> kept = List.copyOf(cut ? events.subList(0, complete) : events);
+            return new Page(kept, bytes, next, !next.after.equals(newest), commits);
+        }
     }
 
     /** Sends all rows of watched tables as one transaction. */
     static void snapshot(Connection connection, List<String> tables, FeedEvent.Sink sink)
             throws SQLException, IOException {
         StoredChanges changes = new StoredChanges(connection);
-        List<FeedEvent> previous = new ArrayList<>(1);
+        LastEventMarker rows = new LastEventMarker(sink);
         for (String table : tables.isEmpty() ? changes.watched() : tables) {
-            changes.readTable(table, (layout, values) -> {
-                if (!previous.isEmpty()) {
-                    sink.accept(previous.remove(0));
-                }
-                previous.add(ChangeJson.snapshotRow(layout, values));
-            });
+            changes.readTable(table, (layout, values) -> rows.add(ChangeJson.snapshotRow(layout, values)));
         }
-        if (!previous.isEmpty()) {
-            sink.accept(previous.get(0).asLast());
+        rows.finish();
+    }
+
+    /** Holds each event back until the next one comes, so that the last can be marked as such. */
+    private static final class LastEventMarker {
+        private final FeedEvent.Sink sink;
+        private @Nullable FeedEvent held;
+
+        LastEventMarker(FeedEvent.Sink sink) {
+            this.sink = sink;
+        }
+
+        void add(FeedEvent event) throws IOException {
+            if (held != null) {
+                sink.accept(held);
+            }
+            held = event;
+        }
+
+        void finish() throws IOException {
+            if (held != null) {
+                sink.accept(held.asLast());
+            }
         }
     }
 }
