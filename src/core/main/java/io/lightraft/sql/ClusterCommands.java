@@ -27,6 +27,9 @@ public final class ClusterCommands {
 
     private static final Duration MAX_LOAD_TIME = Duration.ofDays(1);
 
+    /** The first version of the rules in which a command can be sent in parts. */
+    private static final int RULES_WITH_PARTS = 2;
+
     private final Replicator<List<StatementResult>> replicator;
     private final ReaderPool readers;
     private final IntSupplier rulesVersion;
@@ -149,7 +152,7 @@ public final class ClusterCommands {
         // The first byte of a command is its format, which is also the first version of the rules that can read it.
         int rules = rulesVersion.getAsInt();
         boolean lacksFormat = rules < bytes[0];
-        boolean lacksParts = rules < 2 && bytes.length > Command.PART_BYTES;
+        boolean lacksParts = rules < RULES_WITH_PARTS && bytes.length > Command.PART_BYTES;
         if (lacksFormat || lacksParts) {
             throw new ReplicaException.Busy(
                     "a node of the cluster runs an older release that does not support this write. Nothing"

@@ -191,25 +191,31 @@ public final class Database implements SqlEngine {
         }
         IdempotencyKey key = key(options, request.given());
         ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, options.timeout(), options.endsWork());
+        List<ParsedStatement> statements =
+                strings.stream().flatMap(List::stream).toList();
         try {
-            return requests.measure(
-                    session, strings.stream().flatMap(List::stream).toList(), () -> {
-                        Situation now = runner.situation(reads.call(session, reading));
-                        StatementPlan plan = StatementPlan.ofRequest(strings, options.atomic(), key, now);
-                        AnswerCounter answers = new AnswerCounter(sink, plan);
-                        AfterFailure after = AfterFailure.NEXT_STRING;
-                        if (plan.isSingleStep()) {
-                            session.inheritRowid();
-                            after = options.atomic() ? AfterFailure.RETURN : AfterFailure.SKIP_ALL;
-                        }
-                        runner.run(session, plan, after, reading, answers);
-                        return answers.outcome();
-                    });
+            return requests.measure(session, statements, () -> {
+                Situation now = runner.situation(reads.call(session, reading));
+                StatementPlan plan = StatementPlan.ofRequest(strings, options.atomic(), key, now);
+                AnswerCounter answers = new AnswerCounter(sink, plan);
+                if (plan.isSingleStep()) {
+                    session.inheritRowid();
+                }
+                runner.run(session, plan, afterFailure(plan, options), reading, answers);
+                return answers.outcome();
+            });
         } catch (ReplicaException.OutcomeUnknown e) {
             throw key == null ? e : ReplicaException.OutcomeUnknown.withKey();
         } finally {
             transactions.close(session); // rolls back a transaction that a failure left open
         }
+    }
+
+    private static AfterFailure afterFailure(StatementPlan plan, WriteOptions options) {
+        if (!plan.isSingleStep()) {
+            return AfterFailure.NEXT_STRING;
+        }
+        return options.atomic() ? AfterFailure.RETURN : AfterFailure.SKIP_ALL;
     }
 
     @Override

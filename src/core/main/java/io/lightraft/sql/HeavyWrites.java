@@ -59,7 +59,8 @@ final class HeavyWrites {
                 throw new ReplicaException.Busy("nothing was done: " + trial.message() + ". Try again.");
             }
             Failed last = lastFailure(trial.results());
-            if (last == null || (trial.status() == Status.OPEN && write.mode() != Mode.ATOMIC)) {
+            boolean keepsEarlierStatements = trial.status() == Status.OPEN && write.mode() != Mode.ATOMIC;
+            if (last == null || keepsEarlierStatements) {
                 return commit(call, transaction, write.key(), trial.results());
             }
             transaction.close();
@@ -107,7 +108,8 @@ final class HeavyWrites {
             RequestContext call, Command.Write write, List<StatementResult> trial, Failed cause, boolean concurrent) {
         boolean stopped = cause.code() == SqlErrors.TIMED_OUT || cause.code() == SqlErrors.NO_MEMORY;
         // Without the lock, only a COMMIT proves that the statements saw the latest state.
-        if (cause.code() == SqlErrors.BUSY_SNAPSHOT || (concurrent && !stopped)) {
+        boolean mayBeStale = concurrent && !stopped;
+        if (cause.code() == SqlErrors.BUSY_SNAPSHOT || mayBeStale) {
             return new WriteOutcome.Conflict(cause);
         }
         boolean atomic = write.mode() == Mode.ATOMIC;

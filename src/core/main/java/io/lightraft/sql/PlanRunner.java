@@ -96,16 +96,21 @@ final class PlanRunner {
         if (!plan.isQuery()) {
             router.optimizeIfAsked(call, step.statements());
         }
-        if (plan.isSingleStep()) {
-            return answers.next() >= end;
-        }
+        return plan.isSingleStep() ? answers.next() >= end : mayContinue(session, wasOpen, plan, answers);
+    }
+
+    /** @param wasOpen whether a transaction was open before the step */
+    private static boolean mayContinue(Session session, boolean wasOpen, StatementPlan plan, AnswerCounter answers) {
         if (answers.hasOwnFailure()) {
             return false;
+        }
+        if (!answers.lastFailed()) {
+            return true;
         }
         OpenTransaction open = session.transaction;
         boolean endedTransaction = open == null ? wasOpen : open.failure != null;
         boolean skipsOthers = plan.endOfLine(answers.last()) > answers.last() + 1;
-        return !answers.lastFailed() || !(skipsOthers || endedTransaction);
+        return !skipsOthers && !endedTransaction;
     }
 
     Situation situation(RequestContext call) {

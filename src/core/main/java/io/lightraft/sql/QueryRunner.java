@@ -44,7 +44,9 @@ final class QueryRunner implements AutoCloseable {
     private final LongTexts texts;
     private long schemaVersion = Long.MIN_VALUE;
 
-    /** How many rows of the current query were sent; -1 until its columns were. */
+    /** What the sink has got of the current query, which may take several attempts. */
+    private boolean columnsSent;
+
     private long rowsSent;
 
     QueryRunner(SQLiteConnection connection, StatementCache statements, StatementWatch watch, ClusterLimits limits)
@@ -68,7 +70,8 @@ final class QueryRunner implements AutoCloseable {
         }
         dates.use(System.currentTimeMillis());
         boolean limited = facts.limitsTexts && texts.limit(statement.sql());
-        rowsSent = -1;
+        columnsSent = false;
+        rowsSent = 0;
         while (true) {
             try (Prepared query = cached.take()) {
                 stream(query, statement, sink);
@@ -95,9 +98,9 @@ final class QueryRunner implements AutoCloseable {
     private void stream(Prepared query, Statement statement, ResultSink sink) throws IOException, SQLException {
         Parameters.bind(query, statement);
         try (Cursor cursor = new Cursor(query, true)) {
-            if (rowsSent < 0) {
+            if (!columnsSent) {
                 sink.columns(cursor.columns());
-                rowsSent = 0;
+                columnsSent = true;
             }
             long number = 0;
             for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {

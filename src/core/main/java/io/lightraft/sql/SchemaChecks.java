@@ -112,16 +112,24 @@ final class SchemaChecks {
         String created = head.verb().equals("CREATE") ? head.word() : "";
         String name = head.table();
         double columns = 0;
-        if (name != null && (created.equals("VIEW") || created.equals("TABLE"))) {
-            RelationSizes own =
-                    session.createdRelations == null ? new RelationSizes(visible, Map.of()) : session.createdRelations;
-            own.add(name, text.sql());
-            session.createdRelations = own;
-            Relation relation = own.apply(name.toLowerCase(Locale.ROOT));
+        boolean createsRelation = created.equals("VIEW") || created.equals("TABLE");
+        if (name != null && createsRelation) {
+            Relation relation = remember(session, sizes, name, text);
             columns = relation == null ? 0 : relation.largest(); // copying or comparing the data reads all columns
         }
         boolean isOnlyParsed = created.equals("VIEW") || created.equals("TRIGGER");
         return isOnlyParsed ? 0 : columns + sizes.of(text, visible);
+    }
+
+    /** Adds the view or table that a statement creates to those of the session, and returns it. */
+    private static @Nullable Relation remember(Session session, StatementSizes sizes, String name, SqlText text) {
+        RelationSizes own = session.createdRelations;
+        if (own == null) {
+            own = new RelationSizes(sizes.relations(), Map.of());
+        }
+        own.add(name, text.sql());
+        session.createdRelations = own;
+        return own.apply(name.toLowerCase(Locale.ROOT));
     }
 
     private @Nullable String shadowRefusal(RequestContext call, ParsedStatement statement, Set<String> ordinary)

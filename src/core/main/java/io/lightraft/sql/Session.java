@@ -265,36 +265,48 @@ public final class Session {
 
     /** Passes a complete result on to a sink, and updates the session's row counts and last rowid from it. */
     void deliver(ParsedStatement statement, StatementResult result, ResultSink sink) throws IOException {
+        Kind kind = statement.kind();
         if (result instanceof StatementResult.Failed failed) {
-            int primary = failed.code() & 0xFF;
-            if (failed.code() > 0 && (primary == SqlErrors.CONSTRAINT || primary == SqlErrors.MISMATCH)) {
-                rowsAffected = 0; // as in SQLite; a statement that never ran leaves the count alone
-            }
-            sink.failed(failed.code(), failed.message());
-        } else if (statement.kind() == Kind.NOTHING
-                || statement.kind() == Kind.SETTING
-                || statement.kind() == Kind.CONTROL) {
+            deliverFailure(failed, sink);
+        } else if (kind == Kind.NOTHING || kind == Kind.SETTING || kind == Kind.CONTROL) {
             sink.nothing();
         } else if (result instanceof StatementResult.Changed changed) {
-            boolean counts = statement.text().head().countsRows();
-            rowsAffected = counts ? changed.rowsAffected() : rowsAffected;
-            totalAffected += counts ? rowsAffected : 0;
-            lastInsertRowid = changed.lastInsertRowid();
-            sink.changed(counts ? rowsAffected : 0, changed.lastInsertRowid());
+            deliverCount(changed, statement.text().head().countsRows(), sink);
         } else if (result instanceof StatementResult.Rows rows) {
-            if (rows.rowsAffected() >= 0) {
-                totalAffected += statement.text().head().countsRows() ? rows.rowsAffected() : 0;
-                rowsAffected = rows.rowsAffected();
-                lastInsertRowid = rows.lastInsertRowid();
-            }
-            sink.columns(rows.columns());
-            for (List<@Nullable Object> row : rows.rows()) {
-                sink.row(row.toArray());
-            }
-            sink.endOfRows();
+            deliverRows(rows, statement.text().head().countsRows(), sink);
         } else {
             throw new IllegalStateException("unexpected statement result type: " + result.getClass());
         }
+    }
+
+    private void deliverFailure(StatementResult.Failed failed, ResultSink sink) throws IOException {
+        if (SqlErrors.isConstraint(failed.code()) || failed.code() == SqlErrors.MISMATCH) {
+            rowsAffected = 0; // as in SQLite; a statement that never ran leaves the count alone
+        }
+        sink.failed(failed.code(), failed.message());
+    }
+
+    private void deliverCount(StatementResult.Changed changed, boolean countsRows, ResultSink sink) throws IOException {
+        if (countsRows) {
+            rowsAffected = changed.rowsAffected();
+            totalAffected += rowsAffected;
+        }
+        lastInsertRowid = changed.lastInsertRowid();
+        sink.changed(countsRows ? rowsAffected : 0, changed.lastInsertRowid());
+    }
+
+    private void deliverRows(StatementResult.Rows rows, boolean countsRows, ResultSink sink) throws IOException {
+        boolean hasCounts = rows.rowsAffected() >= 0;
+        if (hasCounts) {
+            rowsAffected = rows.rowsAffected();
+            totalAffected += countsRows ? rowsAffected : 0;
+            lastInsertRowid = rows.lastInsertRowid();
+        }
+        sink.columns(rows.columns());
+        for (List<@Nullable Object> row : rows.rows()) {
+            sink.row(row.toArray());
+        }
+        sink.endOfRows();
     }
 
     /**

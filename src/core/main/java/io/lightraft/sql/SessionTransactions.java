@@ -27,7 +27,7 @@ final class SessionTransactions {
 
     private static final String ROLLED_BACK = "the transaction was rolled back: ";
     private static final String AGAIN = ". Retry it from BEGIN.";
-    private static final String AND_OVER = " (the transaction was rolled back)";
+    private static final String ROLLBACK_NOTE = " (the transaction was rolled back)";
 
     private final TransactionClient client;
     private final TableDrops drops;
@@ -147,16 +147,7 @@ final class SessionTransactions {
                 open.failure = null;
                 open.savepoints.follow(statement.control());
             } else if (reply.status() == Status.ENDED && i == results.size() - 1) {
-                if (failed.code() == SqlErrors.BUSY_SNAPSHOT) {
-                    open.failure = "it had a conflict with another write";
-                    session.deliver(statement, failed, answers);
-                    return;
-                } else if (failed.code() == SqlErrors.TIMED_OUT) {
-                    open.failure = failed.message();
-                } else {
-                    close(session);
-                }
-                session.deliver(statement, new Failed(failed.code(), failed.message() + AND_OVER), answers);
+                session.deliver(statement, endAfter(failed, session, open), answers);
                 return;
             } else if (begins) {
                 close(session); // SQLite rejected the opening statement, or it came too late: nothing has begun
@@ -164,6 +155,25 @@ final class SessionTransactions {
             session.deliver(statement, results.get(i), answers);
         }
         answerStatus(open, reply, begins, answers);
+    }
+
+    /**
+     * Notes that a statement's failure has ended the transaction on the leader. After a conflict or a timeout the session
+     * stays in it, so that later statements fail until the client ends it.
+     *
+     * @return the failure to report
+     */
+    private Failed endAfter(Failed failed, Session session, OpenTransaction open) {
+        if (failed.code() == SqlErrors.BUSY_SNAPSHOT) {
+            open.failure = "it had a conflict with another write";
+            return failed;
+        }
+        if (failed.code() == SqlErrors.TIMED_OUT) {
+            open.failure = failed.message();
+        } else {
+            close(session);
+        }
+        return new Failed(failed.code(), failed.message() + ROLLBACK_NOTE);
     }
 
     private TransactionReply ask(RequestContext call, ClientTransaction transaction, Step step) {
@@ -231,7 +241,7 @@ final class SessionTransactions {
             case ENDED -> {
                 Failed failed = (Failed) reply.results().get(0);
                 boolean stale = failed.code() == SqlErrors.BUSY_SNAPSHOT;
-                yield stale ? failed : new Failed(failed.code(), failed.message() + AND_OVER);
+                yield stale ? failed : new Failed(failed.code(), failed.message() + ROLLBACK_NOTE);
             }
             case UNKNOWN ->
                 throw new ReplicaException.OutcomeUnknown("outcome unknown: " + reply.message()

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
@@ -37,23 +38,26 @@ final class TableDrops {
     }
 
     /**
-     * Statements on their way to the log, including any that were added before a DROP TABLE.
+     * Statements on their way to the log, including the PRAGMA that may have been added before a DROP TABLE.
      *
-     * @param added how many statements were added, which the client doesn't know about
-     * @param at the index of the first added statement
+     * @param added the index of that PRAGMA, which the client doesn't know about
      */
-    record OutgoingStatements(List<Statement> statements, SessionValues values, int at, int added) {
+    record OutgoingStatements(List<Statement> statements, SessionValues values, OptionalInt added) {
 
         /**
-         * Returns the results of the client's own statements, without those of the added ones. If the results end with
-         * the failure of an added statement, it is reported for the client's next statement.
+         * Returns the results of the client's own statements. If the results end with the failure of the added PRAGMA,
+         * it is reported for the client's next statement.
          */
         List<StatementResult> answers(List<StatementResult> results) {
-            int last = results.size() - 1;
-            int end = Math.min(results.size(), at + added);
-            boolean failed = end > at && end > last && results.get(last) instanceof StatementResult.Failed;
+            if (added.isEmpty() || added.getAsInt() >= results.size()) {
+                return results;
+            }
+            int index = added.getAsInt();
+            if (index == results.size() - 1 && results.get(index) instanceof StatementResult.Failed) {
+                return results;
+            }
             List<StatementResult> answers = new ArrayList<>(results);
-            answers.subList(Math.min(at, end), failed ? last : end).clear();
+            answers.remove(index);
             return answers;
         }
     }
@@ -70,16 +74,16 @@ final class TableDrops {
             SessionValues values = session.values();
             Settings off = session.settings(Settings.NONE).with(Setting.FOREIGN_KEYS, false);
             return new OutgoingStatements(
-                    List.of(parsed.get(0).statement()), new SessionValues(values.rowid(), values.changes(), off), 0, 0);
+                    List.of(parsed.get(0).statement()),
+                    new SessionValues(values.rowid(), values.changes(), off),
+                    OptionalInt.empty());
         }
         List<Statement> statements = new ArrayList<>(parsed.size() + 1);
-        int at = 0;
-        int added = 0;
+        OptionalInt added = OptionalInt.empty();
         Settings settings = session.settings(ofCluster.get());
         for (ParsedStatement each : parsed) {
-            if (added == 0 && ignoresForeignKeys(session, each)) {
-                at = statements.size();
-                added = 1;
+            if (added.isEmpty() && ignoresForeignKeys(session, each)) {
+                added = OptionalInt.of(statements.size());
                 statements.add(FOREIGN_KEYS_OFF);
             }
             Setting setting = each.text().setting();
@@ -88,6 +92,6 @@ final class TableDrops {
             }
             statements.add(each.forEntry(settings));
         }
-        return new OutgoingStatements(statements, session.values(), at, added);
+        return new OutgoingStatements(statements, session.values(), added);
     }
 }

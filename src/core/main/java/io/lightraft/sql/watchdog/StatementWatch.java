@@ -22,6 +22,11 @@ public final class StatementWatch implements AutoCloseable {
     /** A statement counts as stuck when it has ignored its interrupt for this long. */
     private static final long STUCK_MILLIS = 500;
 
+    /** The bit of {@link #clientWaits} that is set during a wait. The bits above it count the waits. */
+    private static final int WAITING = 1;
+
+    private static final int ONE_WAIT = WAITING << 1;
+
     private final SQLiteConnection connection;
     private final Consumer<StatementWatch> onClose;
 
@@ -32,7 +37,7 @@ public final class StatementWatch implements AutoCloseable {
 
     private boolean closing;
 
-    /** Odd while the connection waits for its client, and different for each wait. It changes for every row. */
+    /** Whether the connection waits for its client, and the number of the wait. It changes for every row. */
     private final AtomicInteger clientWaits = new AtomicInteger();
 
     private int seenClientWaits;
@@ -74,16 +79,16 @@ public final class StatementWatch implements AutoCloseable {
 
     /** Marks the connection as waiting until {@link #resume}, for example for its client to take a row. */
     public void waitForClient() {
-        clientWaits.setRelease((clientWaits.getPlain() + 2) | 1);
+        clientWaits.setRelease((clientWaits.getPlain() + ONE_WAIT) | WAITING);
     }
 
     public void resume() {
-        clientWaits.setRelease(clientWaits.getPlain() & ~1);
+        clientWaits.setRelease(clientWaits.getPlain() & ~WAITING);
     }
 
     /** Whether a statement is running, and not waiting for its client. */
     synchronized boolean isWorking() {
-        return running && (clientWaits.get() & 1) == 0;
+        return running && (clientWaits.get() & WAITING) == 0;
     }
 
     /** How long the connection has been waiting for its client; 0 if it isn't. */
@@ -118,7 +123,8 @@ public final class StatementWatch implements AutoCloseable {
     /** Counts one interval of the watchdog, and enforces the time limit. Returns whether a statement is running. */
     synchronized boolean tick(long intervalMillis) {
         int waits = clientWaits.get();
-        clientMillis = (waits & 1) != 0 && waits == seenClientWaits ? clientMillis + intervalMillis : 0;
+        boolean isSameWait = (waits & WAITING) != 0 && waits == seenClientWaits;
+        clientMillis = isSameWait ? clientMillis + intervalMillis : 0;
         seenClientWaits = waits;
         if (!running) {
             return false;
