@@ -88,28 +88,42 @@ final class DateTimeFunctions {
             case "extract" -> DateTimeSql.extract(unit(arguments.get(0)), operand(arguments, 2));
             case "timestampdiff" ->
                 DateTimeSql.difference(unit(arguments.get(0)), operand(arguments, 2), operand(arguments, 3));
-            case "timestampadd" -> {
-                JdbcMapping amount = mapping(arguments.get(1));
-                boolean whole = amount != null && amount.getJdbcType().isInteger();
-                // Hibernate calls a Duration attribute seconds here, although it stores nanoseconds.
-                boolean nanos = amount != null && amount.getJdbcJavaType().getJavaTypeClass() == Duration.class;
-                String unit = unit(arguments.get(0));
-                unit = nanos && unit.equals("SECOND") ? "NANOSECOND" : unit;
-                yield stored(DateTimeSql.add(unit, "?2", whole, operand(arguments, 3)), arguments.get(2));
-            }
-            case "trunc" ->
-                arguments.size() == 2 && kind(arguments.get(0)) != null
-                        ? stored(DateTimeSql.truncate(unit(arguments.get(1)), operand(arguments, 1)), arguments.get(0))
-                        : null;
-            case "format" ->
-                arguments.size() == 2 && arguments.get(1) instanceof Format format
-                        ? DateTimeSql.format(operand(arguments, 1), format.getFormat())
-                        : null;
+            case "timestampadd" -> add(arguments);
+            case "trunc" -> truncate(arguments);
+            case "format" -> format(arguments);
             case "cast" -> cast(arguments);
             default -> null;
         };
     }
 
+    /** For {@code timestampadd(unit, amount, value)}. */
+    private String add(List<? extends SqlAstNode> arguments) {
+        JdbcMapping amount = mapping(arguments.get(1));
+        boolean whole = amount != null && amount.getJdbcType().isInteger();
+        // Hibernate calls a Duration attribute seconds here, although it stores nanoseconds.
+        boolean nanos = amount != null && amount.getJdbcJavaType().getJavaTypeClass() == Duration.class;
+        String given = unit(arguments.get(0));
+        String unit = nanos && given.equals("SECOND") ? "NANOSECOND" : given;
+        return stored(DateTimeSql.add(unit, "?2", whole, operand(arguments, 3)), arguments.get(2));
+    }
+
+    /** For {@code trunc(value, unit)}. The function of that name for numbers gets null. */
+    private @Nullable String truncate(List<? extends SqlAstNode> arguments) {
+        if (arguments.size() != 2 || kind(arguments.get(0)) == null) {
+            return null;
+        }
+        return stored(DateTimeSql.truncate(unit(arguments.get(1)), operand(arguments, 1)), arguments.get(0));
+    }
+
+    /** For {@code format(value as pattern)}. */
+    private @Nullable String format(List<? extends SqlAstNode> arguments) {
+        if (arguments.size() == 2 && arguments.get(1) instanceof Format format) {
+            return DateTimeSql.format(operand(arguments, 1), format.getFormat());
+        }
+        return null;
+    }
+
+    /** For {@code cast(value as type)}. A type other than a date or time gets null. */
     private @Nullable String cast(List<? extends SqlAstNode> arguments) {
         Kind to = kind(arguments.get(1));
         if (to == null) {
@@ -196,6 +210,7 @@ final class DateTimeFunctions {
         return value instanceof Date date ? new Timestamp(date.getTime()) : null;
     }
 
+    /** @param number counted from 1, like the placeholders of a pattern */
     private Operand operand(List<? extends SqlAstNode> arguments, int number) {
         SqlAstNode argument = arguments.get(number - 1);
         Kind known = kind(argument);

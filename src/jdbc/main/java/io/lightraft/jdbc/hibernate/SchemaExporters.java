@@ -104,21 +104,32 @@ final class SchemaExporters {
                     .filter(column ->
                             existing.getColumn(Identifier.toIdentifier(column.getName(), column.isQuoted())) == null)
                     .toList();
-            for (ForeignKey key : sql.length == added.size() ? foreignKeys(table) : List.<ForeignKey>of()) {
-                int at = added.indexOf(key.getColumn(0));
-                if (at >= 0 && key.getColumnSpan() == 1) {
-                    sql[at] += " " + definition(key, metadata, context).replaceFirst("(?i) foreign key ?\\(.*?\\)", "");
-                } else if (!exists(key, existing)) {
-                    System.getLogger(LightraftDialect.class.getName())
-                            .log(
-                                    Level.WARNING,
-                                    "Table {0} lacks the foreign key on {1}, which ddl-auto=update can''t add. Add it"
-                                            + " with a migration.",
-                                    table.getName(),
-                                    names(key.getColumns(), context));
+            if (sql.length == added.size()) {
+                for (ForeignKey key : foreignKeys(table)) {
+                    int at = added.indexOf(key.getColumn(0));
+                    if (at >= 0 && key.getColumnSpan() == 1) {
+                        sql[at] += " " + columnConstraint(key, metadata, context);
+                    } else if (!exists(key, existing)) {
+                        warnOfMissingKey(table, key, context);
+                    }
                 }
             }
             return translateDefaults(sql, defaults);
+        }
+
+        /** Returns {@code constraint … references …}, the form that a foreign key has in its column's definition. */
+        private static String columnConstraint(ForeignKey key, Metadata metadata, SqlStringGenerationContext context) {
+            return definition(key, metadata, context).replaceFirst("(?i) foreign key ?\\(.*?\\)", "");
+        }
+
+        private static void warnOfMissingKey(Table table, ForeignKey key, SqlStringGenerationContext context) {
+            System.getLogger(LightraftDialect.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "Table {0} lacks the foreign key on {1}, which ddl-auto=update can''t add. Add it"
+                                    + " with a migration.",
+                            table.getName(),
+                            names(key.getColumns(), context));
         }
 
         private static boolean exists(ForeignKey key, TableInformation table) {

@@ -271,9 +271,11 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     /** SQLite has no ALL and ANY. The result is true for no rows, and unknown if only a NULL keeps it from being true. */
     private static String comparisonWithAll(ComparisonOperator operator) {
+        if (operator == ComparisonOperator.NOT_EQUAL) {
+            return "(?1 not in ?2)";
+        }
         String over = "(with all_(v) as ?2 select %s from all_)";
         String comparison = switch (operator) {
-            case NOT_EQUAL -> null;
             case EQUAL -> "?1=" + over.formatted("min(v)") + " and ?1=" + over.formatted("max(v)");
             case LESS_THAN, LESS_THAN_OR_EQUAL -> "?1" + operator.sqlText() + over.formatted("min(v)");
             case GREATER_THAN, GREATER_THAN_OR_EQUAL -> "?1" + operator.sqlText() + over.formatted("max(v)");
@@ -281,9 +283,7 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
                 throw new UnsupportedOperationException(
                         "Lightraft does not support ALL or ANY after" + operator.sqlText());
         };
-        return comparison == null
-                ? "(?1 not in ?2)"
-                : "(not exists?2 or " + comparison + " and " + over.formatted("nullif(count(v)=count(*),0)") + ")";
+        return "(not exists?2 or " + comparison + " and " + over.formatted("nullif(count(v)=count(*),0)") + ")";
     }
 
     @Override
