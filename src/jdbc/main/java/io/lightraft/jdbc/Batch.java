@@ -23,6 +23,9 @@ final class Batch {
     /** The size at which a batch is split into several requests. Well below what a node accepts. */
     private static final long MAX_CHARS = 8 << 20;
 
+    /** What a value takes in JSON, besides its text. */
+    private static final int CHARS_PER_VALUE = 40;
+
     private final DriverSession session;
     private final Transaction transaction;
     private final List<BoundStatement> statements;
@@ -47,10 +50,7 @@ final class Batch {
         session.enter();
         try {
             boolean reads = kinds.stream().allMatch(kind -> kind == SqlKind.READ);
-            SqlKind change = Stream.of(SqlKind.CONTROL, SqlKind.SAVEPOINT)
-                    .filter(kind -> kinds.contains(kind) && transaction.isChangedBy(kind))
-                    .findFirst()
-                    .orElse(null);
+            SqlKind change = transactionControl();
             boolean begins = !session.isAutoCommit() && !transaction.isOpen() && change != SqlKind.CONTROL;
             if (session.isReadOnly() && session.isAutoCommit() && !reads) {
                 throw new SQLException(
@@ -60,16 +60,10 @@ final class Batch {
             SqlKind access = reads ? SqlKind.READ : SqlKind.WRITE;
             session.beforeStatement(access);
             List<String> texts = statements.stream().map(BoundStatement::sql).toList();
-            texts.stream()
-                    .filter(sql -> SqlKind.firstWord(sql).matches("BEGIN|SAVEPOINT"))
-                    .findFirst()
-                    .ifPresent(transaction::willControl);
+            announceFirstBegin(texts);
             boolean wasOpen = transaction.isOpen();
-            Risk ifOpen = change != null ? Risk.COMMITS : Risk.IN_TRANSACTION;
-            Risk ifNotOpen = reads ? Risk.NONE : Risk.SEPARATE_WRITES;
-            Risk risk = wasOpen ? ifOpen : ifNotOpen;
-            boolean isOpen = send(
-                    texts.size(), begins, kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access, risk);
+            SqlKind strongest = kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access;
+            boolean isOpen = send(texts.size(), begins, strongest, riskOfScript(reads, change != null));
             transaction.updateFromNode(isOpen, change, failure);
             session.sender.settings.remember(texts.subList(0, outcomes.size()), begins || wasOpen);
             throwFailure();
@@ -79,31 +73,53 @@ final class Batch {
         }
     }
 
+    /** Returns the kind of the script's statements that may begin or end a transaction, or null if it has none. */
+    private @Nullable SqlKind transactionControl() {
+        return Stream.of(SqlKind.CONTROL, SqlKind.SAVEPOINT)
+                .filter(kind -> kinds.contains(kind) && transaction.isChangedBy(kind))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void announceFirstBegin(List<String> texts) {
+        texts.stream()
+                .filter(sql -> SqlKind.firstWord(sql).matches("BEGIN|SAVEPOINT"))
+                .findFirst()
+                .ifPresent(transaction::willControl);
+    }
+
+    private Risk riskOfScript(boolean onlyReads, boolean controlsTransaction) {
+        if (transaction.isOpen()) {
+            return controlsTransaction ? Risk.COMMITS : Risk.IN_TRANSACTION;
+        }
+        return onlyReads ? Risk.NONE : Risk.SEPARATE_WRITES;
+    }
+
     /** Runs a JDBC batch. Outside a transaction, a batch of writes is applied completely or not at all. */
     List<Outcome> runBatch() throws BatchUpdateException {
         session.enter();
-        boolean alone = session.isAutoCommit() && transaction.state() == Transaction.State.NONE;
-        boolean together = kinds.stream().allMatch(kind -> kind == SqlKind.WRITE);
+        boolean autoCommits = session.isAutoCommit() && transaction.state() == Transaction.State.NONE;
+        boolean onlyWrites = kinds.stream().allMatch(kind -> kind == SqlKind.WRITE);
         try {
-            if (!together) {
+            if (!onlyWrites) {
                 oneByOne();
             } else if (!statements.isEmpty()) {
                 session.beforeStatement(SqlKind.WRITE);
-                if (alone && statements.stream().mapToLong(Batch::chars).sum() < MAX_CHARS && !session.isReadOnly()) {
+                if (autoCommits && fitsOneRequest() && !session.isReadOnly()) {
                     asOneWrite();
                 } else {
                     inTransaction();
                 }
-                if (alone && transaction.isOpen()) {
+                if (autoCommits && transaction.isOpen()) {
                     session.commit();
                 }
             }
             return outcomes;
         } catch (SQLException e) {
-            if (alone && transaction.state() != Transaction.State.NONE) {
+            if (autoCommits && transaction.state() != Transaction.State.NONE) {
                 session.rollback();
             }
-            if (alone && together) {
+            if (autoCommits && onlyWrites) {
                 outcomes.clear(); // the statements before the failure were rolled back too
             }
             long[] counts = outcomes.stream().mapToLong(Outcome::changedRows).toArray();
@@ -123,14 +139,18 @@ final class Batch {
         }
     }
 
+    private boolean fitsOneRequest() {
+        return statements.stream().mapToLong(Batch::chars).sum() < MAX_CHARS;
+    }
+
     private static long chars(BoundStatement statement) {
         long chars = statement.sql().length();
         for (Object value : statement.values()) {
-            chars += 40;
+            chars += CHARS_PER_VALUE;
             if (value instanceof String text) {
                 chars += text.length();
             } else if (value instanceof byte[] bytes) {
-                chars += bytes.length * 4L / 3;
+                chars += bytes.length * 4L / 3; // as Base64
             }
         }
         return chars;

@@ -125,7 +125,8 @@ final class DriverSession {
     Outcome execute(BoundStatement statement, int rows, Call call) throws SQLException {
         SqlKind kind = statement.kind();
         // A read-only connection has nothing to protect, and Spring Data makes one for a finder with @Lock.
-        if (kind != SqlKind.LOCKING_READ || !readOnly) {
+        boolean dropsLock = kind == SqlKind.LOCKING_READ && readOnly;
+        if (!dropsLock) {
             try {
                 return execute(statement, kind, rows, call, !autoCommit);
             } catch (SQLException e) {
@@ -239,7 +240,7 @@ final class DriverSession {
         if (closed) {
             throw new SQLNonTransientConnectionException("The connection is closed.", "08003");
         }
-        refuseWhatIsLost();
+        throwIfTransactionLost();
         Rows rows = unread;
         if (rows != null && transaction.isOpen()) {
             rows.takeRest();
@@ -249,7 +250,7 @@ final class DriverSession {
             sender.renew();
         }
         unread = null;
-        refuseWhatIsLost();
+        throwIfTransactionLost();
         deferredCommit.statementFollows();
         transaction.willRun(kind);
         if (kind != SqlKind.READ && !readOnly) {
@@ -264,7 +265,7 @@ final class DriverSession {
         }
     }
 
-    private void refuseWhatIsLost() throws SQLException {
+    private void throwIfTransactionLost() throws SQLException {
         noticeLoss();
         if (transaction.state() == State.LOST) {
             throw Errors.lost(transaction.loss(), null);
@@ -289,18 +290,15 @@ final class DriverSession {
     private Outcome outcome(
             ReplyReader reply, IncomingRows incoming, BoundStatement statement, SqlKind kind, int wanted)
             throws SQLException {
-        boolean rowless = reply.columns().isEmpty();
-        if (rowless) {
+        if (reply.columns().isEmpty()) {
             incoming.finish();
             ServerError error = incoming.error();
             if (error != null) {
                 throw Errors.of(error);
             }
-        }
-        if (kind == SqlKind.PRAGMA && rowless) {
-            sender.settings.remember(List.of(statement.sql()), transaction.isOpen());
-        }
-        if (rowless) {
+            if (kind == SqlKind.PRAGMA) {
+                sender.settings.remember(List.of(statement.sql()), transaction.isOpen());
+            }
             return incoming.outcome(null);
         }
         Rows rows = new Rows(reply.columns(), incoming, lock);

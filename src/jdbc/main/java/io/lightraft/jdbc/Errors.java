@@ -28,7 +28,12 @@ final class Errors {
     static final int ERROR = 1;
 
     static final int BUSY = 5;
+    private static final int INTERRUPT = 9;
+    private static final int TOO_BIG = 18;
     private static final int CONSTRAINT = 19;
+
+    /** The vendor code of an error that is not one of SQLite's. */
+    private static final int NO_CODE = 0;
 
     /** The names of SQLite's primary result codes, in order, starting at code 1. */
     private static final List<String> PRIMARY = List.of(
@@ -67,7 +72,7 @@ final class Errors {
 
     private static SQLException classify(ServerError error) {
         String name = error.code().replaceFirst("^SQLITE_", "");
-        int code = PRIMARY.indexOf(name) + 1;
+        int code = PRIMARY.indexOf(name) + 1; // NO_CODE for any other name
         String message = error.message();
         if (error.isLockNotAvailable()) { // PostgreSQL's state. The class makes frameworks report a locking failure.
             return new SQLTransactionRollbackException(message, "55P03", code);
@@ -76,7 +81,7 @@ final class Errors {
             case "CONSTRAINT" -> constraint(message, error.extendedCode());
             case "NO_LEADER", "NODE_STOPPED" -> new SQLTransientConnectionException(message, "08001");
             case "BUSY", "LOCKED", ServerError.STREAM_EXPIRED -> {
-                int busyCode = code == 0 ? BUSY : code;
+                int busyCode = code == NO_CODE ? BUSY : code;
                 yield error.isConflict()
                         ? new ConflictException(message)
                         : new SQLTransactionRollbackException(message, "40001", busyCode);
@@ -84,7 +89,8 @@ final class Errors {
             case "OUTCOME_UNKNOWN" -> unknown(message, null);
             case "INTERRUPT" -> new SQLTimeoutException(message, "57014", code);
             case "READONLY", "AUTH" -> new SQLException(message, "25006", code);
-            case "TOOBIG", "REQUEST_TOO_LONG", "HTTP_413" -> new SQLException(message, "54000", code == 0 ? 18 : code);
+            case "TOOBIG", "REQUEST_TOO_LONG", "HTTP_413" ->
+                new SQLException(message, "54000", code == NO_CODE ? TOO_BIG : code);
             case "MISMATCH" -> new SQLDataException(message, "22000", code);
             case "FULL" -> new SQLException(message, "53100", code);
             case "NOMEM" -> new SQLException(message, "53200", code);
@@ -108,7 +114,8 @@ final class Errors {
             case "CHECK" -> "23514";
             default -> "23000";
         };
-        int code = CONSTRAINT | CONSTRAINTS.indexOf(kind) + 1 << 8;
+        int variant = CONSTRAINTS.indexOf(kind) + 1;
+        int code = CONSTRAINT | (variant << Byte.SIZE); // the primary code is the low byte of an extended one
         return new SQLIntegrityConstraintViolationException(message, state, code);
     }
 
@@ -116,30 +123,30 @@ final class Errors {
     static SQLException notDone(IOException e) {
         if (e instanceof RefusedException refused) {
             return of(refused.error());
-        } else if (e instanceof NodeException none) {
-            switch (none.reason()) {
-                case TIMED_OUT:
-                    return timedOut(e);
-                case CANCELLED:
-                    return cancelled(e);
-                default:
-            }
+        } else if (hasReason(e, NodeException.Reason.TIMED_OUT)) {
+            return timedOut(e);
+        } else if (hasReason(e, NodeException.Reason.CANCELLED)) {
+            return cancelled(e);
         }
         return new SQLTransientConnectionException(
                 "Connection failed. Nothing was done: " + e.getMessage(), "08001", e);
     }
 
+    private static boolean hasReason(IOException e, NodeException.Reason reason) {
+        return e instanceof NodeException failure && failure.reason() == reason;
+    }
+
     static SQLException cancelled(IOException e) {
-        return new SQLTimeoutException(ServerError.CANCELLED.message(), "57014", 9, e);
+        return new SQLTimeoutException(ServerError.CANCELLED.message(), "57014", INTERRUPT, e);
     }
 
     static SQLException timedOut(IOException e) {
-        return new SQLTimeoutException("The statement timed out before the node responded.", "57014", 9, e);
+        return new SQLTimeoutException("The statement timed out before the node responded.", "57014", INTERRUPT, e);
     }
 
     /** Returns the exception for a query whose answer broke off. The program may already have some of its rows. */
     static SQLException cutOff(IOException e) {
-        return e instanceof NodeException none && none.reason() == NodeException.Reason.BROKEN
+        return hasReason(e, NodeException.Reason.BROKEN)
                 ? new SQLTransientConnectionException(
                         "Connection lost while reading the result set: " + e.getMessage() + ". Run the query again.",
                         "08001",

@@ -287,23 +287,14 @@ class LightraftStatement extends PlainStatement {
         batch.clear();
         Call call = connection.session().call(timeoutSeconds);
         running = call;
-        Map<String, String> toSend = new HashMap<>(); // a batch has few different statements
         try {
-            List<BoundStatement> statements = new ArrayList<>();
-            for (BoundStatement statement : given) {
-                String sql = toSend.get(statement.sql());
-                if (sql == null) {
-                    sql = wanted.addTo(translate(statement).parsed(), table -> connection.keyOf(table, call));
-                    toSend.put(statement.sql(), sql);
-                }
-                statements.add(statement.withSql(sql));
-            }
+            List<BoundStatement> statements = translateBatch(given, call);
             List<Outcome> outcomes = new Batch(connection.session(), statements, call).runBatch();
             executed = new ArrayList<>();
             for (int i = 0; i < outcomes.size(); i++) {
                 ParsedSql sql = given.get(i).parsed();
-                executed.add(
-                        new Executed(sql, !sql.text().equals(statements.get(i).sql()), outcomes.get(i)));
+                boolean returnsKeys = !sql.text().equals(statements.get(i).sql());
+                executed.add(new Executed(sql, returnsKeys, outcomes.get(i)));
             }
             return outcomes.stream().mapToLong(Outcome::changedRows).toArray();
         } catch (BatchUpdateException e) {
@@ -314,6 +305,20 @@ class LightraftStatement extends PlainStatement {
             running = null;
             given.forEach(this::noteSchemaChange);
         }
+    }
+
+    private List<BoundStatement> translateBatch(List<BoundStatement> given, Call call) throws SQLException {
+        Map<String, String> toSend = new HashMap<>(); // a batch has few different statements
+        List<BoundStatement> statements = new ArrayList<>();
+        for (BoundStatement statement : given) {
+            String sql = toSend.get(statement.sql());
+            if (sql == null) {
+                sql = keysWanted.addTo(translate(statement).parsed(), table -> connection.keyOf(table, call));
+                toSend.put(statement.sql(), sql);
+            }
+            statements.add(statement.withSql(sql));
+        }
+        return statements;
     }
 
     /** Returns the keys that the last INSERT generated, whether or not they were asked for. */

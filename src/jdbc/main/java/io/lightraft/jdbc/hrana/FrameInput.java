@@ -51,12 +51,13 @@ final class FrameInput {
         return next() != 0;
     }
 
+    /** Reads a zigzag varint, as {@link FrameOutput#number} writes it. */
     long number() throws IOException {
         long zigzag = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             byte next = next();
             zigzag |= (long) (next & 0x7F) << shift;
-            if (next >= 0) {
+            if (next >= 0) { // the high bit is clear in the last byte
                 return (zigzag >>> 1) ^ -(zigzag & 1);
             }
         }

@@ -82,10 +82,11 @@ final class FrameOutput {
         length += bytes.length;
     }
 
+    /** Writes a zigzag varint: the sign moves to the lowest bit, and each byte has seven bits, the lowest first. */
     void number(long number) {
         long rest = (number << 1) ^ (number >> 63);
         while (rest >>> 7 != 0) {
-            put((byte) (rest | 0x80));
+            put((byte) (rest | 0x80)); // the high bit says that another byte follows
             rest >>>= 7;
         }
         put((byte) rest);
