@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The reply of a node over HTTP, parsed from JSON as it arrives. */
 final class JsonReply extends ReplyReader {
 
+    private static final ServerError NO_REASON =
+            new ServerError("the node rejected the request without giving a reason", "", null);
+
     private final NetworkStream stream;
     private final NodeSocket socket;
     private final JsonReader json;
@@ -25,8 +28,7 @@ final class JsonReply extends ReplyReader {
         this.stream = stream;
         this.json = new JsonReader(body);
         this.call = call;
-        Map<?, ?> first = line();
-        stream.state.baton = (String) first.get("baton");
+        stream.state.baton = (String) readObject().get("baton");
     }
 
     @Override
@@ -39,7 +41,7 @@ final class JsonReply extends ReplyReader {
         for (String name = json.nextName(); name != null; name = json.nextName()) {
             switch (name) {
                 case "type" -> type = json.string();
-                case "step" -> step = ((Number) valueOr(json.value(), 0L)).intValue();
+                case "step" -> step = readNumber().intValue();
                 case "portable_baton" -> stream.state.portableBaton = json.string();
                 case "may_defer_commit" -> {
                     json.value();
@@ -51,14 +53,12 @@ final class JsonReply extends ReplyReader {
             }
         }
         if (type.equals("error")) {
-            ServerError all = error;
-            throw new RefusedException(
-                    all == null
-                            ? new ServerError("the node rejected the request without giving a reason", "", null)
-                            : all);
+            throw new RefusedException(error == null ? NO_REASON : error);
         }
         if (step == probeStep) {
-            inTransaction &= error == null || !error.is(ServerError.NO_STATEMENT);
+            if (error != null && error.is(ServerError.NO_STATEMENT)) {
+                inTransaction = false;
+            }
             error = null;
             return Part.OTHER;
         }
@@ -73,7 +73,7 @@ final class JsonReply extends ReplyReader {
         List<Column> read = new ArrayList<>();
         json.beginArray();
         while (json.hasNext()) {
-            read.add(Column.of(line()));
+            read.add(Column.of(readObject()));
         }
         return read;
     }
@@ -85,7 +85,7 @@ final class JsonReply extends ReplyReader {
         for (String name = json.nextName(); name != null; name = json.nextName()) {
             switch (name) {
                 case "row" -> row = readValues();
-                case "affected_row_count" -> changedRows = ((Number) valueOr(json.value(), 0L)).longValue();
+                case "affected_row_count" -> changedRows = readNumber().longValue();
                 case "last_insert_rowid" -> {
                     Object rowid = json.value();
                     insertedRowid = rowid == null ? null : Long.valueOf(rowid.toString());
@@ -128,11 +128,13 @@ final class JsonReply extends ReplyReader {
         };
     }
 
-    private static Object valueOr(@Nullable Object value, Object otherwise) {
-        return value == null ? otherwise : value;
+    /** Reads a number, and takes null for 0. */
+    private Number readNumber() throws IOException {
+        Object value = json.value();
+        return value == null ? Long.valueOf(0) : (Number) value;
     }
 
-    private Map<?, ?> line() throws IOException {
+    private Map<?, ?> readObject() throws IOException {
         return json.value() instanceof Map<?, ?> map ? map : Map.of();
     }
 

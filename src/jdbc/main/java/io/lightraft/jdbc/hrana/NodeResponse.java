@@ -6,13 +6,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A node's HTTP response. Its socket is free for the next request once the body has been read to its end. */
 public final class NodeResponse implements Closeable {
 
-    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] [0-9]{3}");
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.(?<minor>[01]) (?<status>[0-9]{3})");
     private static final int OK = 200;
     private static final int MAX_TEXT_BYTES = 10_000;
 
@@ -30,10 +31,22 @@ public final class NodeResponse implements Closeable {
 
     /** Reads the status line and the headers. */
     static NodeResponse read(LineInput in, NodeSocket socket) throws IOException {
-        String status = in.line();
-        if (!STATUS_LINE.matcher(status).lookingAt()) {
+        Matcher statusLine = STATUS_LINE.matcher(in.line());
+        if (!statusLine.lookingAt()) {
             throw new IOException(socket.node + " did not send an HTTP response. " + Advice.PORT);
         }
+        int status = Integer.parseInt(statusLine.group("status"));
+        boolean closesByDefault = statusLine.group("minor").equals("0");
+        Map<String, String> headers = readHeaders(in);
+        boolean chunked = "chunked".equalsIgnoreCase(headers.get("Transfer-Encoding"));
+        String declared = chunked ? null : headers.get("Content-Length");
+        long length = declared == null ? -1 : ResponseBody.parseLength(declared, 10);
+        String connection = headers.get("Connection");
+        boolean last = connection == null ? closesByDefault : connection.equalsIgnoreCase("close");
+        return new NodeResponse(status, headers, length, new ResponseBody(in, socket, chunked, length, last));
+    }
+
+    private static Map<String, String> readHeaders(LineInput in) throws IOException {
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (String line = in.line(); !line.isEmpty(); line = in.line()) {
             int colon = line.indexOf(':');
@@ -43,16 +56,7 @@ public final class NodeResponse implements Closeable {
                         line.substring(colon + 1).trim());
             }
         }
-        boolean chunked = "chunked".equalsIgnoreCase(headers.get("Transfer-Encoding"));
-        String declared = chunked ? null : headers.get("Content-Length");
-        long length = declared == null ? -1 : ResponseBody.parseLength(declared, 10);
-        String connection = headers.get("Connection");
-        boolean last = connection == null ? status.startsWith("HTTP/1.0") : connection.equalsIgnoreCase("close");
-        return new NodeResponse(
-                Integer.parseInt(status.substring(9, 12)),
-                headers,
-                length,
-                new ResponseBody(in, socket, chunked, length, last));
+        return headers;
     }
 
     public int status() {
