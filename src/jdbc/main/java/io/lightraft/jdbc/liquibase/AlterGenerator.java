@@ -89,28 +89,15 @@ public final class AlterGenerator extends LightraftGenerator {
             } else if (statement instanceof ModifyDataTypeStatement modify) {
                 return modifyType(modify);
             } else if (statement instanceof AddDefaultValueStatement add) {
-                return rebuild(add.getTableName(), table -> {
-                    Column column = table.column(add.getColumnName());
-                    column.remove("DEFAULT");
-                    column.add(ColumnSql.defaultClause(add.getDefaultValue(), add.getColumnDataType(), database));
-                });
+                return addDefault(add);
             } else if (statement instanceof DropDefaultValueStatement drop) {
-                String name = drop.getColumnName();
-                return definition(drop.getTableName()).column(name).has("DEFAULT")
-                        ? rebuild(
-                                drop.getTableName(), table -> table.column(name).remove("DEFAULT"))
-                        : List.of();
+                return dropDefault(drop);
             } else if (statement instanceof AddAutoIncrementStatement add) {
-                List<String> sql = rebuild(
-                        add.getTableName(), table -> ColumnSql.autoincrement(table, table.column(add.getColumnName())));
-                sql.addAll(ColumnSql.startWith(add.getTableName(), add.getStartWith()));
-                return sql;
+                return addAutoIncrement(add);
             } else if (statement instanceof AddPrimaryKeyStatement add) {
                 return addPrimaryKey(add);
             } else if (statement instanceof DropPrimaryKeyStatement drop) {
-                return rebuild(drop.getTableName(), table -> {
-                    require(table.remove(key -> key.kind().equals("PRIMARY")), "primary key", drop.getTableName());
-                });
+                return dropPrimaryKey(drop.getTableName());
             } else if (statement instanceof AddForeignKeyConstraintStatement add) {
                 return rebuild(add.getBaseTableName(), table -> table.constraints.add(foreignKey(add)));
             } else if (statement instanceof DropForeignKeyConstraintStatement drop) {
@@ -183,16 +170,21 @@ public final class AlterGenerator extends LightraftGenerator {
             }
             for (ColumnConstraint constraint : add.getConstraints()) {
                 if (constraint instanceof ForeignKeyConstraint key) {
-                    String target = key.getReferences() != null
-                            ? key.getReferences()
-                            : target(key.getReferencedTableName(), key.getReferencedColumnNames());
-                    column.add(named(key.getForeignKeyName())
-                            + ColumnSql.withoutReferencedSchema("REFERENCES " + target)
-                            + (key.isDeleteCascade() ? " ON DELETE CASCADE" : "")
-                            + (key.isInitiallyDeferred() ? " DEFERRABLE INITIALLY DEFERRED" : ""));
+                    column.add(references(key));
                 }
             }
             return column;
+        }
+
+        private String references(ForeignKeyConstraint key) {
+            String target = key.getReferences() != null
+                    ? key.getReferences()
+                    : target(key.getReferencedTableName(), key.getReferencedColumnNames());
+            String onDelete = key.isDeleteCascade() ? " ON DELETE CASCADE" : "";
+            return named(key.getForeignKeyName())
+                    + ColumnSql.withoutReferencedSchema("REFERENCES " + target)
+                    + onDelete
+                    + deferral(key.isInitiallyDeferred());
         }
 
         /** As in other databases, the indexes and constraints of a column go with it. SQLite would refuse. */
@@ -245,6 +237,36 @@ public final class AlterGenerator extends LightraftGenerator {
             });
         }
 
+        private List<String> addDefault(AddDefaultValueStatement add) {
+            return rebuild(add.getTableName(), table -> {
+                Column column = table.column(add.getColumnName());
+                column.remove("DEFAULT");
+                column.add(ColumnSql.defaultClause(add.getDefaultValue(), add.getColumnDataType(), database));
+            });
+        }
+
+        private List<String> dropDefault(DropDefaultValueStatement drop) {
+            String name = drop.getColumnName();
+            if (!definition(drop.getTableName()).column(name).has("DEFAULT")) {
+                return List.of();
+            }
+            return rebuild(drop.getTableName(), table -> table.column(name).remove("DEFAULT"));
+        }
+
+        private List<String> addAutoIncrement(AddAutoIncrementStatement add) {
+            List<String> sql = rebuild(
+                    add.getTableName(), table -> ColumnSql.autoincrement(table, table.column(add.getColumnName())));
+            sql.addAll(ColumnSql.startWith(add.getTableName(), add.getStartWith()));
+            return sql;
+        }
+
+        private List<String> dropPrimaryKey(String name) {
+            return rebuild(name, table -> {
+                boolean found = table.remove(key -> key.kind().equals("PRIMARY"));
+                require(found, "primary key", name);
+            });
+        }
+
         /** Checks for NULL first, because an INTEGER key would replace it with a new id. */
         private List<String> addPrimaryKey(AddPrimaryKeyStatement add) {
             String name = add.getTableName();
@@ -272,9 +294,17 @@ public final class AlterGenerator extends LightraftGenerator {
             return Constraint.of(named(add.getConstraintName()) + "FOREIGN KEY ("
                     + database.escapeColumnNameList(add.getBaseColumnNames()) + ") REFERENCES "
                     + target(add.getReferencedTableName(), add.getReferencedColumnNames())
-                    + (add.getOnDelete() == null ? "" : " ON DELETE " + add.getOnDelete())
-                    + (add.getOnUpdate() == null ? "" : " ON UPDATE " + add.getOnUpdate())
-                    + (add.isInitiallyDeferred() ? " DEFERRABLE INITIALLY DEFERRED" : ""));
+                    + action("DELETE", add.getOnDelete())
+                    + action("UPDATE", add.getOnUpdate())
+                    + deferral(add.isInitiallyDeferred()));
+        }
+
+        private static String action(String event, @Nullable String action) {
+            return action == null ? "" : " ON " + event + " " + action;
+        }
+
+        private static String deferral(boolean isDeferred) {
+            return isDeferred ? " DEFERRABLE INITIALLY DEFERRED" : "";
         }
 
         /** The driver reports an empty name for a key that has none, so that is what dropAll asks for. */

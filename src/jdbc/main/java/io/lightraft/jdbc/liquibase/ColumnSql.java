@@ -22,6 +22,8 @@ final class ColumnSql {
     private static final Pattern QUALIFIED_REFERENCE =
             Pattern.compile("(?i)(\\bREFERENCES\\s+)(?:\\w+\\.|\"[^\"]+\"\\.)+");
 
+    private static final String GENERATED = "GENERATED ";
+
     private ColumnSql() {}
 
     static String type(@Nullable String type, Database database) {
@@ -66,11 +68,12 @@ final class ColumnSql {
             if ("date".equalsIgnoreCase(type) && LightraftDatabase.FUNCTIONS.isNow(sql)) {
                 return "DEFAULT " + ColumnDefaults.TODAY;
             }
-            return sql.regionMatches(true, 0, "GENERATED ", 0, 10) ? sql : "DEFAULT (" + sql + ")";
+            boolean isClause = sql.regionMatches(true, 0, GENERATED, 0, GENERATED.length());
+            return isClause ? sql : "DEFAULT (" + sql + ")";
         }
-        return "DEFAULT "
-                + (type == null ? types.fromObject(value, database) : types.fromDescription(type, database))
-                        .objectToSql(value, database);
+        LiquibaseDataType dataType =
+                type == null ? types.fromObject(value, database) : types.fromDescription(type, database);
+        return "DEFAULT " + dataType.objectToSql(value, database);
     }
 
     /** Makes a column the table's AUTOINCREMENT key, which SQLite allows only for the type INTEGER. */

@@ -38,6 +38,7 @@ final class TableRebuild {
     static List<String> statements(LightraftDatabase database, String table, Consumer<TableDefinition> edit) {
         TableDefinition definition = definition(database, table);
         boolean hadRowid = definition.hasHiddenRowid();
+        boolean hadAutoincrement = definition.hasAutoincrement();
         List<String> columns = definition.columns.stream()
                 .filter(column -> !isGenerated(column))
                 .map(column -> quote(column.name))
@@ -53,21 +54,9 @@ final class TableRebuild {
         sql.add("SAVEPOINT rebuild");
         sql.add("CREATE TABLE " + COPY + "(" + names + ")"); // without types, so that no value is converted
         sql.add("INSERT INTO " + COPY + " SELECT " + names + " FROM " + name);
-        boolean counts =
-                definition.hasAutoincrement() && definition(database, table).hasAutoincrement();
-        String counter = "FROM sqlite_sequence WHERE name = " + literal(table) + " COLLATE NOCASE";
-        if (counts) {
-            sql.add("CREATE TABLE " + COPY + "_counter AS SELECT name, seq " + counter);
-        }
-        // Within a transaction, this only keeps DROP TABLE from deleting or refusing the rows of other tables.
-        sql.add("PRAGMA foreign_keys = OFF");
-        sql.add("DROP TABLE " + name);
-        sql.add("PRAGMA foreign_keys = ON");
-        sql.add(definition.toString());
-        if (counts) {
-            sql.add("INSERT INTO sqlite_sequence SELECT * FROM " + COPY + "_counter");
-            sql.add("DROP TABLE " + COPY + "_counter");
-        }
+        List<String> recreation = recreate(table, definition);
+        boolean keepsCounter = hadAutoincrement && definition.hasAutoincrement();
+        sql.addAll(keepsCounter ? keepingCounter(table, recreation) : recreation);
         sql.addAll(database.schema().definitionsOn(table, "index")); // a foreign key to the table itself may need one
         // OR ABORT overrules an ON CONFLICT clause, which would drop rows without a word.
         sql.add("INSERT OR ABORT INTO " + name + "(" + names + ") SELECT * FROM " + COPY);
@@ -78,6 +67,27 @@ final class TableRebuild {
         sql.add(checkReferencesTo(table));
         sql.addAll(database.schema().definitionsOn(table, "trigger"));
         sql.add("RELEASE rebuild");
+        return sql;
+    }
+
+    private static List<String> recreate(String table, TableDefinition definition) {
+        // Within a transaction, the PRAGMA only keeps DROP TABLE from deleting or refusing the rows of other tables.
+        return List.of(
+                "PRAGMA foreign_keys = OFF",
+                "DROP TABLE " + quote(table),
+                "PRAGMA foreign_keys = ON",
+                definition.toString());
+    }
+
+    /** Saves and restores the table's AUTOINCREMENT counter around statements that drop it. */
+    private static List<String> keepingCounter(String table, List<String> recreation) {
+        String saved = COPY + "_counter";
+        List<String> sql = new ArrayList<>();
+        sql.add("CREATE TABLE " + saved + " AS SELECT name, seq FROM sqlite_sequence WHERE name = " + literal(table)
+                + " COLLATE NOCASE");
+        sql.addAll(recreation);
+        sql.add("INSERT INTO sqlite_sequence SELECT * FROM " + saved);
+        sql.add("DROP TABLE " + saved);
         return sql;
     }
 
