@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.text;
 
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -25,23 +26,26 @@ final class CastWarnings {
         for (int i = 0; i < tokens.size(); i++) {
             boolean startsType = tokens.is(i, "AS") && tokens.is(tokens.parent(i) - 1, "CAST");
             boolean ofNull = tokens.is(i - 1, "NULL") && tokens.is(i - 2, "(");
-            if (startsType && !ofNull && !replacement(tokens.word(i + 1)).isEmpty()) {
-                report(withoutLiterals(tokens), tokens.word(i + 1));
+            String type = tokens.word(i + 1);
+            Optional<String> advice = startsType && !ofNull ? advice(type) : Optional.empty();
+            if (advice.isPresent()) {
+                report(withoutLiterals(tokens), type, advice.get());
                 return;
             }
         }
     }
 
-    /** Returns "" for a type to which SQLite can cast. */
-    private static String replacement(String type) {
+    /** Returns what to write instead of a cast, or empty for a type to which SQLite can cast. */
+    private static Optional<String> advice(String type) {
         return switch (type) {
-            case "DATE" -> "Write date(x)";
-            case "TIME", "TIMETZ" -> "Write time(x)";
-            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "DATETIME2" -> "Write datetime(x), or leave out the cast";
-            case "INTERVAL" -> "Write a modifier, as in datetime(x, '-1 day')";
-            case "UUID", "JSON", "JSONB", "BYTEA" -> "Leave out the cast";
-            case "BOOLEAN", "BOOL" -> "Write a comparison, such as x <> 0";
-            default -> "";
+            case "DATE" -> Optional.of("Write date(x)");
+            case "TIME", "TIMETZ" -> Optional.of("Write time(x)");
+            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "DATETIME2" ->
+                Optional.of("Write datetime(x), or leave out the cast");
+            case "INTERVAL" -> Optional.of("Write a modifier, as in datetime(x, '-1 day')");
+            case "UUID", "JSON", "JSONB", "BYTEA" -> Optional.of("Leave out the cast");
+            case "BOOLEAN", "BOOL" -> Optional.of("Write a comparison, such as x <> 0");
+            default -> Optional.empty();
         };
     }
 
@@ -55,13 +59,13 @@ final class CastWarnings {
         return tokens.output();
     }
 
-    private static void report(String statement, String type) {
+    private static void report(String statement, String type, String advice) {
         if (REPORTED.size() < MAX_REPORTED && REPORTED.add(statement.hashCode())) {
             System.getLogger("io.lightraft.jdbc")
                     .log(
                             Level.WARNING,
                             "SQLite has no type " + type + ", so CAST(x AS " + type + ") turns a text into a number. "
-                                    + replacement(type) + ". See \"Coming from PostgreSQL or H2\" in the manual."
+                                    + advice + ". See \"Coming from PostgreSQL or H2\" in the manual."
                                     + " Statement: "
                                     + statement.substring(0, Math.min(statement.length(), MAX_SHOWN_CHARS)));
         }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdentityColumns {
 
+    private static final int ON_CONFLICT_WORDS = 3;
+
     private final CreateTable table;
     private final Tokens tokens;
 
@@ -90,25 +92,38 @@ public final class IdentityColumns {
             return null;
         }
         int generated = tokens.is(word - 1, "AS") ? find(column, "GENERATED") : -1;
-        return new Range(generated < 0 ? word : generated, tokens.is(word + 1, "(") ? tokens.skip(word + 1) - 1 : word);
+        int first = generated < 0 ? word : generated;
+        int last = tokens.is(word + 1, "(") ? tokens.skip(word + 1) - 1 : word;
+        return new Range(first, last);
     }
 
     /** Returns the token that AUTOINCREMENT has to follow, or -1 if the column is not the whole primary key. */
     private int endOfPrimaryKey(Range column) {
         int primary = find(column, "PRIMARY");
         if (primary >= 0) {
-            int end = tokens.is(primary + 2, "ASC", "DESC") ? primary + 2 : primary + 1;
-            return tokens.is(end + 1, "ON") ? end + 3 : end;
+            return endOfColumnKey(primary);
         }
         for (Constraint constraint : table.constraints()) {
-            int open = constraint.kindAt() + 2;
-            if (constraint.kind().equals("PRIMARY")
-                    && tokens.is(open, "(")
-                    && tokens.split(open, ",").size() == 1
-                    && tokens.name(open + 1).equalsIgnoreCase(tokens.name(column.first()))) {
-                return tokens.partner(open) - (tokens.is(tokens.partner(open) - 1, "AUTOINCREMENT") ? 2 : 1);
+            int open = constraint.kindAt() + 2; // after PRIMARY KEY
+            if (constraint.kind().equals("PRIMARY") && listsOnly(open, column)) {
+                int last = tokens.partner(open) - 1;
+                return tokens.is(last, "AUTOINCREMENT") ? last - 1 : last;
             }
         }
         return -1;
+    }
+
+    /** Returns the last token of {@code PRIMARY KEY [ASC | DESC] [ON CONFLICT action]}. */
+    private int endOfColumnKey(int primary) {
+        int key = primary + 1;
+        int end = tokens.is(key + 1, "ASC", "DESC") ? key + 1 : key;
+        return tokens.is(end + 1, "ON") ? end + ON_CONFLICT_WORDS : end;
+    }
+
+    /** Whether a list in parentheses begins at this token, and has the column as its only item. */
+    private boolean listsOnly(int open, Range column) {
+        return tokens.is(open, "(")
+                && tokens.split(open, ",").size() == 1
+                && tokens.name(open + 1).equalsIgnoreCase(tokens.name(column.first()));
     }
 }

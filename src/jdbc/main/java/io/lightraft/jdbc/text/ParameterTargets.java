@@ -55,12 +55,12 @@ final class ParameterTargets {
                 levelsInFrom.add(level);
             } else if (tokens.is(i, AFTER_FROM)) {
                 levelsInFrom.remove(level);
-            } else if (tokens.is(i, "AS") && tokens.is(i + 1, "(", "MATERIALIZED", "NOT")) {
-                withNames.add(tokens.word(tokens.is(i - 1, ")") ? tokens.partner(i - 1) - 1 : i - 1));
+            } else if (introducesWithQuery(i)) {
+                withNames.add(nameOfWithQuery(i));
             }
             boolean updates = tokens.is(i, "UPDATE") && !tokens.is(i - 1, "DO", "FOR");
             boolean joins = tokens.is(i, "JOIN") || (tokens.is(i, ",") && levelsInFrom.contains(level));
-            int name = lastName(tokens.is(i + 1, "OR") ? i + 3 : i + 1);
+            int name = tableAfter(i);
             boolean isQuery = tokens.is(name, "(") || tokens.is(name + 1, "(") || withNames.contains(tokens.word(name));
             if ((from || updates || joins) && !isQuery) {
                 addTable(name, level);
@@ -71,8 +71,25 @@ final class ParameterTargets {
         }
     }
 
+    /** Whether the token is the AS in {@code WITH name [(columns)] AS [[NOT] MATERIALIZED] (query)}. */
+    private boolean introducesWithQuery(int as) {
+        return tokens.is(as, "AS") && tokens.is(as + 1, "(", "MATERIALIZED", "NOT");
+    }
+
+    private String nameOfWithQuery(int as) {
+        boolean listsColumns = tokens.is(as - 1, ")");
+        return tokens.word(listsColumns ? tokens.partner(as - 1) - 1 : as - 1);
+    }
+
+    /** Returns the name that follows a keyword, and any conflict clause as in {@code UPDATE OR IGNORE t}. */
+    private int tableAfter(int keyword) {
+        int next = keyword + 1;
+        return lastName(tokens.is(next, "OR") ? next + 2 : next);
+    }
+
     private void addTable(int name, int level) {
-        tables.add(new Table(tokens.name(name), tokens.name(tokens.is(name + 1, "AS") ? name + 2 : name + 1), level));
+        int alias = tokens.is(name + 1, "AS") ? name + 2 : name + 1;
+        tables.add(new Table(tokens.name(name), tokens.name(alias), level));
     }
 
     /** Returns the last part of a qualified name. */
@@ -89,7 +106,8 @@ final class ParameterTargets {
         } else if (tokens.is(parameter + 1, COMPARISONS)) {
             return column(lastName(parameter + 2));
         } else if (isItem && tokens.is(open - 1, "IN")) {
-            return column(tokens.is(open - 2, "NOT") ? open - 3 : open - 2);
+            int beforeIn = open - 2;
+            return column(tokens.is(beforeIn, "NOT") ? beforeIn - 1 : beforeIn);
         }
         return isItem && inserted >= 0 ? insertedColumn(parameter) : null;
     }
@@ -122,10 +140,7 @@ final class ParameterTargets {
         if (start < 0 || (open >= 0 && !inRow)) {
             return null;
         }
-        int position = 0;
-        for (int i = start + 1; i < parameter; i = tokens.skip(i)) {
-            position += tokens.is(i, ",") ? 1 : 0;
-        }
+        int position = commasBetween(start, parameter);
         List<String> table = List.of(tokens.name(inserted));
         int list = tokens.is(inserted + 1, "AS") ? inserted + 3 : inserted + 1;
         if (!tokens.is(list, "(")) {
@@ -136,5 +151,16 @@ final class ParameterTargets {
                 ? new ParameterTarget.Named(
                         table, tokens.name(columns.get(position).first()))
                 : null;
+    }
+
+    /** Counts the commas outside brackets. */
+    private int commasBetween(int start, int end) {
+        int commas = 0;
+        for (int i = start + 1; i < end; i = tokens.skip(i)) {
+            if (tokens.is(i, ",")) {
+                commas++;
+            }
+        }
+        return commas;
     }
 }

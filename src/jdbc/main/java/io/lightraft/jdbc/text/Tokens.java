@@ -51,23 +51,33 @@ final class Tokens {
                 last.end++;
                 continue;
             }
-            Token token = new Token();
-            token.word = scanner.word();
-            token.name = scanner.name();
-            token.spaceBefore = space;
-            token.start = scanner.end() - text.length();
-            token.end = scanner.end();
-            token.parameter = scanner.isParameter() ? number(text) : 0;
-            token.output = token.parameter == 0 ? text : "?" + token.parameter;
-            if (token.word.equals(CLOSERS.get(word(open)))) {
-                token.partner = open;
-                get(open).partner = size();
-                open = parent(open);
-            }
-            token.parent = open;
-            open = CLOSERS.containsKey(token.word) ? size() : open;
-            tokens.add(token);
+            open = add(newToken(scanner, text, space), open);
         }
+    }
+
+    private Token newToken(SqlScanner scanner, String text, String spaceBefore) {
+        Token token = new Token();
+        token.word = scanner.word();
+        token.name = scanner.name();
+        token.spaceBefore = spaceBefore;
+        token.start = scanner.end() - text.length();
+        token.end = scanner.end();
+        token.parameter = scanner.isParameter() ? number(text) : 0;
+        token.output = token.parameter == 0 ? text : "?" + token.parameter;
+        return token;
+    }
+
+    /** Adds a token within the innermost open bracket, and returns the one that is open after it; -1 for none. */
+    private int add(Token token, int open) {
+        int index = size();
+        token.parent = open;
+        if (token.word.equals(CLOSERS.get(word(open)))) {
+            token.partner = open;
+            token.parent = parent(open);
+            get(open).partner = index;
+        }
+        tokens.add(token);
+        return CLOSERS.containsKey(token.word) ? index : token.parent;
     }
 
     private int number(String parameter) {
