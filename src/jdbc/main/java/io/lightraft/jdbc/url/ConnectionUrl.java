@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a JDBC URL such as {@code jdbc:lightraft://db1:4001,db2:4001/?name=value&…}. */
@@ -27,6 +28,7 @@ public final class ConnectionUrl {
     private static final String LOCAL = "embedded";
     private static final String DEFAULT_HOST = "localhost";
     private static final int DEFAULT_PORT = 4001;
+    private static final int MAX_PORT = 65_535;
 
     /** A secret that follows a wrong separator, and so has become a part of something else. */
     private static final Pattern MISPLACED_SECRET = Pattern.compile("(?i).(password|pass|pwd|token)\\s*=");
@@ -70,50 +72,58 @@ public final class ConnectionUrl {
         if (query >= 0) {
             readQuery(rest.substring(query + 1));
         }
+        readProperties(info);
+        for (Map.Entry<Property, String> value : values.entrySet()) {
+            value.setValue(value.getKey().normalize(value.getValue()));
+        }
+        this.zone = zone(get(Property.ZONE));
+        List<Host> hosts = local == null ? hosts(place) : List.of(new Host(LOCAL, System.identityHashCode(local)));
+        boolean upgrades = get(Property.PROTOCOL).equals("auto");
+        this.cluster = new ClusterAddress(
+                hosts, tls(), authorization(), (int) number(Property.CONNECT_TIMEOUT), local, upgrades);
+    }
+
+    private void readQuery(String query) throws SQLException {
+        boolean afterSecret = false;
+        for (String pair : query.split("&")) {
+            if (pair.isEmpty()) {
+                continue;
+            }
+            int equals = pair.indexOf('=');
+            String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
+            Property property = Property.of(name);
+            if (property == null) {
+                throw unknownProperty(name, afterSecret);
+            }
+            afterSecret = property.isSecret();
+            if (!afterSecret) {
+                refuseMisplacedSecret(pair);
+            }
+            values.put(property, equals < 0 ? "true" : decoded(pair.substring(equals + 1)));
+        }
+    }
+
+    /** Quotes the name only if it can't be a part of a secret. */
+    private static SQLException unknownProperty(String name, boolean afterSecret) {
+        if (afterSecret) {
+            return invalid("Unknown connection property after the password or token. Check its name, or write"
+                    + " %26 for an & in the secret");
+        }
+        return SECRET_WITHOUT_EQUALS.matcher(name).find() ? invalidSeparator() : Property.unknown(name);
+    }
+
+    private void readProperties(Properties info) {
         for (Property property : Property.values()) {
             String value = info.getProperty(property.key());
             if (value != null) {
                 values.put(property, value);
             }
         }
-        for (Map.Entry<Property, String> value : values.entrySet()) {
-            value.setValue(value.getKey().normalize(value.getValue()));
-        }
-        this.zone = zone(get(Property.ZONE));
-        this.cluster = new ClusterAddress(
-                local == null ? hosts(place) : List.of(new Host(LOCAL, System.identityHashCode(local))),
-                isOn(Property.TLS) || values.containsKey(Property.CA)
-                        ? Certificates.socketFactory(values.get(Property.CA))
-                        : null,
-                authorization(),
-                (int) number(Property.CONNECT_TIMEOUT),
-                local,
-                get(Property.PROTOCOL).equals("auto"));
     }
 
-    private void readQuery(String query) throws SQLException {
-        boolean afterSecret = false;
-        for (String pair : query.split("&")) {
-            int equals = pair.indexOf('=');
-            if (!pair.isEmpty()) {
-                String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
-                Property property = Property.of(name);
-                if (property == null && afterSecret) { // it may be the rest of the secret
-                    throw invalid("Unknown connection property after the password or token. Check its name, or write"
-                            + " %26 for an & in the secret");
-                } else if (property == null
-                        && SECRET_WITHOUT_EQUALS.matcher(name).find()) {
-                    throw invalidSeparator();
-                } else if (property == null) {
-                    throw Property.unknown(name);
-                }
-                afterSecret = property.isSecret();
-                if (!afterSecret) {
-                    refuseMisplacedSecret(pair);
-                }
-                values.put(property, equals < 0 ? "true" : decoded(pair.substring(equals + 1)));
-            }
-        }
+    private @Nullable SSLSocketFactory tls() throws SQLException {
+        boolean encrypts = isOn(Property.TLS) || values.containsKey(Property.CA);
+        return encrypts ? Certificates.socketFactory(values.get(Property.CA)) : null;
     }
 
     /** Decodes percent escapes. A plus stays a plus, because people write passwords without escaping them. */
@@ -144,7 +154,7 @@ public final class ConnectionUrl {
         String name = withPort ? host.substring(0, colon) : host;
         try {
             int port = withPort ? Integer.parseInt(host.substring(colon + 1)) : DEFAULT_PORT;
-            if (port > 0 && port <= 0xFFFF) {
+            if (port > 0 && port <= MAX_PORT) {
                 return new Host(name.isEmpty() ? DEFAULT_HOST : name.replaceAll("[\\[\\]]", ""), port);
             }
         } catch (NumberFormatException e) {
