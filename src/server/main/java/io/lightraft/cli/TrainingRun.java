@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -48,7 +49,11 @@ public final class TrainingRun extends Subcommand {
     private static final int NODES = 2;
     private static final int CLIENTS = 8;
     private static final List<String> TRANSACTION_MODES = List.of("DEFERRED", "IMMEDIATE", "CONCURRENT", "READONLY");
+    private static final int PORTS_PER_NODE = 3;
+
     private static final int CONNECT_MILLIS = 60_000;
+
+    private record Ports(int client, int rpc, int http) {}
 
     /** Only the first one counts. */
     @Unmatched
@@ -63,37 +68,51 @@ public final class TrainingRun extends Subcommand {
         Path directory = Files.createTempDirectory("lightraft-train-");
         Launcher launcher = new Launcher(errors);
         try {
-            List<Integer> ports = freePorts(3 * NODES);
-            Path file = Files.writeString(directory.resolve("lightraft.toml"), toml(directory, ports));
+            List<Ports> nodes = portsOfNodes();
+            Path file = Files.writeString(directory.resolve("lightraft.toml"), toml(directory, nodes));
             String[] arguments = {
                 "--lightraft.config=" + file, "--logging.level.root=off", "--logging.level.io.lightraft=off"
             };
             if (!launcher.start(arguments, name -> null)) {
                 return ExitCode.FAILED;
             }
-            String[] urls = {"http://127.0.0.1:" + ports.get(2), "http://127.0.0.1:" + ports.get(5)};
+            List<String> urls = nodes.stream()
+                    .map(node -> "http://127.0.0.1:" + node.http())
+                    .toList();
             for (String url : urls) {
-                try (Transfers http = connect(url)) {
-                    send(http, "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
-                    send(http, "/actuator/health", "");
-                }
+                prepare(url);
             }
-            // The shell starts from the same archive, and has these loggers.
-            new NOP_FallbackServiceProvider().getLoggerFactory().getLogger("shell");
-            PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-            Commands.run(nowhere, errors, name -> null, "sql", urls[0], "SELECT 1", ".mode csv", "SELECT 1.5");
-            Deadline end = Deadline.in(Duration.ofSeconds(Math.max(0, Long.parseLong(seconds))));
-            IntStream.range(0, CLIENTS)
-                    .mapToObj(client -> CompletableFuture.runAsync(
-                            () -> use(urls[client % NODES], end), task -> new Thread(task).start()))
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            runShell(urls.get(0));
+            runClients(urls, Duration.ofSeconds(Math.max(0, Long.parseLong(seconds))));
             importFile(file);
             return ExitCode.DONE;
         } finally {
             launcher.stop();
             FileSystemUtils.deleteRecursively(directory);
         }
+    }
+
+    private static void prepare(String url) throws IOException {
+        try (Transfers http = connect(url)) {
+            post(http, "/db/execute", "[\"CREATE TABLE IF NOT EXISTS t(a INTEGER PRIMARY KEY, b)\"]");
+            readSuccess(http.download("/actuator/health"));
+        }
+    }
+
+    /** The shell starts from the same archive, and has loggers of its own. */
+    private void runShell(String url) {
+        new NOP_FallbackServiceProvider().getLoggerFactory().getLogger("shell");
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+        Commands.run(nowhere, errors, name -> null, "sql", url, "SELECT 1", ".mode csv", "SELECT 1.5");
+    }
+
+    private static void runClients(List<String> urls, Duration duration) {
+        Deadline end = Deadline.in(duration);
+        IntStream.range(0, CLIENTS)
+                .mapToObj(client -> CompletableFuture.runAsync(
+                        () -> use(urls.get(client % NODES), end), task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     /** Commands start from the same archive as nodes. */
@@ -108,8 +127,8 @@ public final class TrainingRun extends Subcommand {
         try (Transfers http = connect(url);
                 HranaStream stream = HranaStream.to(address(url), "linearizable")) {
             do {
-                send(http, "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
-                send(http, "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
+                post(http, "/db/execute", "[[\"INSERT INTO t(b) VALUES(?)\", \"x\"]]");
+                post(http, "/db/query?level=linearizable", "[[\"SELECT * FROM t WHERE a = ?\", 1]]");
                 for (String mode : TRANSACTION_MODES) {
                     transaction(stream, mode);
                 }
@@ -140,13 +159,22 @@ public final class TrainingRun extends Subcommand {
         }
     }
 
-    private static String toml(Path directory, List<Integer> ports) {
+    private static String toml(Path directory, List<Ports> nodes) {
         StringBuilder toml = new StringBuilder("[cluster]\nname = \"train\"\n");
-        for (int node = 0; node < NODES; node++) {
+        for (Ports node : nodes) {
             toml.append("[[nodes]]\nclientBindPort = %d\nrpcBindPort = %d\nhttpBindPort = %d\n"
-                    .formatted(ports.get(3 * node), ports.get(3 * node + 1), ports.get(3 * node + 2)));
+                    .formatted(node.client(), node.rpc(), node.http()));
         }
         return toml + "[driver]\nname = \"sqlite\"\npathPrefix = '" + directory.resolve("data") + "'\n";
+    }
+
+    private static List<Ports> portsOfNodes() throws IOException {
+        Iterator<Integer> free = freePorts(PORTS_PER_NODE * NODES).iterator();
+        List<Ports> nodes = new ArrayList<>();
+        while (free.hasNext()) {
+            nodes.add(new Ports(free.next(), free.next(), free.next()));
+        }
+        return nodes;
     }
 
     private static List<Integer> freePorts(int count) throws IOException {
@@ -173,10 +201,13 @@ public final class TrainingRun extends Subcommand {
         return new Transfers(new SingleNodeStream(address(url)), () -> new Call(io.lightraft.jdbc.hrana.Deadline.NONE));
     }
 
-    /** Sends a POST with this body, or a GET if the body is empty, and checks that it succeeds. */
-    private static void send(Transfers node, String path, String body) throws IOException {
-        try (NodeResponse response =
-                body.isEmpty() ? node.download(path) : node.upload(path, body.getBytes(StandardCharsets.UTF_8))) {
+    private static void post(Transfers node, String path, String body) throws IOException {
+        readSuccess(node.upload(path, body.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Reads a response to its end, and throws if it reports an error. */
+    private static void readSuccess(NodeResponse response) throws IOException {
+        try (response) {
             Transfers.body(response).readAllBytes();
         }
     }
