@@ -71,16 +71,7 @@ public final class ChangesCommand extends RemoteCommand {
 
     @Override
     protected int run() throws IOException, InterruptedException {
-        if (post != null && consumer == null) {
-            throw usageError("--post needs --consumer NAME, under which the cluster remembers what was delivered.");
-        } else if (after != null && !after.equals(Follower.SNAPSHOT) && consumer != null) {
-            throw usageError("--after " + after
-                    + " cannot be combined with --consumer, which continues at its stored position.");
-        } else if (post == null && (!headers.isEmpty() || secretFile != null)) {
-            throw usageError((headers.isEmpty() ? "--secret-file" : "--header") + " needs --post URL.");
-        } else if (batch < 1) {
-            throw usageError("--batch must be at least 1.");
-        }
+        checkOptions();
         WebhookSigner signer = secretFile == null ? null : new WebhookSigner(path(secretFile));
         Sink sink = post == null ? this::print : new Webhook(post, headers, signer);
         FeedNodes nodes = new FeedNodes(connect(url), tables);
@@ -95,6 +86,21 @@ public final class ChangesCommand extends RemoteCommand {
             removeShutdownHook(hook);
         }
         return ExitCode.DONE;
+    }
+
+    private void checkOptions() {
+        if (post != null && consumer == null) {
+            throw usageError("--post needs --consumer NAME, under which the cluster remembers what was delivered.");
+        } else if (after != null && !after.equals(Follower.SNAPSHOT) && consumer != null) {
+            throw usageError("--after " + after
+                    + " cannot be combined with --consumer, which continues at its stored position.");
+        } else if (post == null && !headers.isEmpty()) {
+            throw usageError("--header needs --post URL.");
+        } else if (post == null && secretFile != null) {
+            throw usageError("--secret-file needs --post URL.");
+        } else if (batch < 1) {
+            throw usageError("--batch must be at least 1.");
+        }
     }
 
     /** Writes bytes, since JSON is UTF-8 whatever the locale. */

@@ -1,5 +1,7 @@
 package io.lightraft.cli.changes;
 
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
 import io.lightraft.cli.remote.NodeClient;
 import io.lightraft.cli.remote.NodeFinder;
 import io.lightraft.cli.remote.Transfers;
@@ -111,7 +113,7 @@ final class FeedNodes implements AutoCloseable {
     }
 
     private static IOException explain(NodeClient.ErrorResponse error) {
-        if (error.status() == 404) {
+        if (error.status() == HTTP_NOT_FOUND) {
             return new Refusal("the node has no change feed. Upgrade it");
         }
         String message = Objects.toString(error.getMessage(), "");

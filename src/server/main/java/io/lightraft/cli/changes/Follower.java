@@ -25,6 +25,13 @@ final class Follower {
 
     private static final Backoff BACKOFF = Backoff.ofMillis(100, 2_000);
 
+    /** What the user was last told. */
+    private enum State {
+        DISCONNECTED,
+        STANDING_BY,
+        FOLLOWING
+    }
+
     private interface ResponseReader {
         void read(BufferedReader lines) throws IOException;
     }
@@ -41,8 +48,7 @@ final class Follower {
     private boolean needsSnapshot;
     private String position;
     private volatile @Nullable Call running;
-    private boolean connected;
-    private boolean standby;
+    private State state = State.DISCONNECTED;
     private int failures;
 
     Follower(
@@ -85,7 +91,7 @@ final class Follower {
                 pause = BACKOFF.pauseAfter(++failures);
                 errors.println(
                         nodes + ": " + (e.getMessage() == null ? "connection lost" : e.getMessage()) + "; retrying");
-                connected = false;
+                state = State.DISCONNECTED;
                 nodes.failOver(delivery::isStopped);
             }
         }
@@ -131,7 +137,7 @@ final class Follower {
                 lastRead = event.path("position").asString();
                 batch.add(line, lastRead);
             }
-            boolean hasCaughtUp = !isChange || (event.path("last").asBoolean(false) && !lines.ready());
+            boolean hasCaughtUp = !isChange || isLastAvailable(event, lines);
             if (!batch.isEmpty() && (hasCaughtUp || batch.isFull())) {
                 delivery.deliver(batch);
                 position = lastRead;
@@ -150,6 +156,11 @@ final class Follower {
         }
     }
 
+    /** Whether a change ends its transaction, and no further line has arrived yet. */
+    private static boolean isLastAvailable(JsonNode change, BufferedReader lines) throws IOException {
+        return change.path("last").asBoolean(false) && !lines.ready();
+    }
+
     /** Handles a line that is not a change, and returns whether the stream has begun to report positions. */
     private boolean handleNotice(JsonNode event, boolean begun) throws IOException {
         switch (event.path("op").asString("")) {
@@ -158,7 +169,7 @@ final class Follower {
                 return true;
             }
             case "standby" -> {
-                report(true);
+                report(State.STANDING_BY);
                 return false;
             }
             case "error" -> throw failure(event);
@@ -180,7 +191,7 @@ final class Follower {
         } else if (consumer != null) {
             consumer.passed(position);
         }
-        report(false);
+        report(State.FOLLOWING);
     }
 
     private void readSnapshot(BufferedReader lines) throws IOException {
@@ -250,14 +261,14 @@ final class Follower {
                 error.path("status").asInt(0), error.path("error").asString(""));
     }
 
-    private void report(boolean isStandby) {
-        if (isStandby && !(connected && standby) && consumer != null) {
-            errors.println("Standing by: another process is reading as " + consumer.name);
-        } else if (!isStandby && (standby || !connected)) {
+    private void report(State now) {
+        boolean hasChanged = now != state;
+        if (hasChanged && now == State.FOLLOWING) {
             errors.println("Following changes after " + position + " at " + nodes);
+        } else if (hasChanged && consumer != null) {
+            errors.println("Standing by: another process is reading as " + consumer.name);
         }
-        standby = isStandby;
-        connected = true;
+        state = now;
         failures = 0;
     }
 
