@@ -1,5 +1,7 @@
 package io.lightraft.cli.remote;
 
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+
 import io.lightraft.backup.dump.DatabaseSnapshot;
 import io.lightraft.cli.command.StandardStreams;
 import io.lightraft.jdbc.hrana.ErrorCause;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -245,17 +248,21 @@ public final class ImportCommand extends FileCommand {
         return answer;
     }
 
+    /** Gives an HTTP error the form of a failed import. Thrown, it would be taken for a lost connection. */
     private static JsonNode refusal(NodeResponse response) {
-        String message =
-                "the node runs an older release that does not support this import. Upgrade all nodes, then retry.";
-        try {
-            if (response.status() != 404) {
-                Transfers.body(response);
-            }
-        } catch (IOException e) {
-            message = e.getMessage();
+        return JsonMapper.shared().createObjectNode().put("error", reason(response));
+    }
+
+    private static @Nullable String reason(NodeResponse refusal) {
+        if (refusal.status() == HTTP_NOT_FOUND) {
+            return "the node runs an older release that does not support this import. Upgrade all nodes, then retry.";
         }
-        return JsonMapper.shared().createObjectNode().put("error", message);
+        try {
+            byte[] body = refusal.body().readAllBytes();
+            return NodeClient.errorResponse(refusal.status(), body).getMessage();
+        } catch (IOException e) {
+            return e.getMessage();
+        }
     }
 
     private static JsonNode readLine(InputStream lines) throws IOException {

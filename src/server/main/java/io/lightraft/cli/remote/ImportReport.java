@@ -48,20 +48,24 @@ public final class ImportReport {
     private String summary(JsonNode table) {
         long rows = table.path("rows").asLong();
         boolean created = table.path("created").asBoolean();
-        String columns = table.path("columns")
+        String verb = isDryRun() ? "Would import" : "Imported";
+        String noun = rows == 1 ? "row" : "rows";
+        String kind = created ? "the new table" : "table";
+        String name = table.path("name").asString();
+        String columns = created || isDryRun() ? columns(table) : "";
+        return String.format(Locale.ROOT, "%s %,d %s into %s %s%s", verb, rows, noun, kind, name, columns);
+    }
+
+    private static String columns(JsonNode table) {
+        return table.path("columns")
                 .valueStream()
-                .map(column -> (column.path("name").asString() + " "
-                                + column.path("type").asString())
-                        .strip())
+                .map(ImportReport::nameAndType)
                 .collect(Collectors.joining(", ", " (", ")"));
-        return String.format(
-                Locale.ROOT,
-                "%s %,d %s into %s %s%s",
-                isDryRun() ? "Would import" : "Imported",
-                rows,
-                rows == 1 ? "row" : "rows",
-                created ? "the new table" : "table",
-                table.path("name").asString(),
-                created || isDryRun() ? columns : "");
+    }
+
+    private static String nameAndType(JsonNode column) {
+        String name = column.path("name").asString();
+        String type = column.path("type").asString();
+        return (name + " " + type).strip();
     }
 }

@@ -18,6 +18,8 @@ final class PostgresDialect implements Dialect {
     /** A type modifier counts the header of a value too. */
     private static final int HEADER_BYTES = 4;
 
+    private static final int SCALE_BITS = 11;
+
     /** Defines {@code s}, the schema, and {@code t}, its tables with what follows FROM to read them. */
     private static final String WITH_TABLES = """
             WITH RECURSIVE s AS (SELECT oid, nspname FROM pg_namespace WHERE nspname = ?),
@@ -99,7 +101,7 @@ final class PostgresDialect implements Dialect {
             case "int2" -> ColumnType.SMALLINT;
             case "int4" -> ColumnType.INTEGER;
             case "int8" -> ColumnType.BIGINT;
-            case "numeric" -> ColumnType.decimal(size >> 16, (short) (size << 5) >> 5); // the scale has 11 bits
+            case "numeric" -> numeric(size);
             case "money" -> ColumnType.decimal(19, 2).readAs("(%s)::numeric");
             case "float4" -> ColumnType.FLOAT;
             case "float8" -> ColumnType.DOUBLE;
@@ -125,6 +127,14 @@ final class PostgresDialect implements Dialect {
             default -> ColumnType.unknown(name);
         };
         return type.kind().isTemporal() ? type.readAs("(%s)::text") : type;
+    }
+
+    /** The upper half of the size is the precision. Its lowest bits are the scale, which may be negative. */
+    private static ColumnType numeric(int size) {
+        int precision = size >> Short.SIZE;
+        int aboveScale = Integer.SIZE - SCALE_BITS;
+        int scale = (size << aboveScale) >> aboveScale; // extends the sign
+        return ColumnType.decimal(precision, scale);
     }
 
     /** Hibernate keeps a {@code @Lob} as a large object, whether it is text or bytes. The driver reads a blob as both. */
