@@ -29,6 +29,9 @@ final class ClientShell implements ShellHost {
     private static final int MAX_STATEMENT_BYTES = 1 << 30;
     private static final int MAX_DEPTH = 25;
 
+    /** The shortest abbreviation of a command, with its dot. */
+    private static final int MIN_NAME_CHARS = 4;
+
     private static final String HELP = """
             .backup FILE          save the database to a SQLite file
             .dump [PATTERN...]    print the database, or the matching tables, as SQL
@@ -124,7 +127,7 @@ final class ClientShell implements ShellHost {
     @Override
     public boolean run(DotCommand command, ResultPrinter printer) throws IOException {
         String name = OWN_COMMANDS.stream()
-                .filter(known -> command.name().length() > 3 && known.startsWith(command.name()))
+                .filter(known -> command.name().length() >= MIN_NAME_CHARS && known.startsWith(command.name()))
                 .findFirst()
                 .orElse(command.name());
         try {

@@ -100,24 +100,31 @@ final class Completion implements Completer {
         if (qualified && tables.containsKey(qualifier.group(1))) {
             return tables.getOrDefault(qualifier.group(1), List.of()).stream();
         }
-        // The columns of the tables that the statement names, or of all if it names none yet.
-        Map<String, List<String>> named = new HashMap<>(tables);
-        named.keySet()
-                .removeIf(table -> !Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(table) + "(?!\\w)")
-                        .matcher(word.line())
-                        .find());
-        Stream<String> columns =
-                (named.isEmpty() ? tables : named).values().stream().flatMap(List::stream);
+        Stream<String> columns = columnsFor(word.line(), tables);
         if (qualified) {
             return columns;
         }
-        boolean lowerCase =
-                !word.word().isEmpty() && Character.isLowerCase(word.word().charAt(0));
-        Stream<String> keywords =
-                KEYWORDS.stream().map(keyword -> lowerCase ? keyword.toLowerCase(Locale.ROOT) : keyword);
+        Stream<String> keywords = keywordsInCaseOf(word.word());
         return word.before().isBlank()
                 ? keywords
                 : Stream.of(keywords, tables.keySet().stream(), columns).flatMap(all -> all);
+    }
+
+    /** Returns the columns of the tables that the statement names, or of all if it names none yet. */
+    private static Stream<String> columnsFor(String sql, Map<String, List<String>> tables) {
+        Map<String, List<String>> named = new HashMap<>(tables);
+        named.keySet().removeIf(table -> !mentions(sql, table));
+        return (named.isEmpty() ? tables : named).values().stream().flatMap(List::stream);
+    }
+
+    private static boolean mentions(String sql, String table) {
+        Pattern wholeWord = Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(table) + "(?!\\w)");
+        return wholeWord.matcher(sql).find();
+    }
+
+    private static Stream<String> keywordsInCaseOf(String typed) {
+        boolean lowerCase = !typed.isEmpty() && Character.isLowerCase(typed.charAt(0));
+        return KEYWORDS.stream().map(keyword -> lowerCase ? keyword.toLowerCase(Locale.ROOT) : keyword);
     }
 
     private Map<String, List<String>> schema() {

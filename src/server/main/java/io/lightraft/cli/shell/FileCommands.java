@@ -126,20 +126,7 @@ final class FileCommands {
     /** Takes the options of {@code lightraft import}, and those of sqlite3. */
     void importFile(List<String> words) throws IOException {
         ImportCommand options = new ImportCommand();
-        List<String> operands;
-        try {
-            operands = new CommandLine(options)
-                    .setExpandAtFiles(false)
-                    .setOverwrittenOptionsAllowed(true)
-                    .parseArgs(words.stream()
-                            .filter(word -> !word.equals("-v"))
-                            .map(word -> word.replaceFirst("^--?csv$", "--format=csv")
-                                    .replaceFirst("^-skip$", "--skip"))
-                            .toArray(String[]::new))
-                    .matchedPositionalValue(0, List.of());
-        } catch (CommandLine.ParameterException e) {
-            throw new IOException(e.getMessage() + ". " + IMPORT_USAGE, e);
-        }
+        List<String> operands = parseImport(words, options);
         if (operands.size() != 2) {
             throw new IOException("expected a file and a table. " + IMPORT_USAGE);
         }
@@ -153,14 +140,40 @@ final class FileCommands {
         if (delimiter != null) {
             parameters.putIfAbsent("delimiter", delimiter);
         }
+        addSessionSettings(parameters);
+        out.flush();
+        printImport(ImportCommand.send(node(), path(operands.get(0)), parameters, progress));
+    }
+
+    /** Sets the options, and returns the other words. */
+    private static List<String> parseImport(List<String> words, ImportCommand options) throws IOException {
+        String[] arguments = words.stream()
+                .filter(word -> !word.equals("-v"))
+                .map(word -> word.replaceFirst("^--?csv$", "--format=csv"))
+                .map(word -> word.replaceFirst("^-skip$", "--skip"))
+                .toArray(String[]::new);
+        try {
+            return new CommandLine(options)
+                    .setExpandAtFiles(false)
+                    .setOverwrittenOptionsAllowed(true)
+                    .parseArgs(arguments)
+                    .matchedPositionalValue(0, List.of());
+        } catch (CommandLine.ParameterException e) {
+            throw new IOException(e.getMessage() + ". " + IMPORT_USAGE, e);
+        }
+    }
+
+    /** An import runs outside the session, but has to follow its PRAGMAs. */
+    private void addSessionSettings(Map<String, String> parameters) throws IOException {
         if (isOn(Setting.QUERY_ONLY) && !parameters.containsKey("dry-run")) {
             throw new IOException("attempt to write a readonly database: PRAGMA query_only is on");
         }
         for (Setting setting : ImportOptions.SESSION_SETTINGS) {
             parameters.put(setting.pragma(), String.valueOf(isOn(setting)));
         }
-        out.flush();
-        JsonNode reply = ImportCommand.send(node(), path(operands.get(0)), parameters, progress);
+    }
+
+    private void printImport(JsonNode reply) throws IOException {
         ImportReport report = new ImportReport(reply);
         for (String note : report.notes()) {
             out.notice(note + "\n");

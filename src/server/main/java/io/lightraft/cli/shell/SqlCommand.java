@@ -93,29 +93,12 @@ public final class SqlCommand extends RemoteCommand {
                 .map(SqlCommand::decoded)
                 .toList();
         boolean interactive = texts.isEmpty() && Terminals.isInput();
-        Writer messages = errors instanceof TerminalStream terminal ? terminal.unescaped() : writer(errors);
-        ShellOutput output =
-                new ShellOutput(writer(new StandardOutput(out)), messages, interactive && Terminals.hasColours());
-        output.format().mode(mode, exact);
-        if (noHeaders || mode != OutputMode.TABLE) {
-            output.format().headers(!noHeaders);
-        }
-        if (separator != null) {
-            output.format().separator(separator.replace("\\t", "\t"));
-        }
-
+        ShellOutput output = newOutput(mode, interactive);
         ClusterConnection connection = new ClusterConnection(connect(url));
         ShellSettings settings = new ShellSettings(ReadOptions.DEFAULT.timeout());
         RemoteSession session = new RemoteSession(connection, settings::readOptions, logIn(connection));
         connection.learnMembers();
-        // Otherwise the transaction of a shell that is killed would block other writers until its timeout.
-        Thread hook = new Thread(
-                () -> {
-                    connection.cancel(); // first, so that no statement runs after the rollback
-                    session.end();
-                },
-                "shell-shutdown");
-        Runtime.getRuntime().addShutdownHook(hook);
+        Thread hook = rollBackOnShutdown(connection, session);
         try {
             ClientShell client = new ClientShell(connection, session, settings, output, errors);
             return interactive ? Interactive.run(client, connection, output) : runScript(client, texts, output);
@@ -129,6 +112,32 @@ public final class SqlCommand extends RemoteCommand {
             session.end();
             removeShutdownHook(hook);
         }
+    }
+
+    private ShellOutput newOutput(OutputMode mode, boolean interactive) {
+        Writer messages = errors instanceof TerminalStream terminal ? terminal.unescaped() : writer(errors);
+        ShellOutput output =
+                new ShellOutput(writer(new StandardOutput(out)), messages, interactive && Terminals.hasColours());
+        output.format().mode(mode, exact);
+        if (noHeaders || mode != OutputMode.TABLE) {
+            output.format().headers(!noHeaders);
+        }
+        if (separator != null) {
+            output.format().separator(separator.replace("\\t", "\t"));
+        }
+        return output;
+    }
+
+    /** Adds a hook. Otherwise the transaction of a shell that is killed would block other writers until its timeout. */
+    private static Thread rollBackOnShutdown(ClusterConnection connection, RemoteSession session) {
+        Thread hook = new Thread(
+                () -> {
+                    connection.cancel(); // first, so that no statement runs after the rollback
+                    session.end();
+                },
+                "shell-shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        return hook;
     }
 
     private static int runScript(ClientShell client, List<String> texts, ShellOutput output) throws IOException {
