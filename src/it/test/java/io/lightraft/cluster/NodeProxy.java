@@ -48,6 +48,10 @@ final class NodeProxy implements Closeable {
         return clients.size();
     }
 
+    boolean hasOpenConnections() {
+        return clients.stream().anyMatch(client -> !client.isClosed());
+    }
+
     boolean hasSeen(String text) {
         return requests.stream().anyMatch(request -> request.contains(text));
     }

@@ -184,6 +184,17 @@ class ShellScriptTests {
     }
 
     @Test
+    void importClosesItsConnection(@TempDir Path files) throws IOException {
+        Path file = Files.writeString(files.resolve("rows.csv"), "id,a\n1,x\n");
+        try (NodeProxy proxy = new NodeProxy(() -> cluster.files.http(0))) {
+            Run run = sql(proxy.address(), ".import " + file + " t");
+
+            assertThat(run.code).as(run.errors).isZero();
+            await().until(() -> !proxy.hasOpenConnections());
+        }
+    }
+
+    @Test
     void importFollowsTheSessionAndGuessesNothingThatWasSaid(@TempDir Path files) throws IOException {
         Path file = Files.writeString(files.resolve("rows.txt"), "id,a\n1,a\n2,b|c\n");
         Path barred = Files.writeString(files.resolve("barred.txt"), "p|q\nr|s\n");

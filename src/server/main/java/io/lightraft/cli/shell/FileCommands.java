@@ -142,7 +142,9 @@ final class FileCommands {
         }
         addSessionSettings(parameters);
         out.flush();
-        printImport(ImportCommand.send(node(), path(operands.get(0)), parameters, progress));
+        try (Transfers node = node()) {
+            printImport(ImportCommand.send(node, path(operands.get(0)), parameters, progress));
+        }
     }
 
     /** Sets the options, and returns the other words. */
