@@ -4,6 +4,7 @@ import io.lightraft.common.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code [[nodes]]} blocks: one for each node, or a single one with {@code count}. */
@@ -42,17 +43,7 @@ final class NodeBlocks {
         if (single != null && isPattern(single)) {
             return pattern(single);
         }
-        List<TomlBlock> blocks = new ArrayList<>();
-        List<?> list = values instanceof List<?> elements ? elements : List.of();
-        for (Object element : list) {
-            TomlBlock block = root.child("nodes[" + blocks.size() + "]", element);
-            if (block != null) {
-                blocks.add(block);
-            }
-        }
-        if (blocks.isEmpty() || blocks.size() < list.size()) {
-            throw root.wrong("nodes", "must be [[nodes]] blocks, one for each node");
-        }
+        List<TomlBlock> blocks = blocks(values);
         for (TomlBlock block : blocks) {
             if (isPattern(block)) {
                 if (blocks.size() > 1) {
@@ -68,6 +59,21 @@ final class NodeBlocks {
             nodes.add(node(block, nodes.size(), blocks.size()));
         }
         return new Nodes(nodes, null);
+    }
+
+    private List<TomlBlock> blocks(@Nullable Object values) {
+        List<TomlBlock> blocks = new ArrayList<>();
+        List<?> list = values instanceof List<?> elements ? elements : List.of();
+        for (Object element : list) {
+            TomlBlock block = root.child("nodes[" + blocks.size() + "]", element);
+            if (block != null) {
+                blocks.add(block);
+            }
+        }
+        if (blocks.isEmpty() || blocks.size() < list.size()) {
+            throw root.wrong("nodes", "must be [[nodes]] blocks, one for each node");
+        }
+        return blocks;
     }
 
     private static boolean isPattern(TomlBlock block) {
@@ -96,14 +102,15 @@ final class NodeBlocks {
                             + " \"lightraft-%d.lightraft\", but is \"" + host + "\"");
         }
         for (String name : List.of(NodePattern.host(host, 0), NodePattern.host(host, last))) {
-            boolean tooLong = List.of(name.split("\\.")).stream().anyMatch(label -> label.length() > MAX_LABEL_LENGTH);
-            if (tooLong || !HostPort.isHost(name) || new HostPort(name, 0).isWildcard()) {
+            String problem = "must be a host name without a port, but expands to \"" + name + "\"";
+            if (Stream.of(name.split("\\.")).anyMatch(label -> label.length() > MAX_LABEL_LENGTH)) {
                 throw block.wrong(
                         "host",
-                        "must be a host name without a port, but expands to \"" + name + "\""
-                                + (tooLong
-                                        ? ", which is too long: at most 63 characters are allowed between two dots"
-                                        : ""));
+                        problem + ", which is too long: at most " + MAX_LABEL_LENGTH
+                                + " characters are allowed between two dots");
+            }
+            if (!HostPort.isHost(name) || new HostPort(name, 0).isWildcard()) {
+                throw block.wrong("host", problem);
             }
         }
     }
