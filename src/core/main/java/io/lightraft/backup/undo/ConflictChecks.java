@@ -15,9 +15,10 @@ import java.util.stream.IntStream;
 /**
  * The statements of an undo script that find the rows that can't be reversed, before anything is written.
  *
- * <p>An inserted row that differs from what the entry left is skipped; for updated rows see {@link ColumnMerge}. Other rows may depend on each other: a child needs its
- * parent restored, and an old unique value needs the row that has it now reversed. Such a row is skipped if the one that
- * it needs is. A need that no row can meet points to number 0, which is always skipped.
+ * <p>An inserted row that differs from what the entry left is skipped; for updated rows see {@link ColumnMerge}. Other
+ * rows may depend on each other: a child needs its parent restored, and an old unique value needs the row that has it
+ * now reversed. Such a row is skipped if the one that it needs is. A need that no row can meet points to number 0,
+ * which is always skipped.
  */
 final class ConflictChecks {
 
@@ -53,23 +54,17 @@ final class ConflictChecks {
             statements.addAll(ColumnMerge.of(table));
             laterChanges(table);
             brokenChecks(table);
-            if (table.diff().deleted > 0 && !table.isKeyless()) {
-                uniqueValues(table, table.key(), "", "its key is now used by another row");
-            }
-            for (UniqueKey key : table.table().uniqueKeys()) {
-                if (!key.parts().equals(table.key())
-                        && plan.toDrop.stream()
-                                .noneMatch(dropped -> dropped.name().equals(key.index()))) {
-                    String reason = "another row now has the same " + String.join(", ", Sql.names(key.parts()));
-                    duplicates(table, key, reason);
-                    uniqueValues(table, key.parts(), key.condition(), reason);
-                }
-            }
+            uniqueKeys(table);
         }
         for (Reference reference : plan.references()) {
             missingParents(reference);
             remainingChildren(reference);
         }
+        skipBlockedRows();
+    }
+
+    /** Skips each row that needs a skipped one, directly or through others. */
+    private void skipBlockedRows() {
         statements.add("CREATE INDEX \"undo needed\" ON " + NEEDS + "(needs)");
         statements.add("""
                 WITH RECURSIVE blocked(number, reason) AS (
@@ -80,45 +75,64 @@ final class ConflictChecks {
     }
 
     private void laterChanges(ChangedTable table) {
-        String ofOld = " IN (SELECT " + NUMBER + " FROM " + table.oldRows() + ")";
-        String ofNew = " IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
-        String live = "SELECT 1 FROM " + table.live() + " AS l WHERE ";
-        if (table.isKeyless() && table.diff().deleted > 0) {
-            // Without a key, a row whose rowid is taken gets another. This keeps a second run from adding it again.
-            List<String> columns = table.table().storedColumns();
-            String all = Sql.list(columns, column -> column + " COLLATE BINARY AS " + column);
-            String rowid = table.key().get(0).expression();
-            index(
-                    table.oldRows(),
-                    columns.stream()
-                            .map(column -> new KeyPart(column, " COLLATE BINARY"))
-                            .toList());
-            statements.add(SKIP + "o." + NUMBER + ", 'an identical row exists'\n  FROM (SELECT " + all + " FROM "
-                    + table.oldRows()
-                    + " INTERSECT SELECT " + all + " FROM " + table.live() + ") AS l CROSS JOIN " + table.oldRows()
-                    + " AS o\n  WHERE "
-                    + Sql.and(columns.stream()
-                            .map(column -> "o." + column + " IS l." + column + " COLLATE BINARY")
-                            .toList())
-                    + " AND +o." + NUMBER + " NOT" + ofNew + " AND +o." + rowid + " IN (SELECT " + rowid + " FROM "
-                    + table.live() + ")");
+        TableDiff diff = table.diff();
+        if (table.isKeyless() && diff.deleted > 0) {
+            skipIdenticalRows(table);
         }
-        if (table.diff().deleted + table.diff().updated > 0) {
-            // A deleted row may have come back under any rowid; an updated one must have its old rowid again.
-            String rowid = table.table().rowid();
-            String sameRowid = table.hasHiddenRowid()
-                    ? " AND (l." + rowid + " = o." + rowid + " OR +o." + NUMBER + " NOT" + ofNew + ")"
-                    : "";
-            statements.add(SKIP + NUMBER + ", (SELECT v.reason FROM " + ColumnMerge.OVERWRITTEN
-                    + " AS v WHERE v.number = o." + NUMBER + ")\n  FROM " + table.oldRows() + " AS o WHERE EXISTS("
-                    + live + table.sameRow("l", "o") + sameRowid + ")");
+        if (diff.deleted + diff.updated > 0) {
+            skipRowsAsBefore(table);
         }
-        if (table.diff().inserted + table.diff().updated > 0) {
-            statements.add(SKIP + NUMBER + ", CASE WHEN EXISTS(" + live + Sql.sameKey(table.key(), "l", "n")
-                    + ") THEN 'it has changed since'\n    WHEN " + NUMBER + ofOld
-                    + " THEN 'it was deleted since' END\n  FROM " + table.newRows() + " AS n WHERE NOT EXISTS(" + live
-                    + table.sameRow("l", "n") + ")");
+        if (diff.inserted + diff.updated > 0) {
+            skipChangedRows(table);
         }
+    }
+
+    /** Without a key, a row whose rowid is taken gets another. This keeps a second run from adding it again. */
+    private void skipIdenticalRows(ChangedTable table) {
+        List<String> columns = table.table().storedColumns();
+        index(
+                table.oldRows(),
+                columns.stream()
+                        .map(column -> new KeyPart(column, " COLLATE BINARY"))
+                        .toList());
+        String all = Sql.list(columns, column -> column + " COLLATE BINARY AS " + column);
+        String identical = Sql.and(columns.stream()
+                .map(column -> "o." + column + " IS l." + column + " COLLATE BINARY")
+                .toList());
+        String rowid = table.key().get(0).expression();
+        String rowidIsTaken = "+o." + rowid + " IN (SELECT " + rowid + " FROM " + table.live() + ")";
+        statements.add(SKIP + "o." + NUMBER + ", 'an identical row exists'"
+                + "\n  FROM (SELECT " + all + " FROM " + table.oldRows() + " INTERSECT SELECT " + all + " FROM "
+                + table.live()
+                + ") AS l CROSS JOIN " + table.oldRows() + " AS o"
+                + "\n  WHERE " + identical + " AND " + wasDeleted(table) + " AND " + rowidIsTaken);
+    }
+
+    /** A deleted row may have come back under any rowid; an updated one must have its old rowid again. */
+    private void skipRowsAsBefore(ChangedTable table) {
+        String rowid = table.table().rowid();
+        String sameRowid =
+                table.hasHiddenRowid() ? " AND (l." + rowid + " = o." + rowid + " OR " + wasDeleted(table) + ")" : "";
+        statements.add(SKIP + NUMBER + ", (SELECT v.reason FROM " + ColumnMerge.OVERWRITTEN
+                + " AS v WHERE v.number = o." + NUMBER + ")\n  FROM " + table.oldRows() + " AS o WHERE "
+                + hasLiveRow(table, table.sameRow("l", "o") + sameRowid));
+    }
+
+    private void skipChangedRows(ChangedTable table) {
+        String wasUpdated = NUMBER + " IN (SELECT " + NUMBER + " FROM " + table.oldRows() + ")";
+        statements.add(SKIP + NUMBER + ", CASE WHEN " + hasLiveRow(table, Sql.sameKey(table.key(), "l", "n"))
+                + " THEN 'it has changed since'\n    WHEN " + wasUpdated + " THEN 'it was deleted since' END"
+                + "\n  FROM " + table.newRows() + " AS n WHERE NOT " + hasLiveRow(table, table.sameRow("l", "n")));
+    }
+
+    /** Returns the condition that the entry deleted old row {@code o}. */
+    private static String wasDeleted(ChangedTable table) {
+        return "+o." + NUMBER + " NOT IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
+    }
+
+    /** Returns the condition that some live row {@code l} meets another condition. */
+    private static String hasLiveRow(ChangedTable table, String condition) {
+        return "EXISTS(SELECT 1 FROM " + table.live() + " AS l WHERE " + condition + ")";
     }
 
     /** Old values may not fit those that were written to other columns since. */
@@ -126,6 +140,21 @@ final class ConflictChecks {
         for (String check : table.table().text().checks()) {
             statements.add(SKIP + NUMBER + ", 'its old values now break a CHECK constraint'\n  FROM " + table.oldRows()
                     + " AS " + table.table().quoted() + " WHERE NOT " + check);
+        }
+    }
+
+    private void uniqueKeys(ChangedTable table) {
+        if (table.diff().deleted > 0 && !table.isKeyless()) {
+            uniqueValues(table, table.key(), "", "its key is now used by another row");
+        }
+        for (UniqueKey key : table.table().uniqueKeys()) {
+            boolean isDropped =
+                    plan.toDrop.stream().anyMatch(dropped -> dropped.name().equals(key.index()));
+            if (!isDropped && !key.parts().equals(table.key())) {
+                String reason = "another row now has the same " + String.join(", ", Sql.names(key.parts()));
+                duplicates(table, key, reason);
+                uniqueValues(table, key.parts(), key.condition(), reason);
+            }
         }
     }
 
@@ -151,20 +180,20 @@ final class ConflictChecks {
     private void uniqueValues(ChangedTable table, List<KeyPart> unique, String condition, String reason) {
         List<KeyPart> key = table.key();
         String values = Sql.list(positions(unique), i -> unique.get(i).expression() + " AS u" + i);
+        String keyValues = Sql.list(positions(key), i -> key.get(i).expression() + " AS k" + i);
+        String sameValues = Sql.and(positions(unique).stream()
+                .map(i -> "l.u" + i + " = o.u" + i + unique.get(i).collation())
+                .toList());
+        String sameKey = Sql.and(positions(key).stream()
+                .map(i -> "n." + key.get(i).expression() + " = l.k" + i
+                        + key.get(i).collation())
+                .toList());
         statements.add(NEED + "o.number, coalesce(n." + NUMBER + ", 0), 1, " + literal(reason)
                 + "\n  FROM (SELECT " + NUMBER + " AS number, " + values + " FROM " + table.oldRows() + " AS "
                 + table.table().quoted() + condition + ") AS o"
-                + "\n  JOIN (SELECT " + Sql.list(positions(key), i -> key.get(i).expression() + " AS k" + i) + ", "
-                + values + " FROM " + table.live() + condition + ") AS l"
-                + "\n    ON "
-                + Sql.and(positions(unique).stream()
-                        .map(i -> "l.u" + i + " = o.u" + i + unique.get(i).collation())
-                        .toList())
-                + "\n  LEFT JOIN " + table.newRows() + " AS n ON "
-                + Sql.and(positions(key).stream()
-                        .map(i -> "n." + key.get(i).expression() + " = l.k" + i
-                                + key.get(i).collation())
-                        .toList())
+                + "\n  JOIN (SELECT " + keyValues + ", " + values + " FROM " + table.live() + condition + ") AS l"
+                + "\n    ON " + sameValues
+                + "\n  LEFT JOIN " + table.newRows() + " AS n ON " + sameKey
                 + "\n  WHERE n." + NUMBER + " IS NOT o.number");
     }
 
@@ -198,22 +227,26 @@ final class ConflictChecks {
     private void remainingChildren(Reference reference) {
         ChangedTable child = plan.changeOf(reference.child());
         ChangedTable parent = plan.changeOf(reference.parent());
-        if (parent == null
-                || (parent.diff().inserted == 0
-                        && (parent.diff().updated == 0 || parent.key().equals(reference.key())))) {
+        if (parent == null) {
+            return;
+        }
+        boolean mayHaveChangedKey = parent.diff().updated > 0 && !parent.key().equals(reference.key());
+        if (parent.diff().inserted == 0 && !mayHaveChangedKey) {
             return;
         }
         index(parent.newRows(), reference.key());
-        statements.add(
-                NEED + "DISTINCT p." + NUMBER + ", " + (child == null ? "0" : "coalesce(n." + NUMBER + ", 0)") + ", 0, "
-                        + literal("rows in " + reference.child().name() + " refer to it")
-                        + "\n  FROM main." + reference.child().quoted() + " AS l CROSS JOIN " + parent.newRows()
-                        + " AS p ON " + reference.matches("l", "p")
-                        + (child == null
-                                ? ""
-                                : "\n  LEFT JOIN " + child.newRows() + " AS n ON " + Sql.sameKey(child.key(), "n", "l")
-                                        + " AND " + differs(child.oldRows(), "n", reference.columns()))
-                        + "\n  WHERE " + differs(parent.oldRows(), "p", Sql.names(reference.key())));
+        String needed = "0";
+        String join = "";
+        if (child != null) {
+            needed = "coalesce(n." + NUMBER + ", 0)";
+            join = "\n  LEFT JOIN " + child.newRows() + " AS n ON " + Sql.sameKey(child.key(), "n", "l") + " AND "
+                    + differs(child.oldRows(), "n", reference.columns());
+        }
+        statements.add(NEED + "DISTINCT p." + NUMBER + ", " + needed + ", 0, "
+                + literal("rows in " + reference.child().name() + " refer to it")
+                + "\n  FROM main." + reference.child().quoted() + " AS l CROSS JOIN " + parent.newRows()
+                + " AS p ON " + reference.matches("l", "p") + join
+                + "\n  WHERE " + differs(parent.oldRows(), "p", Sql.names(reference.key())));
     }
 
     /** Returns the condition that a row's other version doesn't exist, or has different values in some columns. */

@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 /** Builds the pieces of SQL that compare rows. Rows are given by their aliases. */
 final class Sql {
 
+    private static final int MAX_FLAT_OPERANDS = 100;
+
     private Sql() {}
 
     static <T> String list(Collection<T> items, Function<T, String> text) {
@@ -34,7 +36,7 @@ final class Sql {
 
     /** Long lists are nested in halves, because SQLite limits the depth of an expression. */
     private static String join(List<String> operands, String operator) {
-        if (operands.size() <= 100) {
+        if (operands.size() <= MAX_FLAT_OPERANDS) {
             return String.join(operator, operands);
         }
         int half = operands.size() / 2;

@@ -52,6 +52,7 @@ final class TableDiff {
 
     private final Connection connection;
     private final boolean hasRowidAfter;
+    /** The states in which the table exists. */
     private final List<String> states = new ArrayList<>();
 
     /**
@@ -106,13 +107,7 @@ final class TableDiff {
 
     /** SQLite allows NULLs in most primary keys, and such a key identifies no row. */
     private List<KeyPart> chooseKey() throws SQLException, IOException {
-        boolean usable = !table.primaryKey().isEmpty();
-        for (String state : states) {
-            for (KeyPart part : table.rowid() == null ? List.<KeyPart>of() : table.primaryKey()) {
-                usable &= count(state + "." + table.quoted() + " WHERE " + part.expression() + " IS NULL") == 0;
-            }
-        }
-        if (usable) {
+        if (!table.primaryKey().isEmpty() && !hasNullInPrimaryKey()) {
             return table.primaryKey();
         }
         if (table.rowid() == null) {
@@ -121,20 +116,32 @@ final class TableDiff {
         return List.of(new KeyPart(table.rowid(), ""));
     }
 
+    private boolean hasNullInPrimaryKey() throws SQLException {
+        if (table.rowid() == null) {
+            return false; // there is no separate rowid to use instead
+        }
+        for (String state : states) {
+            for (KeyPart part : table.primaryKey()) {
+                if (count(state + "." + table.quoted() + " WHERE " + part.expression() + " IS NULL") > 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Returns what follows FROM to select a group of rows as {@code r}, or null if the group is empty anyway. */
     private @Nullable String from(Rows rows) {
         String own = rows.isOld() ? BEFORE : AFTER;
         String other = rows.isOld() ? AFTER : BEFORE;
         String selected = own + "." + table.quoted() + " AS r";
         String counterpart = other + "." + table.quoted() + " AS c WHERE " + Sql.sameKey(key, "c", "r");
-        if (rows == Rows.BEFORE_UPDATE || rows == Rows.AFTER_UPDATE) {
-            return states.size() < 2
-                    ? null
-                    : selected + " CROSS JOIN " + counterpart + " AND NOT ("
-                            + Sql.sameValues(comparedColumns(), "c", "r") + ")";
-        }
         if (!states.contains(own)) {
             return null;
+        }
+        if (rows == Rows.BEFORE_UPDATE || rows == Rows.AFTER_UPDATE) {
+            String differs = "NOT (" + Sql.sameValues(comparedColumns(), "c", "r") + ")";
+            return states.contains(other) ? selected + " CROSS JOIN " + counterpart + " AND " + differs : null;
         }
         return states.contains(other) ? selected + " WHERE NOT EXISTS(SELECT 1 FROM " + counterpart + ")" : selected;
     }

@@ -79,7 +79,7 @@ public final class Undo {
             if (statement != WHOLE_ENTRY && statements.count > 1) {
                 narrowStates(entry, statement);
             }
-            return compare(entry, statements, newest, except, out);
+            return writeScript(entry, statements, newest, except, out);
         } catch (SQLException e) {
             throw new IOException("can't compare the states around entry " + index + ": " + SqlErrors.message(e), e);
         }
@@ -140,7 +140,7 @@ public final class Undo {
     /** Returns the backup's newest schema, or null if the entry and the log after it can't have changed the schema. */
     private @Nullable Schema newestSchema(long index) throws IOException, SQLException {
         try {
-            if (!mayChangeSchema(index)) {
+            if (!schemaMayChangeFrom(index)) {
                 return null;
             }
             log.restore(Target.NEWEST, after);
@@ -156,22 +156,30 @@ public final class Undo {
         }
     }
 
-    private boolean mayChangeSchema(long first) throws IOException {
+    private boolean schemaMayChangeFrom(long first) throws IOException {
         long last = log.branch().lastIndex();
         if (log.branch().lastContiguousIndex(first) < last) {
             return true;
         }
-        Set<Boolean> changes = new HashSet<>();
-        for (long index = first; index <= last && !changes.contains(true); index++) {
-            Command command = BackupLog.command(log.entry(index));
-            changes.add(command instanceof Command.Assembled || command instanceof Command.Load);
-            command.forEachStatement(
-                    statement -> changes.add(SqlHead.of(statement.sql()).changesSchema()));
+        for (long index = first; index <= last; index++) {
+            if (mayChangeSchema(BackupLog.command(log.entry(index)))) {
+                return true;
+            }
         }
-        return changes.contains(true);
+        return false;
     }
 
-    private List<String> compare(
+    private static boolean mayChangeSchema(Command command) {
+        if (command instanceof Command.Assembled || command instanceof Command.Load) {
+            return true;
+        }
+        List<Statement> statements = new ArrayList<>();
+        command.forEachStatement(statements::add);
+        return statements.stream()
+                .anyMatch(statement -> SqlHead.of(statement.sql()).changesSchema());
+    }
+
+    private List<String> writeScript(
             CommittedEntry entry, Statements statements, @Nullable Schema newest, List<String> except, OutputStream out)
             throws IOException, SQLException {
         try (EntryStates states = new EntryStates(before, after)) {
@@ -191,17 +199,22 @@ public final class Undo {
                 script.heading(line);
             }
             new UndoScript(plan, script).write();
-            if (script.bytes() > DEFAULT_TRANSACTION_BYTES) {
-                summary.add(
-                        "The script has " + (script.bytes() >> 20)
-                                + " MiB. Raise transactionBytes above that, or undo a few tables at a time with --except, parents first.");
-            }
-            if (script.longestStatement() > ClusterLimits.DEFAULT.maxStatementBytes()) {
-                summary.add(
-                        "One statement has " + script.longestStatement() + " bytes. Raise statementBytes above that.");
-            }
+            summary.addAll(limitsToRaise(script));
             return summary;
         }
+    }
+
+    /** Returns advice for each default limit that the script exceeds. */
+    private static List<String> limitsToRaise(ScriptFile script) {
+        List<String> advice = new ArrayList<>();
+        if (script.bytes() > DEFAULT_TRANSACTION_BYTES) {
+            advice.add("The script has " + (script.bytes() >> 20) + " MiB. Raise transactionBytes above that,"
+                    + " or undo a few tables at a time with --except, parents first.");
+        }
+        if (script.longestStatement() > ClusterLimits.DEFAULT.maxStatementBytes()) {
+            advice.add("One statement has " + script.longestStatement() + " bytes. Raise statementBytes above that.");
+        }
+        return advice;
     }
 
     /** Returns the names in lower case, after checking that each is that of a table. */
@@ -258,7 +271,8 @@ public final class Undo {
 
         @Override
         public void accept(Statement statement, @Nullable StatementResult result) {
-            if (++count != wanted && wanted != WHOLE_ENTRY) {
+            count++;
+            if (count != wanted && wanted != WHOLE_ENTRY) {
                 return;
             }
             altersTable |=

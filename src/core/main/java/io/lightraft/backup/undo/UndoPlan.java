@@ -79,14 +79,7 @@ final class UndoPlan {
                 compareRows(table);
             }
         }
-        before.sequences().forEach((name, value) -> {
-            Table table = tables.get(name);
-            if (table != null
-                    && compared.containsKey(name)
-                    && value > after.sequences().getOrDefault(name, 0L)) {
-                sequences.put(table.name(), value);
-            }
-        });
+        compareSequences(compared.keySet());
     }
 
     /** Returns how many rows the entry changed. */
@@ -151,6 +144,16 @@ final class UndoPlan {
                 .toList();
     }
 
+    private void compareSequences(Set<String> comparedTables) {
+        before.sequences().forEach((name, value) -> {
+            Table table = tables.get(name);
+            boolean wasLowered = value > after.sequences().getOrDefault(name, 0L);
+            if (table != null && comparedTables.contains(name) && wasLowered) {
+                sequences.put(table.name(), value);
+            }
+        });
+    }
+
     private void compareDefinitions() {
         Map<String, SchemaObject> result = new LinkedHashMap<>(now.definitions());
         for (SchemaObject created : onlyIn(after, before)) {
@@ -210,10 +213,7 @@ final class UndoPlan {
     private void compareRows(Table table) throws SQLException, IOException {
         String id = AsciiCase.lower(table.name());
         Table later = after.tables().get(id);
-        if (later != null
-                && !(later.hasRows()
-                        && hasSameKey(table, later)
-                        && later.storedColumns().equals(table.storedColumns()))) {
+        if (later != null && !isComparable(table, later)) {
             throw unsupported(table.name(), "had its columns changed by that entry");
         }
         TableDiff diff = states.diff(table);
@@ -227,21 +227,32 @@ final class UndoPlan {
         if (current.kind() != table.kind() || !hasSameKey(table, current)) {
             throw unsupported(table.name(), "has a different primary key now");
         }
-        List<String> gone = table.storedColumns().stream()
-                .filter(column -> !current.has(column))
-                .toList();
-        if (!gone.isEmpty()) {
-            if (!current.storedColumns().stream().allMatch(table::has)) {
-                throw unsupported(
-                        table.name(),
-                        "no longer has column " + gone.get(0) + ". If it was renamed, rename it back first");
-            }
-            notes.add("Table " + table.name() + " has lost columns since, which are not restored: "
-                    + String.join(", ", gone) + ".");
-        }
+        checkLostColumns(table, current);
         List<Reference> references = before.tables().containsKey(id) ? Reference.of(table, before.tables()) : List.of();
         changed.put(id, new ChangedTable(current, diff, references, rows + 1));
         rows += diff.size();
+    }
+
+    /** Notes the columns that were dropped since the entry. If others were added too, they may have been renamed. */
+    private void checkLostColumns(Table table, Table current) throws IOException {
+        List<String> gone = table.storedColumns().stream()
+                .filter(column -> !current.has(column))
+                .toList();
+        if (gone.isEmpty()) {
+            return;
+        }
+        if (!current.storedColumns().stream().allMatch(table::has)) {
+            throw unsupported(
+                    table.name(), "no longer has column " + gone.get(0) + ". If it was renamed, rename it back first");
+        }
+        notes.add("Table " + table.name() + " has lost columns since, which are not restored: "
+                + String.join(", ", gone) + ".");
+    }
+
+    private static boolean isComparable(Table table, Table later) {
+        return later.hasRows()
+                && hasSameKey(table, later)
+                && later.storedColumns().equals(table.storedColumns());
     }
 
     private static boolean hasSameKey(Table one, Table other) {

@@ -57,7 +57,8 @@ final class UndoScript {
         section("With foreign keys off nothing cascades. The script checks the references itself.");
         statement("PRAGMA foreign_keys=OFF");
         statement("BEGIN IMMEDIATE");
-        guard();
+        guardDefinitions();
+        guardForeignKeys();
         guardIndexes();
         writeChanges();
         finish();
@@ -124,7 +125,7 @@ final class UndoScript {
     }
 
     /** Makes the script fail if it was written for other definitions than those it meets. */
-    private void guard() throws IOException, SQLException {
+    private void guardDefinitions() throws IOException, SQLException {
         Set<String> tables = new TreeSet<>(plan.changed.keySet());
         tables.addAll(plan.derived.keySet());
         Stream.concat(plan.toDrop.stream(), plan.toCreate.stream()).forEach(each -> tables.add(Schema.tableOf(each)));
@@ -144,12 +145,17 @@ final class UndoScript {
                 + Sql.list(expected, sql -> "\n    " + literal(sql))
                 + "))\n  FROM main.sqlite_master WHERE lower(tbl_name) IN ("
                 + Sql.list(tables, SqlLiterals::literal) + ") AND sql NOT GLOB 'CREATE INDEX *'");
+    }
+
+    /** Makes the script fail if another table has since got a foreign key to one that it changes. */
+    private void guardForeignKeys() throws IOException, SQLException {
         long foreignKeys = plan.now.tables().values().stream()
                 .flatMap(table -> table.foreignKeys().stream())
                 .filter(key -> plan.changed.containsKey(AsciiCase.lower(key.parent())))
                 .count();
         statement("INSERT INTO " + GUARD + " SELECT count(*) = " + foreignKeys
-                + " FROM main.sqlite_master AS s, pragma_foreign_key_list(s.name) AS f\n  WHERE s.type = 'table' AND f.seq = 0 AND lower(f.\"table\") IN ("
+                + " FROM main.sqlite_master AS s, pragma_foreign_key_list(s.name) AS f"
+                + "\n  WHERE s.type = 'table' AND f.seq = 0 AND lower(f.\"table\") IN ("
                 + Sql.list(plan.changed.keySet(), SqlLiterals::literal) + ")");
     }
 
@@ -182,13 +188,20 @@ final class UndoScript {
                         .map(reference -> " OR " + reference.isDangling("r", EntryStates.BEFORE))
                         .collect(Collectors.joining("", "(0", ")")));
             }
-            nextNumber = table.firstNumber()
-                    + (rows == Rows.DELETED ? 0 : table.diff().deleted)
-                    + (rows == Rows.INSERTED ? table.diff().updated : 0);
+            nextNumber = table.firstNumber() + rowsBefore(rows, table.diff());
             String target = rows.isOld() ? table.oldRows() : table.newRows();
             table.diff().write(rows, values, literals -> insert(target, literals));
             endInsert();
         }
+    }
+
+    /** A table's rows are numbered in the order deleted, updated, inserted. */
+    private static long rowsBefore(Rows rows, TableDiff diff) {
+        return switch (rows) {
+            case DELETED -> 0;
+            case BEFORE_UPDATE, AFTER_UPDATE -> diff.deleted;
+            case INSERTED -> diff.deleted + diff.updated;
+        };
     }
 
     private void insert(String table, String literals) throws IOException, SQLException {
@@ -229,24 +242,33 @@ final class UndoScript {
      * deleted first and inserted again. So is a row that gets its old rowid back, as REPLACE inserted it.
      */
     private void reverse(ChangedTable table) throws IOException, SQLException {
-        String isUpdate = NUMBER + " IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
-        if (table.diff().inserted + table.diff().updated > 0) {
-            String removed =
-                    " FROM " + table.newRows() + " AS n" + (table.isVirtual() ? "" : " WHERE " + isRemoved(table));
-            statement("DELETE FROM " + table.live() + " WHERE ("
-                    + Sql.list(table.key(), part -> part.expression() + part.collation()) + ") IN (SELECT "
-                    + Sql.list(table.key(), KeyPart::expression) + removed + ")");
-            statement("DELETE" + removed);
+        TableDiff diff = table.diff();
+        if (diff.inserted + diff.updated > 0) {
+            deleteNewRows(table);
         }
-        List<String> updatable = table.updatedColumns();
-        if (table.diff().updated > 0 && !table.isVirtual() && !updatable.isEmpty()) {
-            statement("UPDATE" + table.conflictClause() + " " + table.live() + " AS l SET "
-                    + Sql.list(updatable, column -> column + " = o." + column) + "\n  FROM " + table.oldRows()
-                    + " AS o WHERE " + Sql.sameKey(table.key(), "l", "o") + " AND o." + isUpdate);
+        if (diff.updated > 0 && !table.isVirtual() && !table.updatedColumns().isEmpty()) {
+            updateInPlace(table);
         }
-        if (table.diff().deleted + table.diff().updated == 0) {
-            return;
+        if (diff.deleted + diff.updated > 0) {
+            insertOldRows(table);
         }
+    }
+
+    private void deleteNewRows(ChangedTable table) throws IOException, SQLException {
+        String removed = " FROM " + table.newRows() + " AS n" + (table.isVirtual() ? "" : " WHERE " + isRemoved(table));
+        statement("DELETE FROM " + table.live() + " WHERE ("
+                + Sql.list(table.key(), part -> part.expression() + part.collation()) + ") IN (SELECT "
+                + Sql.list(table.key(), KeyPart::expression) + removed + ")");
+        statement("DELETE" + removed);
+    }
+
+    private void updateInPlace(ChangedTable table) throws IOException, SQLException {
+        statement("UPDATE" + table.conflictClause() + " " + table.live() + " AS l SET "
+                + Sql.list(table.updatedColumns(), column -> column + " = o." + column) + "\n  FROM " + table.oldRows()
+                + " AS o WHERE " + Sql.sameKey(table.key(), "l", "o") + " AND o." + isUpdate(table));
+    }
+
+    private void insertOldRows(ChangedTable table) throws IOException, SQLException {
         String order = "";
         if (table.hasHiddenRowid()) {
             String rowid = table.table().rowid();
@@ -257,7 +279,12 @@ final class UndoScript {
         }
         String columns = String.join(", ", table.writtenColumns());
         statement("INSERT" + table.conflictClause() + " INTO " + table.live() + "(" + columns + ")\n  SELECT " + columns
-                + " FROM " + table.oldRows() + " WHERE NOT " + isUpdate + order);
+                + " FROM " + table.oldRows() + " WHERE NOT " + isUpdate(table) + order);
+    }
+
+    /** Returns the condition that an old row still has its new version, and so is updated in place. */
+    private static String isUpdate(ChangedTable table) {
+        return NUMBER + " IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
     }
 
     /** Returns the condition that new row {@code n} can't be updated in place. */
