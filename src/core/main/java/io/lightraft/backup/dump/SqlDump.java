@@ -77,18 +77,7 @@ public final class SqlDump {
         List<SchemaObject> objects = schema.objects().stream()
                 .filter(object -> !object.sql().isEmpty())
                 .toList();
-        List<String> names = new ArrayList<>(only);
-        for (String name : only) {
-            SchemaObject table = objects.stream()
-                    .filter(object -> object.isTableOrView() && object.name().equalsIgnoreCase(name))
-                    .findAny()
-                    .orElseThrow(() -> new ReplicaException.Rejected("no such table: " + name));
-            if (table.isVirtualTable()) {
-                ShadowTables.names(connection).stream()
-                        .filter(table::ownsShadow)
-                        .forEach(names::add);
-            }
-        }
+        List<String> names = withShadowTables(only, objects);
         Predicate<String> wanted = name -> only.isEmpty() || names.stream().anyMatch(name::equalsIgnoreCase);
         line("PRAGMA foreign_keys=OFF;");
         line("BEGIN TRANSACTION;");
@@ -111,10 +100,27 @@ public final class SqlDump {
             line("PRAGMA writable_schema=OFF;");
         }
         if (only.isEmpty()) {
-            number("user_version");
-            number("application_id");
+            headerField("user_version");
+            headerField("application_id");
         }
         line("COMMIT;");
+    }
+
+    /** Checks that the tables exist, and adds those in which the virtual ones keep their data. */
+    private List<String> withShadowTables(List<String> tables, List<SchemaObject> objects) throws SQLException {
+        List<String> names = new ArrayList<>(tables);
+        for (String name : tables) {
+            SchemaObject table = objects.stream()
+                    .filter(object -> object.isTableOrView() && object.name().equalsIgnoreCase(name))
+                    .findAny()
+                    .orElseThrow(() -> new ReplicaException.Rejected("no such table: " + name));
+            if (table.isVirtualTable()) {
+                ShadowTables.names(connection).stream()
+                        .filter(table::ownsShadow)
+                        .forEach(names::add);
+            }
+        }
+        return names;
     }
 
     private void table(SchemaObject table) throws SQLException, IOException {
@@ -141,7 +147,7 @@ public final class SqlDump {
         rows(schema.table(table));
     }
 
-    private void number(String pragma) throws SQLException, IOException {
+    private void headerField(String pragma) throws SQLException, IOException {
         String value = column("PRAGMA " + pragma).get(0);
         if (!value.equals("0")) {
             line("PRAGMA " + pragma + "=" + value + ";");

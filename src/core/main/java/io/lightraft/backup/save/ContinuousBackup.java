@@ -183,16 +183,15 @@ public final class ContinuousBackup implements AutoCloseable {
         for (ReplicaStatus.MemberStatus member : now.members()) {
             NodeId other = member.member().nodeId();
             if (!other.equals(nodeId) && status != null) {
-                report(other, new LeaderReport(keptIndex, status, copies.orderFor(other)));
+                send(other, new LeaderReport(keptIndex, status, copies.orderFor(other)));
             }
         }
     }
 
-    private void report(NodeId other, LeaderReport word) {
+    private void send(NodeId other, LeaderReport report) {
         try {
-            Answer answer = JsonMapper.shared()
-                    .readValue(
-                            peers.call(other, JsonMapper.shared().writeValueAsBytes(word), PEER_TIMEOUT), Answer.class);
+            byte[] reply = peers.call(other, JsonMapper.shared().writeValueAsBytes(report), PEER_TIMEOUT);
+            Answer answer = JsonMapper.shared().readValue(reply, Answer.class);
             if (answer.copy() != null) {
                 copies.receive(other, answer.copy());
             }
@@ -204,13 +203,13 @@ public final class ContinuousBackup implements AutoCloseable {
     /** Handles the leader's report, and answers with this node's latest {@link CopyReport}. */
     public byte[] handle(NodeId from, byte[] json) throws IOException {
         try {
-            LeaderReport word = JsonMapper.shared().readValue(json, LeaderReport.class);
-            reported = word.status();
-            saver.leaderSavesTo(word.status().branch());
+            LeaderReport report = JsonMapper.shared().readValue(json, LeaderReport.class);
+            reported = report.status();
+            saver.leaderSavesTo(report.status().branch());
             reportedNanos = System.nanoTime();
-            keptIndex = word.keptIndex();
-            if (word.copy() != null) {
-                maker.make(word.copy());
+            keptIndex = report.keptIndex();
+            if (report.copy() != null) {
+                maker.make(report.copy());
             }
             return JsonMapper.shared().writeValueAsBytes(new Answer(maker.latest()));
         } catch (JacksonException e) {
@@ -233,6 +232,10 @@ public final class ContinuousBackup implements AutoCloseable {
         if (!saves()) {
             return isLeaderSilent() ? BackupStatus.silent(place.toString(), reported, silence()) : reported;
         }
+        return statusAsLeader();
+    }
+
+    private BackupStatus statusAsLeader() {
         boolean knowsCopies = leader.knowsCopies();
         SavingLeader.State now = leader.state();
         Progress progress = now.progress();
@@ -244,21 +247,30 @@ public final class ContinuousBackup implements AutoCloseable {
             copy = before.copy();
             proven = before.proven();
         }
+        Instant begun = progress == null ? null : progress.branch().begun();
+        long savedIndex = progress == null ? 0 : progress.savedIndex();
         return new BackupStatus(
                 place.toString(),
                 nodeId,
                 saver.savesTo(),
-                progress == null ? null : progress.branch().begun(),
-                progress == null ? 0 : progress.savedIndex(),
-                progress == null
-                        ? unsavedSeconds(keptIndex)
-                        : Math.max(unsavedSeconds(progress.savedIndex()), secondsSince(now.withoutCopySince())),
+                begun,
+                savedIndex,
+                lagSeconds(now),
                 now.failure(),
                 now.warning(),
                 copy,
                 now.copyFailure(),
                 proven,
                 now.doubt());
+    }
+
+    /** Returns the age of the oldest write that a restore would lack. */
+    private double lagSeconds(SavingLeader.State now) {
+        Progress progress = now.progress();
+        if (progress == null) {
+            return unsavedSeconds(keptIndex);
+        }
+        return Math.max(unsavedSeconds(progress.savedIndex()), secondsSince(now.withoutCopySince()));
     }
 
     private static double secondsSince(@Nullable Instant time) {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
@@ -94,14 +95,18 @@ public record S3Address(
             throw PlaceException.permanent(
                     "'" + region + "' is not a valid region; expected a name such as eu-central-1", null);
         }
+        URI endpointUrl = endpoint == null ? null : url(endpoint);
+        boolean regionFromProfile = named == null && region != null;
+        boolean virtualHosted =
+                settings.virtualHosted() || "virtual".equals(first(profile.apply("s3.addressing_style")));
         return new S3Address(
                 to,
                 bucket,
                 prefix.isEmpty() ? "" : prefix + "/",
-                endpoint == null ? null : url(endpoint),
-                region == null ? DEFAULT_REGION : region,
-                named == null && region != null,
-                settings.virtualHosted() || "virtual".equals(first(profile.apply("s3.addressing_style"))));
+                endpointUrl,
+                Objects.requireNonNullElse(region, DEFAULT_REGION),
+                regionFromProfile,
+                virtualHosted);
     }
 
     /** Returns the first value that is not blank. */

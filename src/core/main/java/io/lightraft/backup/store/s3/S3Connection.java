@@ -1,6 +1,7 @@
 package io.lightraft.backup.store.s3;
 
 import io.lightraft.backup.store.api.PlaceException;
+import io.lightraft.common.DaemonThreads;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ClosedByInterruptException;
@@ -37,11 +38,7 @@ final class S3Connection implements AutoCloseable {
     private final AwsClients.Timeouts timeouts;
     private final S3Client s3;
     private final Set<FutureTask<?>> inProgress = ConcurrentHashMap.newKeySet();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "backup-store");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("backup-store"));
     private volatile boolean closed;
 
     S3Connection(S3Address address, S3Credentials credentials, SdkHttpClient http, AwsClients.Timeouts timeouts) {

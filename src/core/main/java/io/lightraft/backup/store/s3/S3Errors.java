@@ -16,6 +16,7 @@ import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
+import software.amazon.awssdk.http.HttpStatusCode;
 import software.amazon.awssdk.utils.DateUtils;
 
 /** Decides whether a failed request is worth retrying, and tells the user what to do about it. */
@@ -24,7 +25,8 @@ final class S3Errors {
     private static final int MAX_MESSAGE_LENGTH = 300;
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
     private static final Pattern REGION = Pattern.compile("expecting '([\\w.-]+)'");
-    private static final Set<Integer> TEMPORARY = Set.of(408, 409, 425, 429, 500, 502, 503, 504);
+    private static final Set<Integer> REDIRECTS = Set.of(301, 307, 308);
+    private static final Set<Integer> TEMPORARY_STATUSES = Set.of(408, 409, 425, 429, 500, 502, 503, 504);
     private static final Set<String> TEMPORARY_CODES =
             Set.of("InternalError", "RequestTimeout", "ServiceUnavailable", "SlowDown");
     private static final Set<String> EXPIRED_CODES = Set.of(
@@ -44,8 +46,8 @@ final class S3Errors {
     /** Whether another attempt may succeed. */
     static boolean isTemporary(Throwable failure) {
         if (failure instanceof AwsServiceException e) {
-            boolean cutShort = e.statusCode() == 200 && code(e).isEmpty();
-            return cutShort || TEMPORARY.contains(e.statusCode()) || TEMPORARY_CODES.contains(code(e));
+            boolean cutShort = e.statusCode() == HttpStatusCode.OK && code(e).isEmpty();
+            return cutShort || TEMPORARY_STATUSES.contains(e.statusCode()) || TEMPORARY_CODES.contains(code(e));
         }
         return !isUntrusted(failure);
     }
@@ -122,7 +124,7 @@ final class S3Errors {
         String code = code(e);
         int status = e.statusCode();
         Duration ahead = clockIsAhead(e);
-        if (status == 403 && ahead.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
+        if (status == HttpStatusCode.FORBIDDEN && ahead.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             return "this machine's clock is " + ahead.abs().toMinutes() + " minutes "
                     + (ahead.isNegative() ? "behind" : "ahead of") + " that of " + host
                     + ", which allows at most 15: correct the clock";
@@ -137,12 +139,8 @@ final class S3Errors {
             return host + " has no bucket '" + address.bucket()
                     + "': create it, or correct the name, endpoint or region";
         }
-        if (status == 301 || status == 307 || status == 308 || code.equals("AuthorizationHeaderMalformed")) {
-            String region = regionOfBucket(e);
-            return region.isEmpty() || region.equals(address.region())
-                    ? bucket + " is not at " + host + " in region " + address.region()
-                            + ": correct the endpoint or region (" + reason(e) + ")"
-                    : bucket + " is in region " + region + ", not in " + address.region() + ": set the region";
+        if (REDIRECTS.contains(status) || code.equals("AuthorizationHeaderMalformed")) {
+            return wrongRegion(e);
         }
         if (code.equals("SignatureDoesNotMatch")) {
             return "the secret for access key " + key + " is wrong";
@@ -150,13 +148,23 @@ final class S3Errors {
         if (isExpiredKey(e)) {
             return "the access key " + key + " is unknown to " + host + " or has expired: renew it (" + reason(e) + ")";
         }
-        if (status == 403 || status == 401) {
+        if (status == HttpStatusCode.FORBIDDEN || status == HttpStatusCode.UNAUTHORIZED) {
             return "the access key " + key + " has no permission. It needs to list " + bucket
                     + " and to read, write and delete its objects (" + reason(e) + ")";
         }
         return code.isEmpty()
                 ? host + " did not return a valid S3 response: correct the endpoint (" + reason(e) + ")"
                 : reason(e);
+    }
+
+    private String wrongRegion(AwsServiceException e) {
+        String bucket = "the bucket '" + address.bucket() + "'";
+        String region = regionOfBucket(e);
+        if (region.isEmpty() || region.equals(address.region())) {
+            return bucket + " is not at " + address.host() + " in region " + address.region()
+                    + ": correct the endpoint or region (" + reason(e) + ")";
+        }
+        return bucket + " is in region " + region + ", not in " + address.region() + ": set the region";
     }
 
     private static Duration clockIsAhead(AwsServiceException e) {
