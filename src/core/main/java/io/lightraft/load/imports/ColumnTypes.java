@@ -62,7 +62,7 @@ final class ColumnTypes {
                 .notingIf(
                         reading.other != null,
                         "it is numeric, but " + reading.other
-                                + ". SQLite converts such a value if it can, and stores it" + " as text otherwise"
+                                + ". SQLite converts such a value if it can, and stores it as text otherwise"
                                 + nullAdvice(reading.other))
                 .notingIf(
                         column.kind == TargetKind.INTEGER && reading.fraction != null,
@@ -103,13 +103,16 @@ final class ColumnTypes {
         if (syntax == Syntax.JSON || profile.blobs > 0 || quotesMarkText() || mixesLiterals()) {
             return withOwnTypes();
         }
-        boolean areAllNumbers = profile.in(POINT).other == null || profile.in(COMMA).other == null;
-        if (!areAllNumbers || !(profile.in(POINT).hasFiniteNumbers || profile.in(COMMA).hasFiniteNumbers)) {
-            return text(profile.in(profile.in(POINT).numbers >= profile.in(COMMA).numbers ? POINT : COMMA));
+        Reading point = profile.in(POINT);
+        Reading comma = profile.in(COMMA);
+        boolean areAllNumbers = point.other == null || comma.other == null;
+        boolean hasFiniteNumbers = point.hasFiniteNumbers || comma.hasFiniteNumbers;
+        if (!areAllNumbers || !hasFiniteNumbers) {
+            return text(point.numbers >= comma.numbers ? point : comma);
         }
         NumberStyle style = decimalMark();
         if (style == null) {
-            boolean mayBeLists = syntax == Syntax.COMMAS && profile.in(POINT).grouped != null;
+            boolean mayBeLists = syntax == Syntax.COMMAS && point.grouped != null;
             return mayBeLists
                     ? ColumnDecision.TEXT.noting("it is text: " + profile.first(Trait.AMBIGUOUS)
                             + ". If that is a number, name its decimal mark with --decimal point or --decimal comma")
@@ -136,27 +139,29 @@ final class ColumnTypes {
 
     private ColumnDecision withOwnTypes() {
         Reading reading = profile.in(POINT);
-        Sample quoted = profile.first(Trait.QUOTED);
         boolean isNew = column.kind == TargetKind.NEW;
         Conversion conversion = syntax == Syntax.JSON || syntax == Syntax.EXACT ? Conversion.NONE : Conversion.LITERALS;
         if (profile.literalNumbers + profile.blobs == 0) {
-            if (syntax == Syntax.EXACT || !isNew) {
-                return ColumnDecision.TEXT;
-            }
-            return quoted == null || reading.other != null
-                    ? text(reading)
-                    : ColumnDecision.TEXT.noting("it is text, as its numbers are in quotes: " + quoted
-                            + ". To read them as numbers, use --decimal point");
+            return isNew && syntax != Syntax.EXACT ? newTextColumn(reading) : ColumnDecision.TEXT;
         } else if (profile.blobs == profile.values) {
             return ColumnDecision.of("BLOB", Conversion.NONE);
         } else if (profile.literalNumbers < profile.values) {
-            Sample text = reading.other != null ? reading.other : quoted;
+            Sample text = reading.other != null ? reading.other : profile.first(Trait.QUOTED);
             return ColumnDecision.of("", conversion)
                     .notingIf(isNew, "it has no type, as it mixes types" + (text == null ? "" : ": " + text));
         }
         String type = profile.numberType(POINT);
         boolean keepsIntegers = syntax == Syntax.EXACT && reading.hasIntegers && reading.hasReals;
         return ColumnDecision.of(type == null || keepsIntegers ? "" : type, conversion);
+    }
+
+    private ColumnDecision newTextColumn(Reading reading) {
+        Sample quoted = profile.first(Trait.QUOTED);
+        if (quoted == null || reading.other != null) {
+            return text(reading);
+        }
+        return ColumnDecision.TEXT.noting("it is text, as its numbers are in quotes: " + quoted
+                + ". To read them as numbers, use --decimal point");
     }
 
     private ColumnDecision undeclaredNumbers(NumberStyle style) {

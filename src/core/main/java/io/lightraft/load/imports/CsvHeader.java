@@ -6,6 +6,7 @@ import io.lightraft.load.imports.ImportOptions.Header;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class CsvHeader {
 
     private static final int MAX_RECORDS_ABOVE = 100;
+    private static final Pattern YEAR = Pattern.compile("(19|20)\\d\\d");
 
     private CsvHeader() {}
 
@@ -75,11 +77,10 @@ final class CsvHeader {
         String problem = "the header row matches no column of table " + shown(existing.name()) + " ("
                 + String.join(", ", existing.insertableNames()) + "). ";
         for (CsvRecord record : table) {
-            if (record.values.stream()
-                                    .filter(name -> existing.find(name.strip()) != null)
-                                    .count()
-                            * 2
-                    > record.filled()) {
+            long known = record.values.stream()
+                    .filter(name -> existing.find(name.strip()) != null)
+                    .count();
+            if (2 * known > record.filled()) {
                 return new ImportException(
                         first.line, problem + "Line " + record.line + " does: use --skip " + (record.line - 1));
             }
@@ -97,9 +98,15 @@ final class CsvHeader {
         if (existing != null) {
             return record.values.stream().anyMatch(name -> existing.find(name.strip()) != null);
         }
-        return IntStream.range(0, record.size())
-                .allMatch(i -> !record.kind(i).isValue()
-                        || (i > 0 && record.values.get(i).matches("(19|20)\\d\\d")));
+        return IntStream.range(0, record.size()).allMatch(i -> mayBeName(record, i));
+    }
+
+    /** A year may name any column but the first. */
+    private static boolean mayBeName(CsvRecord record, int index) {
+        if (!record.kind(index).isValue()) {
+            return true;
+        }
+        return index > 0 && YEAR.matcher(record.values.get(index)).matches();
     }
 
     /** Returns a later record that makes a better header than the first, or null. */
@@ -157,7 +164,8 @@ final class CsvHeader {
                 return true;
             }
             boolean lacksName = i > 0 && kind == CellKind.BLANK && column.isValue();
-            mayBeData |= isLikeColumn || lacksName || (kind == CellKind.TEXT && recurs(table, i));
+            boolean isRecurringText = kind == CellKind.TEXT && recurs(table, i);
+            mayBeData |= isLikeColumn || lacksName || isRecurringText;
         }
         return mayBeData && !isProven(table);
     }

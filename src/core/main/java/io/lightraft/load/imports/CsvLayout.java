@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record CsvLayout(Dialect dialect, int skippedLines, List<CsvRecord> sample) {
 
     private static final int MAX_TITLE_RECORDS = 30;
+    private static final int SEPARATOR_LINE_CHARS = 1_000;
 
     /** The line by which a file tells Excel its delimiter. */
     private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([^\"\r\n])\"?[,;\t]*[\r\n]");
@@ -27,7 +28,7 @@ record CsvLayout(Dialect dialect, int skippedLines, List<CsvRecord> sample) {
             throws IOException {
         int skipped = Objects.requireNonNullElse(options.skip, 0);
         Character named = options.delimiter;
-        Matcher separator = SEPARATOR_LINE.matcher(file.start(skipped, 1_000));
+        Matcher separator = SEPARATOR_LINE.matcher(file.start(skipped, SEPARATOR_LINE_CHARS));
         if (separator.lookingAt()) {
             skipped++;
             named = Objects.requireNonNullElse(named, separator.group(1).charAt(0));
@@ -43,9 +44,7 @@ record CsvLayout(Dialect dialect, int skippedLines, List<CsvRecord> sample) {
             List<CsvRecord> records =
                     CsvSample.tryReading(text, new Dialect(delimiter, options.quoting, false), skipped);
             int title = titleRecords(records);
-            boolean isAnotherTable =
-                    title > 0 && records.get(0).width() > 1 && CsvHeader.isProven(records.subList(0, title));
-            if (title > 0 && !isAnotherTable && CsvHeader.mayBeHeader(records.get(title), existing)) {
+            if (title > 0 && mayBeTitle(records, title, existing)) {
                 skipped = (int) records.get(title).line - 1;
                 if (existing == null) {
                     checkTitle(records, title, isPadded(file, skipped, delimiter));
@@ -54,6 +53,10 @@ record CsvLayout(Dialect dialect, int skippedLines, List<CsvRecord> sample) {
             }
         }
         Dialect dialect = new Dialect(delimiter, options.quoting, !options.exact && isPadded(file, skipped, delimiter));
+        return read(file, dialect, skipped, limit);
+    }
+
+    private static CsvLayout read(TextFile file, Dialect dialect, int skipped, RowLimit limit) throws IOException {
         try (CsvParser parser = new CsvParser(file.reader(skipped), dialect, skipped, limit)) {
             List<CsvRecord> sample = CsvSample.read(parser);
             if (sample.isEmpty()) {
@@ -108,6 +111,12 @@ record CsvLayout(Dialect dialect, int skippedLines, List<CsvRecord> sample) {
                 && records.get(title).size() >= width
                 && records.get(title).filled() >= width - 1;
         return isFollowedByTable ? title : 0;
+    }
+
+    /** Whether the first records are no table of their own, and a header may follow them. */
+    private static boolean mayBeTitle(List<CsvRecord> records, int title, @Nullable TargetTable existing) {
+        boolean isAnotherTable = records.get(0).width() > 1 && CsvHeader.isProven(records.subList(0, title));
+        return !isAnotherTable && CsvHeader.mayBeHeader(records.get(title), existing);
     }
 
     private static boolean isComment(CsvRecord record) {

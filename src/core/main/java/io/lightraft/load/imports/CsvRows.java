@@ -118,9 +118,9 @@ final class CsvRows implements RowSource {
     @Override
     public String description() {
         Dialect dialect = layout.dialect();
-        return "CSV in " + file.charset() + ", delimiter " + dialect.shownDelimiter()
-                + (dialect.padded() ? " with spaces" : "")
-                + (hasHeader ? ", header on line " : ", no header, data from line ") + first.line;
+        String delimiter = dialect.shownDelimiter() + (dialect.padded() ? " with spaces" : "");
+        String start = hasHeader ? "header on line " : "no header, data from line ";
+        return "CSV in " + file.charset() + ", delimiter " + delimiter + ", " + start + first.line;
     }
 
     @Override

@@ -29,6 +29,8 @@ final class EncodingDetector {
     private static final Charset WESTERN = Charset.forName("windows-1252");
     private static final int BUFFER = 64 << 10;
     private static final int SAMPLE_CHARS = 1 << 20;
+    private static final int MAX_MARK_BYTES = 4;
+    private static final int MAX_ASCII = 0x7F;
 
     private static final List<String> COMMON =
             List.of("shift_jis", "euc-kr", "gbk", "big5", "windows-1250", "windows-1251", "windows-1252", "macroman");
@@ -63,13 +65,13 @@ final class EncodingDetector {
     Charset detect(List<Charset> given) throws IOException {
         String start;
         try (InputStream in = Files.newInputStream(path)) {
-            start = HexFormat.of().formatHex(in.readNBytes(4));
+            start = HexFormat.of().formatHex(in.readNBytes(MAX_MARK_BYTES));
         }
         Charset marked = byMark(start);
         if (marked != null && given.isEmpty()) {
             return firstValid(List.of(marked));
         } else if (marked != null && firstInvalid(marked) == null) {
-            if (!given.get(0).name().regionMatches(0, marked.name(), 0, "UTF-8".length())) {
+            if (!isSameFamily(given.get(0), marked)) {
                 notes.add("--encoding was ignored: the file begins with the byte order mark of " + marked + ".");
             }
             return marked;
@@ -80,6 +82,11 @@ final class EncodingDetector {
         }
         Invalid invalid = firstInvalid(UTF_8);
         return invalid == null ? UTF_8 : notUtf8(invalid);
+    }
+
+    /** Compares the names up to their first digit, so that UTF-16LE is like UTF-16BE, but not like UTF-8. */
+    private static boolean isSameFamily(Charset given, Charset marked) {
+        return given.name().regionMatches(0, marked.name(), 0, "UTF-8".length());
     }
 
     private static @Nullable Charset byMark(String start) {
@@ -152,16 +159,16 @@ final class EncodingDetector {
 
     private Invalid invalidAfter(Charset charset, long validChars) throws IOException {
         long line = 1;
-        int beyondAscii = 0;
+        boolean beyondAscii = false;
         try (Reader in = new BufferedReader(new InputStreamReader(Files.newInputStream(path), charset))) {
             int previous = 0;
             for (long i = 0; i < validChars; i++) {
                 int c = in.read();
                 line += TextFile.endsLine(previous, c) ? 1 : 0;
-                beyondAscii |= c >> 7;
+                beyondAscii |= c > MAX_ASCII;
                 previous = c;
             }
         }
-        return new Invalid(line, beyondAscii != 0);
+        return new Invalid(line, beyondAscii);
     }
 }

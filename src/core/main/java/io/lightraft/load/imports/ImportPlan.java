@@ -12,9 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The statements of an import, and what to tell the user about it. */
 final class ImportPlan {
+
+    // The columns of the result in which a failed entry names the row to blame.
+    private static final int STEP_COLUMN = 0;
+    private static final int ROW_COLUMN = 1;
+    private static final int LINE_COLUMN = 2;
 
     final List<ImportStep> steps = new ArrayList<>();
     final List<ImportResult.Table> tables = new ArrayList<>();
@@ -110,14 +116,19 @@ final class ImportPlan {
         if (!(results.get(results.size() - 1) instanceof StatementResult.Failed failed)) {
             return;
         }
-        if (results.get(0) instanceof StatementResult.Rows culprit
-                && culprit.rows().get(0).get(0) instanceof Long step
-                && culprit.rows().get(0).get(1) instanceof Long row
-                && culprit.rows().get(0).get(2) instanceof Long line
+        String location = results.get(0) instanceof StatementResult.Rows culprit ? locate(culprit) : "";
+        throw new ImportException(location + failed.message());
+    }
+
+    /** Returns the start of a message about the row that failed; empty if the failure concerns no row. */
+    private String locate(StatementResult.Rows culprit) {
+        List<@Nullable Object> values = culprit.rows().get(0);
+        if (values.get(STEP_COLUMN) instanceof Long step
+                && values.get(ROW_COLUMN) instanceof Long row
+                && values.get(LINE_COLUMN) instanceof Long line
                 && row > 0) {
-            Location location = Objects.requireNonNull(locations.get(step.intValue()));
-            throw new ImportException(location.of(row, line) + ": " + failed.message());
+            return Objects.requireNonNull(locations.get(step.intValue())).of(row, line) + ": ";
         }
-        throw new ImportException(failed.message());
+        return "";
     }
 }

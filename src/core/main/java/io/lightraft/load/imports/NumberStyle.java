@@ -22,6 +22,8 @@ enum NumberStyle {
     private static final char MINUS_SIGN = '\u2212';
     private static final String SIGNS = "+-" + MINUS_SIGN;
     private static final int MAX_CHARS = 400;
+    private static final int GROUP_DIGITS = 3;
+    private static final int MAX_EXPONENT_DIGITS = 3;
 
     final char mark;
     private final String grouping;
@@ -43,20 +45,26 @@ enum NumberStyle {
             return number.equals("Inf") ? Double.POSITIVE_INFINITY : Double.NEGATIVE_INFINITY;
         }
         int start = SIGNS.indexOf(number.charAt(0)) >= 0 ? 1 : 0;
-        int digits = skipDigits(number, start);
-        int whole = digits > start && digits - start <= 3 ? skipGroups(number, digits) : digits;
-        boolean hasFraction = isAt(number, whole, mark) && skipDigits(number, whole + 1) > whole + 1;
-        int fraction = hasFraction ? skipDigits(number, whole + 1) : whole;
-        boolean hasLeadingZero = whole - start > 1 && number.charAt(start) == '0';
-        boolean hasTrailingText = fraction < length && !isExponent(number, fraction, hasFraction);
-        if (fraction == start || hasLeadingZero || hasTrailingText) {
+        int firstGroupEnd = skipDigits(number, start);
+        boolean mayBeGrouped = firstGroupEnd > start && firstGroupEnd - start <= GROUP_DIGITS;
+        int wholeEnd = mayBeGrouped ? skipGroups(number, firstGroupEnd) : firstGroupEnd;
+        boolean hasFraction = isAt(number, wholeEnd, mark) && skipDigits(number, wholeEnd + 1) > wholeEnd + 1;
+        int fractionEnd = hasFraction ? skipDigits(number, wholeEnd + 1) : wholeEnd;
+        boolean hasLeadingZero = wholeEnd - start > 1 && number.charAt(start) == '0';
+        boolean hasTrailingText = fractionEnd < length && !isExponent(number, fractionEnd, hasFraction);
+        if (fractionEnd == start || hasLeadingZero || hasTrailingText) {
             return null;
         }
-        String plain = whole > digits ? number.replace(number.substring(digits, digits + 1), "") : number;
-        plain = plain.substring(isAt(plain, 0, '+') ? 1 : 0)
+        String ungrouped =
+                wholeEnd > firstGroupEnd ? number.replace(String.valueOf(number.charAt(firstGroupEnd)), "") : number;
+        String plain = inJavaSyntax(ungrouped);
+        return wholeEnd == length ? exactLong(plain) : (Number) exactDouble(plain);
+    }
+
+    private String inJavaSyntax(String number) {
+        return number.substring(isAt(number, 0, '+') ? 1 : 0)
                 .replace(MINUS_SIGN, '-')
                 .replace(mark, '.');
-        return whole == length ? exactLong(plain) : (Number) exactDouble(plain);
     }
 
     NumberStyle opposite() {
@@ -74,8 +82,8 @@ enum NumberStyle {
     private int skipGroups(String number, int from) {
         int at = from;
         if (at < number.length() && grouping.indexOf(number.charAt(at)) >= 0) {
-            while (isAt(number, at, number.charAt(from)) && skipDigits(number, at + 1) == at + 4) {
-                at += 4;
+            while (isAt(number, at, number.charAt(from)) && skipDigits(number, at + 1) == at + 1 + GROUP_DIGITS) {
+                at += 1 + GROUP_DIGITS;
             }
         }
         return at;
@@ -85,10 +93,11 @@ enum NumberStyle {
     private static boolean isExponent(String number, int at, boolean hasFraction) {
         boolean hasSign = isAt(number, at + 1, '-') || isAt(number, at + 1, '+');
         int digits = at + (hasSign ? 2 : 1);
-        return (isAt(number, at, 'e') || isAt(number, at, 'E'))
+        boolean hasLetter = isAt(number, at, 'e') || isAt(number, at, 'E');
+        return hasLetter
                 && (hasFraction || hasSign)
                 && digits < number.length()
-                && number.length() - digits <= 3
+                && number.length() - digits <= MAX_EXPONENT_DIGITS
                 && skipDigits(number, digits) == number.length();
     }
 

@@ -28,6 +28,26 @@ final class RowFile implements Closeable {
     private static final byte LEAF = 13;
     private static final byte INTERIOR = 5;
     private static final int FILE_HEADER_BYTES = 100;
+    private static final int SCHEMA_FORMAT_OFFSET = 44;
+    private static final int SCHEMA_FORMAT = 4;
+    private static final int ENCODING_OFFSET = 56;
+    private static final int ENCODING_UTF_8 = 1;
+
+    // The header of a b-tree page.
+    private static final int CELL_COUNT_OFFSET = 3;
+    private static final int CONTENT_START_OFFSET = 5;
+    private static final int LAST_CHILD_OFFSET = 8;
+    private static final int LEAF_HEADER_BYTES = 8;
+    private static final int INTERIOR_HEADER_BYTES = 12;
+
+    // The serial types of a record's values. Those of blobs and texts also encode their length.
+    private static final byte NULL_TYPE = 0;
+    private static final byte INT_TYPE = 4;
+    private static final byte LONG_TYPE = 6;
+    private static final byte DOUBLE_TYPE = 7;
+    private static final byte EMPTY_BLOB_TYPE = 12;
+    private static final byte EMPTY_TEXT_TYPE = 13;
+    private static final int MAX_TYPE_BYTES = 5;
 
     // The format's limits for the part of a record that stays on its leaf page.
     private static final int MAX_LOCAL = PAGE_BYTES - 35;
@@ -35,7 +55,7 @@ final class RowFile implements Closeable {
     private static final int OVERFLOW_BYTES = PAGE_BYTES - 4;
 
     /** A child takes at most 15 bytes of an interior page. */
-    private static final int MAX_CHILDREN = (PAGE_BYTES - 12) / 15;
+    private static final int MAX_CHILDREN = (PAGE_BYTES - INTERIOR_HEADER_BYTES) / 15;
 
     private static final int PROGRESS_ROWS = 1 << 12;
 
@@ -49,7 +69,7 @@ final class RowFile implements Closeable {
     private final RowLimit limit;
     private final LongConsumer onProgress;
     private final List<Child> leaves = new ArrayList<>();
-    private final ByteBuffer types = ByteBuffer.allocate((MAX_COLUMNS + 1) * 5);
+    private final ByteBuffer types = ByteBuffer.allocate((MAX_COLUMNS + 1) * MAX_TYPE_BYTES);
     private ByteBuffer body = ByteBuffer.allocate(PAGE_BYTES);
     private PackedPages pages;
     private Page leaf = new Page(LEAF, 0);
@@ -133,27 +153,27 @@ final class RowFile implements Closeable {
 
     private void encode(@Nullable Object value) {
         if (value instanceof String text) {
-            encodeBytes(text.getBytes(UTF_8), 13);
+            encodeBytes(text.getBytes(UTF_8), EMPTY_TEXT_TYPE);
         } else if (value == null) {
-            types.put((byte) 0);
+            types.put(NULL_TYPE);
         } else if (value instanceof Double real) {
-            types.put((byte) 7);
+            types.put(DOUBLE_TYPE);
             reserve(Double.BYTES).putDouble(real);
         } else if (value instanceof Number whole && whole.longValue() == whole.intValue()) {
-            types.put((byte) 4);
+            types.put(INT_TYPE);
             reserve(Integer.BYTES).putInt(whole.intValue());
         } else if (value instanceof Number whole) {
-            types.put((byte) 6);
+            types.put(LONG_TYPE);
             reserve(Long.BYTES).putLong(whole.longValue());
         } else if (value instanceof RawText text) {
-            encodeBytes(text.bytes, 13);
+            encodeBytes(text.bytes, EMPTY_TEXT_TYPE);
         } else {
-            encodeBytes((byte[]) value, 12);
+            encodeBytes((byte[]) value, EMPTY_BLOB_TYPE);
         }
     }
 
-    private void encodeBytes(byte[] bytes, int firstType) {
-        putVarint(types, firstType + 2L * bytes.length);
+    private void encodeBytes(byte[] bytes, int emptyType) {
+        putVarint(types, emptyType + 2L * bytes.length);
         reserve(bytes.length).put(bytes);
     }
 
@@ -227,7 +247,7 @@ final class RowFile implements Closeable {
                                 .putInt(child.page),
                         child.lastRowid);
             }
-            page.bytes.putInt(8, children.get(last).page);
+            page.bytes.putInt(LAST_CHILD_OFFSET, children.get(last).page);
             parents.add(new Child(pages.add(page.finish()), children.get(last).lastRowid));
         }
         return parents;
@@ -251,8 +271,8 @@ final class RowFile implements Closeable {
                 .put("SQLite format 3\0".getBytes(UTF_8))
                 .putShort((short) PAGE_BYTES)
                 .put(new byte[] {1, 1, 0, 64, 32, 32}) // no write-ahead log, no reserved bytes, fixed fractions
-                .putInt(44, 4) // schema format
-                .putInt(56, 1); // UTF-8
+                .putInt(SCHEMA_FORMAT_OFFSET, SCHEMA_FORMAT)
+                .putInt(ENCODING_OFFSET, ENCODING_UTF_8);
         return page.finish();
     }
 
@@ -284,7 +304,7 @@ final class RowFile implements Closeable {
         Page(byte type, int header) {
             this.header = header;
             bytes.put(header, type);
-            pointer = header + (type == LEAF ? 8 : 12);
+            pointer = header + (type == LEAF ? LEAF_HEADER_BYTES : INTERIOR_HEADER_BYTES);
         }
 
         boolean fits(int cellSize) {
@@ -301,8 +321,8 @@ final class RowFile implements Closeable {
         }
 
         byte[] finish() {
-            return bytes.putShort(header + 3, (short) cells)
-                    .putShort(header + 5, (short) content)
+            return bytes.putShort(header + CELL_COUNT_OFFSET, (short) cells)
+                    .putShort(header + CONTENT_START_OFFSET, (short) content)
                     .array();
         }
     }

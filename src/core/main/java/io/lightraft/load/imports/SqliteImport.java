@@ -156,11 +156,9 @@ final class SqliteImport {
 
     private void copyTable(SQLiteConnection source, SchemaObject definition) throws SQLException, IOException {
         String name = definition.name();
-        if (definition.isVirtualTable()
-                && WITHOUT_OWN_ROWS.matcher(definition.sql()).find()) {
+        if (isVirtual(definition, WITHOUT_OWN_ROWS)) {
             return;
-        } else if (definition.isVirtualTable()
-                && NOT_COPYABLE.matcher(definition.sql()).find()) {
+        } else if (isVirtual(definition, NOT_COPYABLE)) {
             throw new ImportException("the full-text table " + shown(name)
                     + " can't be copied, because it stores no content or uses the languageid option."
                     + " Import the other tables with --table NAME, or use load for the whole file");
@@ -172,7 +170,7 @@ final class SqliteImport {
         if (rowid != null) {
             names.add(rowid); // a full-text index may refer to it
         }
-        if (definition.isVirtualTable() && FTS5.matcher(definition.sql()).find()) {
+        if (isVirtual(definition, FTS5)) {
             copyFullTextOptions(source, name);
         }
         FirstRows firstRows = new FirstRows(options);
@@ -180,13 +178,20 @@ final class SqliteImport {
         plan.insert(rows);
         report(rows, true, columns, firstRows);
         if (TableDefinition.hasAutoincrement(definition.sql())) {
-            String literal = Token.literal(name);
-            for (long last : Queries.list(
-                    source, "SELECT seq FROM sqlite_sequence WHERE name = ? LIMIT 1", row -> row.getLong(1), name)) {
-                plan.run("DELETE FROM sqlite_sequence WHERE name = " + literal);
-                plan.run("INSERT INTO sqlite_sequence VALUES(" + literal + ", " + last + ")");
-            }
+            copySequence(source, name);
         }
+    }
+
+    private void copySequence(SQLiteConnection source, String table) throws SQLException {
+        String query = "SELECT seq FROM sqlite_sequence WHERE name = ? LIMIT 1";
+        for (long last : Queries.list(source, query, row -> row.getLong(1), table)) {
+            plan.run("DELETE FROM sqlite_sequence WHERE name = " + Token.literal(table));
+            plan.run("INSERT INTO sqlite_sequence VALUES(" + Token.literal(table) + ", " + last + ")");
+        }
+    }
+
+    private static boolean isVirtual(SchemaObject table, Pattern kind) {
+        return table.isVirtualTable() && kind.matcher(table.sql()).find();
     }
 
     /** FTS5 keeps options such as its rank function in a shadow table, not in its definition. */

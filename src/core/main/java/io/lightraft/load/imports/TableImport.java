@@ -57,13 +57,16 @@ final class TableImport {
 
     /** Writes the rows to the file, and adds the statements to the plan. */
     void run(RowFile file, boolean checksForeignKeys) throws IOException {
-        read(null);
+        readSample();
         decide();
         do {
-            file.clear();
-            read(file);
+            readInto(file);
         } while (decide());
         options.checkTextColumns(columns.stream().map(column -> column.name).toList());
+        addToPlan(file, checksForeignKeys);
+    }
+
+    private void addToPlan(RowFile file, boolean checksForeignKeys) {
         Map<String, String> values = new LinkedHashMap<>();
         List<ImportResult.Column> filled = new ArrayList<>();
         List<Integer> positions = new ArrayList<>();
@@ -138,8 +141,20 @@ final class TableImport {
                 && !column.profile.has(Trait.LARGE_INTEGER);
     }
 
-    /** Reads all rows into the file, or only a sample if that is null. */
-    private void read(@Nullable RowFile file) throws IOException {
+    private void readSample() throws IOException {
+        read((line, values) -> rows < SAMPLE_ROWS);
+    }
+
+    private void readInto(RowFile file) throws IOException {
+        file.clear();
+        read((line, values) -> {
+            write(file, line, values);
+            return true;
+        });
+    }
+
+    /** Reads from the first row, and passes on the converted values. */
+    private void read(RowSource.Handler handler) throws IOException {
         rows = 0;
         firstRows = new FirstRows(options);
         columns.forEach(FileColumn::forgetValues);
@@ -154,10 +169,8 @@ final class TableImport {
                     values[i] = columns.get(i).convert(line, value);
                 }
             }
-            if (file != null) {
-                write(file, line, values);
-            }
-            return ++rows < SAMPLE_ROWS || file != null;
+            rows++;
+            return handler.row(line, values);
         });
         addColumns();
     }

@@ -56,11 +56,18 @@ enum TargetKind {
             return null;
         }
         // In an INTEGER column, F or N is more likely a code.
-        return switch (this == INTEGER && text.length() == 1 ? text : AsciiCase.lower(text.strip())) {
-            case "t", "true" -> 1L;
-            case "f", "false" -> 0L;
-            case "y", "yes", "on" -> this == BOOLEAN ? Long.valueOf(1) : null;
-            case "n", "no", "off" -> this == BOOLEAN ? Long.valueOf(0) : null;
+        boolean mayBeCode = this == INTEGER && text.length() == 1;
+        String word = mayBeCode ? text : AsciiCase.lower(text.strip());
+        if (this == INTEGER) {
+            return switch (word) {
+                case "t", "true" -> 1L;
+                case "f", "false" -> 0L;
+                default -> null;
+            };
+        }
+        return switch (word) {
+            case "t", "true", "y", "yes", "on" -> 1L;
+            case "f", "false", "n", "no", "off" -> 0L;
             default -> null;
         };
     }

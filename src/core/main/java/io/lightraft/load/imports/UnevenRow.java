@@ -20,8 +20,16 @@ final class UnevenRow {
         this.expected = expected;
     }
 
-    /** @param rest stands after the row */
+    /** @param rest the parser, positioned after the row */
     ImportException refusal(TextFile file, CsvParser rest, boolean hasHeader) throws IOException {
+        String fields = expected + (expected == 1 ? " field" : " fields");
+        String header = hasHeader ? " as in the header on line " + layout.first().line : "";
+        String advice = String.join(". ", advice(file, rest, hasHeader));
+        return new ImportException(
+                row.line, "expected " + fields + header + ", but found " + row.size() + ". " + advice);
+    }
+
+    private List<String> advice(TextFile file, CsvParser rest, boolean hasHeader) throws IOException {
         List<String> advice = new ArrayList<>();
         CsvRecord start = startOfTable();
         if (start != null) {
@@ -52,11 +60,7 @@ final class UnevenRow {
         if (row.size() == 1 && row == layout.first()) {
             advice.add("If the delimiter is not " + layout.dialect().shownDelimiter() + ", use --delimiter");
         }
-        return new ImportException(
-                row.line,
-                "expected " + expected + (expected == 1 ? " field" : " fields")
-                        + (hasHeader ? " as in the header on line " + layout.first().line : "") + ", but found "
-                        + row.size() + ". " + String.join(". ", advice));
+        return advice;
     }
 
     /** Returns the first record of a table further down, with or without a header; or null. */
