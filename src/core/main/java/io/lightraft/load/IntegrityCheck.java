@@ -28,7 +28,7 @@ final class IntegrityCheck {
 
     private static final Pattern OF_INDEX =
             Pattern.compile("(a row|rowid|non-unique|wrong|unchecked) .* index (?<name>.*)");
-    private static final String REPEATS = "non-unique";
+    private static final String DUPLICATES = "non-unique";
     private static final String WRONG_COUNT = "wrong # of entries in index ";
     /** Begins a message of our own, about an index that SQLite's check did not get through. */
     private static final String UNCHECKED = "unchecked entries in index ";
@@ -36,7 +36,8 @@ final class IntegrityCheck {
     /** Matches messages about rows that violate their table's definition, because it was changed later. */
     private static final Pattern OF_VALUES = Pattern.compile("(NULL|\\S+) value in .*|CHECK constraint failed in .*");
 
-    private static final int USUAL_LIMIT = 100;
+    /** The number of messages at which SQLite's check stops by default. */
+    private static final int DEFAULT_LIMIT = 100;
 
     private final Connections connections;
     private final List<String> notes;
@@ -61,16 +62,7 @@ final class IntegrityCheck {
         Set<String> seen = new HashSet<>();
         while (true) {
             Set<String> violations = violations();
-            Map<String, String> indexes = new LinkedHashMap<>();
-            for (String violation : violations) {
-                Matcher ofIndex = OF_INDEX.matcher(violation);
-                if (ofIndex.matches()) {
-                    indexes.merge(ofIndex.group("name"), violation, (a, b) -> a.startsWith(REPEATS) ? b : a);
-                } else if (!OF_VALUES.matcher(violation).matches()) {
-                    throw new IOException("it is damaged: " + violation
-                            + ". Run sqlite3's .recover on it, and load the SQL that it writes");
-                }
-            }
+            Map<String, String> indexes = brokenIndexes(violations);
             indexes.keySet().removeAll(seen);
             if (indexes.isEmpty()) {
                 violations.stream()
@@ -78,9 +70,28 @@ final class IntegrityCheck {
                         .forEach(violation -> notes.add("some rows violate their table's constraints: " + violation));
                 return;
             }
-            rebuild(indexes, violations);
+            rebuildAll(indexes, violations);
             seen.addAll(indexes.keySet());
         }
+    }
+
+    /**
+     * Returns a violation for each index that has any. It is about duplicates only if the index has no other.
+     *
+     * @throws IOException if a violation is about the file's structure
+     */
+    private static Map<String, String> brokenIndexes(Set<String> violations) throws IOException {
+        Map<String, String> indexes = new LinkedHashMap<>();
+        for (String violation : violations) {
+            Matcher ofIndex = OF_INDEX.matcher(violation);
+            if (ofIndex.matches()) {
+                indexes.merge(ofIndex.group("name"), violation, (a, b) -> a.startsWith(DUPLICATES) ? b : a);
+            } else if (!OF_VALUES.matcher(violation).matches()) {
+                throw new IOException("it is damaged: " + violation
+                        + ". Run sqlite3's .recover on it, and load the SQL that it writes");
+            }
+        }
+        return indexes;
     }
 
     /** Returns the distinct messages of SQLite's integrity check, without row numbers. */
@@ -101,12 +112,12 @@ final class IntegrityCheck {
         }
     }
 
-    /** Checks each table alone. SQLite then always stops at the usual limit, so indexes may remain unchecked. */
+    /** Checks each table alone. SQLite then always stops at its default limit, so indexes may remain unchecked. */
     private static Set<String> ofOrdinaryTables(SQLiteConnection connection) throws SQLException {
         Set<String> kinds = new LinkedHashSet<>();
         SchemaCatalog catalog = SchemaCatalog.read(connection);
         for (SchemaObject table : catalog.objects()) {
-            if (table.isStoredTable() && ask(connection, Token.literal(table.name()), kinds) >= USUAL_LIMIT) {
+            if (table.isStoredTable() && check(connection, Token.literal(table.name()), kinds) >= DEFAULT_LIMIT) {
                 catalog.objects(SchemaObject.Type.INDEX).stream()
                         .filter(index -> index.table().equalsIgnoreCase(table.name()))
                         .forEach(index -> kinds.add(UNCHECKED + index.name()));
@@ -118,9 +129,9 @@ final class IntegrityCheck {
     private static Set<String> ofWholeFile(SQLiteConnection connection) throws SQLException {
         Set<String> kinds = new LinkedHashSet<>();
         // Try with a limit first: a damaged b-tree may produce more messages than fit in memory.
-        if (ask(connection, "" + USUAL_LIMIT, kinds) >= USUAL_LIMIT
+        if (check(connection, String.valueOf(DEFAULT_LIMIT), kinds) >= DEFAULT_LIMIT
                 && kinds.stream().allMatch(IntegrityCheck::isOfRows)) {
-            ask(connection, "" + Integer.MAX_VALUE, kinds);
+            check(connection, String.valueOf(Integer.MAX_VALUE), kinds);
         }
         return kinds;
     }
@@ -135,7 +146,7 @@ final class IntegrityCheck {
      *
      * @param what a limit for the whole file, or a table's name as a literal; SQLite can't take both
      */
-    private static int ask(SQLiteConnection connection, String what, Set<String> kinds) throws SQLException {
+    private static int check(SQLiteConnection connection, String what, Set<String> kinds) throws SQLException {
         int count = 0;
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("PRAGMA integrity_check(" + what + ")")) {
@@ -148,34 +159,42 @@ final class IntegrityCheck {
         return count;
     }
 
-    private void rebuild(Map<String, String> indexes, Set<String> violations) throws SQLException, IOException {
+    private void rebuildAll(Map<String, String> indexes, Set<String> violations) throws SQLException, IOException {
         try (SQLiteConnection connection = connections.open()) {
             for (Map.Entry<String, String> index : indexes.entrySet()) {
-                String name = Token.quoted(index.getKey());
-                String reason =
-                        index.getValue().startsWith(UNCHECKED) ? "couldn't be checked" : "didn't match its table";
-                try {
-                    SqliteConnections.execute(connection, "REINDEX " + name);
-                    notes.add("the index " + name + " " + reason + ", and was rebuilt");
-                } catch (SQLException e) {
-                    String why = SqlErrors.message(e);
-                    boolean repeats = SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT);
-                    if (repeats && !index.getValue().startsWith(REPEATS)) {
-                        throw new IOException("the index " + name
-                                + " doesn't match its table, and can't be rebuilt: " + why
-                                + ". Remove the duplicate rows, and load it again");
-                    } else if (repeats) {
-                        notes.add("the index " + name + " is unique, but its table has duplicate rows: " + why);
-                    } else if (!StandIns.isMissing(e)) {
-                        throw e;
-                    } else if (violations.contains(WRONG_COUNT + index.getKey())) {
-                        // Queries such as count(*) would still read it. libSQL keeps its vector indexes empty.
-                        SqliteConnections.execute(connection, "DROP INDEX " + name);
-                        notes.add("the index " + name
-                                + " was left out: it doesn't match its table, and can't be rebuilt (" + why + ")");
-                    } // else it has an entry for each row, and no node can write to its table
-                }
+                boolean hasWrongCount = violations.contains(WRONG_COUNT + index.getKey());
+                rebuild(connection, Token.quoted(index.getKey()), index.getValue(), hasWrongCount);
             }
         }
+    }
+
+    private void rebuild(SQLiteConnection connection, String name, String violation, boolean hasWrongCount)
+            throws SQLException, IOException {
+        try {
+            SqliteConnections.execute(connection, "REINDEX " + name);
+            String reason = violation.startsWith(UNCHECKED) ? "couldn't be checked" : "didn't match its table";
+            notes.add("the index " + name + " " + reason + ", and was rebuilt");
+        } catch (SQLException e) {
+            String why = SqlErrors.message(e);
+            if (SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT)) {
+                reportDuplicates(name, violation, why);
+            } else if (!StandIns.isMissing(e)) {
+                throw e;
+            } else if (hasWrongCount) {
+                // Queries such as count(*) would still read it. libSQL keeps its vector indexes empty.
+                SqliteConnections.execute(connection, "DROP INDEX " + name);
+                notes.add("the index " + name + " was left out: it doesn't match its table, and can't be rebuilt ("
+                        + why + ")");
+            } // else it has an entry for each row, and no node can write to its table
+        }
+    }
+
+    /** An index that duplicates keep from being rebuilt may stay if they are its only fault. */
+    private void reportDuplicates(String name, String violation, String why) throws IOException {
+        if (!violation.startsWith(DUPLICATES)) {
+            throw new IOException("the index " + name + " doesn't match its table, and can't be rebuilt: " + why
+                    + ". Remove the duplicate rows, and load it again");
+        }
+        notes.add("the index " + name + " is unique, but its table has duplicate rows: " + why);
     }
 }

@@ -34,6 +34,8 @@ final class SchemaRepair {
     /** The largest rowid. Once a table has it, SQLite picks new rowids at random. */
     private static final long LARGEST_ROWID = Long.MAX_VALUE;
 
+    private static final String CREATE_TRIGGER = "CREATE TRIGGER";
+
     private final SQLiteConnection connection;
     private final JdbcTemplate jdbc;
     private final List<String> notes;
@@ -70,15 +72,13 @@ final class SchemaRepair {
 
     /** Checks an index, a view or a trigger. */
     private void checkDependent(SchemaObject object, boolean hasVirtualTables) throws SQLException {
-        String type = object.type().word();
-        String name = object.name();
         boolean isOnOwnTable = object.type() != SchemaObject.Type.VIEW && isReserved(object.table());
-        if (namesReserved(name, object.sql()) && !isOnOwnTable) {
-            leaveOut(type, name, "it refers to Lightraft's own tables");
+        if (namesReserved(object.name(), object.sql()) && !isOnOwnTable) {
+            leaveOut(object, "it refers to Lightraft's own tables");
         } else if (hasVirtualTables && ShadowTables.violation(connection, object.sql()) != null) {
-            leaveOut(type, name, "it modifies a shadow table of a virtual table");
+            leaveOut(object, "it modifies a shadow table of a virtual table");
         } else if (object.type() != SchemaObject.Type.INDEX) {
-            checkWhatItReads(type, name, SqlText.parse(object.sql()));
+            checkWhatItReads(object);
         }
     }
 
@@ -91,24 +91,26 @@ final class SchemaRepair {
         if (isReserved(name)) {
             return true;
         }
-        boolean isTrigger = sql.regionMatches(true, 0, "CREATE TRIGGER", 0, 14);
+        boolean isTrigger = sql.regionMatches(true, 0, CREATE_TRIGGER, 0, CREATE_TRIGGER.length());
         return isTrigger && SqlLexer.tokens(sql).stream().anyMatch(token -> isReserved(token.text()));
     }
 
-    private void checkWhatItReads(String type, String name, SqlText definition) throws SQLException {
+    private void checkWhatItReads(SchemaObject object) throws SQLException {
+        SqlText definition = SqlText.parse(object.sql());
         if (definition.kind() != Kind.REFUSED) {
             return;
         }
-        if (type.equals("trigger")) {
-            leaveOut(type, name, definition.refusal());
+        if (object.type() == SchemaObject.Type.TRIGGER) {
+            leaveOut(object, definition.refusal());
         } else {
-            notes.add("the view " + Token.quoted(name) + " can't be used in a write: " + definition.refusal());
+            notes.add("the view " + Token.quoted(object.name()) + " can't be used in a write: " + definition.refusal());
         }
     }
 
-    private void leaveOut(String type, String name, String why) throws SQLException {
-        SqliteConnections.execute(connection, "DROP " + type + " " + Token.quoted(name));
-        notes.add("the " + type + " " + Token.quoted(name) + " was left out: " + why);
+    private void leaveOut(SchemaObject object, String why) throws SQLException {
+        String typeAndName = object.type().word() + " " + Token.quoted(object.name());
+        SqliteConnections.execute(connection, "DROP " + typeAndName);
+        notes.add("the " + typeAndName + " was left out: " + why);
     }
 
     private void checkVirtual(SchemaReader schema, String name) throws SQLException, IOException {
@@ -194,17 +196,16 @@ final class SchemaRepair {
     private void checkLargestRowid(SchemaReader schema, SchemaObject object) throws SQLException {
         String table = object.name();
         String rowid = schema.rowidName(object);
-        if (rowid == null || AsciiCase.contains(object.sql(), "autoincrement") || !has(table, rowid)) {
+        if (rowid == null || AsciiCase.contains(object.sql(), "autoincrement") || !hasLargestRowid(table, rowid)) {
             return;
         }
         boolean isKey = schema.columns(table).stream()
                 .anyMatch(column -> column.keyPosition() > 0 && column.type().equalsIgnoreCase("INTEGER"));
-        boolean fires = !schema.triggersOn(table).isEmpty();
+        boolean hasTriggers = !schema.triggersOn(table).isEmpty();
         String renumber = "UPDATE " + Token.quoted(table) + " SET " + rowid + " = (SELECT coalesce(max(" + rowid
                 + "), 0) + 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " < " + LARGEST_ROWID + ") WHERE "
-                + rowid
-                + " = " + LARGEST_ROWID;
-        if (isKey || fires || !attempt(renumber)) {
+                + rowid + " = " + LARGEST_ROWID;
+        if (isKey || hasTriggers || !attempt(renumber)) {
             notes.add("the table " + Token.quoted(table) + " has a row with the largest rowid, " + LARGEST_ROWID
                     + ", after which SQLite picks rowids at random: give that row a smaller one");
         } else {
@@ -213,7 +214,7 @@ final class SchemaRepair {
         }
     }
 
-    private boolean has(String table, String rowid) {
+    private boolean hasLargestRowid(String table, String rowid) {
         try {
             return !jdbc.queryForList(
                             "SELECT 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " = " + LARGEST_ROWID)

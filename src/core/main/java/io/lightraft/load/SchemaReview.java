@@ -147,17 +147,22 @@ final class SchemaReview {
 
     private static boolean isCall(List<Token> tokens, int at) {
         Token name = tokens.get(at);
-        Token before = tokens.get(at - 1);
-        boolean begins = before.kind() == Token.Kind.OTHER
-                ? "(,=<>+-*/%|&~".indexOf(before.text().charAt(0)) >= 0
-                : before.kind() == Token.Kind.WORD
-                        && BEFORE_EXPRESSION.contains(before.text().toUpperCase(Locale.ROOT));
-        return begins
+        return precedesExpression(tokens.get(at - 1))
                 && name.isName()
                 && tokens.get(at + 1).isOther('(')
-                && !(name.kind() == Token.Kind.WORD
-                        && KEYWORDS.contains(name.text().toUpperCase(Locale.ROOT)))
+                && !isOneOf(name, KEYWORDS)
                 && !isCommonTable(tokens, at + 1);
+    }
+
+    private static boolean precedesExpression(Token token) {
+        if (token.kind() == Token.Kind.OTHER) {
+            return "(,=<>+-*/%|&~".indexOf(token.text().charAt(0)) >= 0;
+        }
+        return isOneOf(token, BEFORE_EXPRESSION);
+    }
+
+    private static boolean isOneOf(Token token, Set<String> keywords) {
+        return token.kind() == Token.Kind.WORD && keywords.contains(token.text().toUpperCase(Locale.ROOT));
     }
 
     /** Whether the parenthesis at {@code open} belongs to {@code name(columns) AS} in a WITH clause. */
@@ -167,13 +172,13 @@ final class SchemaReview {
             depth += tokens.get(i).isOther('(') ? 1 : 0;
             depth -= tokens.get(i).isOther(')') ? 1 : 0;
             if (depth == 0) {
-                return i + 2 < tokens.size()
-                        && tokens.get(i + 1).isWord("AS")
-                        && (tokens.get(i + 2).isOther('(')
-                                || tokens.get(i + 2).isWord("MATERIALIZED")
-                                || tokens.get(i + 2).isWord("NOT"));
+                return i + 2 < tokens.size() && tokens.get(i + 1).isWord("AS") && beginsCommonQuery(tokens.get(i + 2));
             }
         }
         return false;
+    }
+
+    private static boolean beginsCommonQuery(Token token) {
+        return token.isOther('(') || token.isWord("MATERIALIZED") || token.isWord("NOT");
     }
 }

@@ -99,14 +99,8 @@ final class ScriptedDatabase {
             flushInserts();
             SqlText text = script.parse(sql);
             if (text.kind() != Kind.NOTHING) {
-                checkSize(text, script.line());
                 mayRollBack |= text.head().changesSchema() && AsciiCase.contains(sql, "rollback");
-                runUnlessOfNoSequence(text, script.line());
-                if (text.kind() == Kind.WRITE && text.head().isSchemaTable()) {
-                    SqliteConnections.execute(
-                            connection, "PRAGMA writable_schema = RESET"); // or SQLite keeps the old schema
-                    SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
-                }
+                checkAndRun(text, script.line());
             }
         }
         flushInserts();
@@ -122,22 +116,32 @@ final class ScriptedDatabase {
         }
     }
 
-    /**
-     * Runs a statement, unless it empties a sqlite_sequence that doesn't exist. A dump has such a statement if its
-     * database once had an AUTOINCREMENT table.
-     */
-    private void runUnlessOfNoSequence(SqlText text, int line) throws SQLException {
-        boolean empties = text.head().verb().equals("DELETE")
-                && "sqlite_sequence".equalsIgnoreCase(text.head().table());
-        if (!empties || SchemaReader.of(connection).find("sqlite_sequence") != null) {
+    private void checkAndRun(SqlText text, int line) throws SQLException {
+        checkSize(text, line);
+        if (!emptiesMissingSequences(text.head())) {
             run(text.sql(), line);
         }
+        if (text.kind() == Kind.WRITE && text.head().isSchemaTable()) {
+            // Without this, SQLite keeps the old schema.
+            SqliteConnections.execute(connection, "PRAGMA writable_schema = RESET");
+            SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+        }
+    }
+
+    /**
+     * Whether a statement empties a sqlite_sequence that doesn't exist. A dump has such a statement if its database
+     * once had an AUTOINCREMENT table.
+     */
+    private boolean emptiesMissingSequences(SqlHead head) throws SQLException {
+        return head.verb().equals("DELETE")
+                && "sqlite_sequence".equalsIgnoreCase(head.table())
+                && SchemaReader.of(connection).find("sqlite_sequence") == null;
     }
 
     /** Refuses a statement that is too large to prepare, because SQLite can't be interrupted while it prepares one. */
     private void checkSize(SqlText text, int line) {
         String table = text.head().table();
-        boolean isView = text.sql().regionMatches(true, 0, "CREATE", 0, 6)
+        boolean isView = hasAt(text.sql(), 0, "CREATE")
                 && CREATES_VIEW.matcher(text.sql()).lookingAt();
         boolean isSmall =
                 sizes.largest() < QuerySize.MAX_SMALL_SIZE && QuerySize.atMost(text.sql()) < QuerySize.MAX_SIZE;
@@ -154,16 +158,22 @@ final class ScriptedDatabase {
      * NUL, where SQLite would stop reading.
      */
     private static boolean onlyInserts(String sql) {
-        String table = sql.regionMatches(true, 0, INSERT, 0, INSERT.length()) && sql.indexOf('\0') < 0 && !hasQuery(sql)
-                ? SqlHead.of(sql).table()
-                : null;
-        return table != null && !table.startsWith("_") && !table.regionMatches(true, 0, "sqlite_", 0, 7);
+        if (!hasAt(sql, 0, INSERT) || sql.indexOf('\0') >= 0 || hasQuery(sql)) {
+            return false;
+        }
+        String table = SqlHead.of(sql).table();
+        return table != null && !table.startsWith("_") && !hasAt(table, 0, "sqlite_");
+    }
+
+    private static boolean hasAt(String text, int offset, String wanted) {
+        return text.regionMatches(true, offset, wanted, 0, wanted.length());
     }
 
     /** Whether the word SELECT appears anywhere in a statement, even inside a string. */
     private static boolean hasQuery(String sql) {
         for (int i = 0; i < sql.length(); i++) {
-            if ((sql.charAt(i) | 0x20) == 's' && sql.regionMatches(true, i, "SELECT", 0, 6)) {
+            char first = sql.charAt(i);
+            if ((first == 's' || first == 'S') && hasAt(sql, i, "SELECT")) {
                 return true;
             }
         }
@@ -220,24 +230,31 @@ final class ScriptedDatabase {
         try {
             SqliteConnections.execute(connection, sql);
         } catch (SQLException e) {
-            SqlHead head = SqlHead.of(sql);
-            boolean creates = head.verb().equals("CREATE");
             if (!StandIns.isMissing(e)) {
                 throw e;
-            } else if (creates && head.word().equals("INDEX")) {
-                script.note("the index " + Token.quoted(String.valueOf(head.table())) + " was left out: "
-                        + SqlErrors.message(e));
-            } else if ((creates || head.verb().equals("INSERT"))
-                    && SqlLexer.tokens(sql).stream().noneMatch(token -> token.isWord("SELECT"))) {
-                // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.
-                boolean unused = !creates
-                        && SqlErrors.message(e).startsWith("unknown function")
-                        && !storesComputedValues(String.valueOf(head.table()));
-                executeWithStandIns(sql, unused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
-            } else {
-                throw e;
             }
+            workAroundMissingCode(sql, e);
         }
+    }
+
+    /** Leaves an index out, or repeats a statement with stand-ins. Rethrows the failure for all other statements. */
+    private void workAroundMissingCode(String sql, SQLException failure) throws SQLException {
+        SqlHead head = SqlHead.of(sql);
+        String name = String.valueOf(head.table());
+        boolean creates = head.verb().equals("CREATE");
+        boolean isInsert = head.verb().equals("INSERT");
+        if (creates && head.word().equals("INDEX")) {
+            script.note("the index " + Token.quoted(name) + " was left out: " + SqlErrors.message(failure));
+            return;
+        }
+        boolean selects = SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("SELECT"));
+        if (selects || !(creates || isInsert)) {
+            throw failure;
+        }
+        // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.
+        boolean unused =
+                isInsert && SqlErrors.message(failure).startsWith("unknown function") && !storesComputedValues(name);
+        executeWithStandIns(sql, unused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
     }
 
     /** Whether an INSERT into a table may store what a function in the schema returns. A virtual column alone doesn't. */
