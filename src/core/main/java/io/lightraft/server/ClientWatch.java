@@ -43,7 +43,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClientWatch.class);
 
     /** The requests that are being answered. Most end before the first check, so adding one must cost next to nothing. */
-    private final Set<WatchedRequest> answers = ConcurrentHashMap.newKeySet();
+    private final Set<WatchedRequest> watched = ConcurrentHashMap.newKeySet();
 
     private final ScheduledThreadPoolExecutor poller = new ScheduledThreadPoolExecutor(1, task -> {
         Thread thread = new Thread(task, "http-client-watch");
@@ -52,7 +52,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         return thread;
     });
 
-    private final int maxAnswers;
+    private final int maxRequests;
 
     public ClientWatch() {
         this(MAX_REQUESTS);
@@ -61,11 +61,11 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     /**
      * Creates a watch with a custom limit.
      *
-     * @param maxAnswers how many requests may be watched at once
+     * @param maxRequests how many requests may be watched at once
      */
-    public ClientWatch(int maxAnswers) {
+    public ClientWatch(int maxRequests) {
         super(true);
-        this.maxAnswers = maxAnswers;
+        this.maxRequests = maxRequests;
         RepeatedTask.start(poller, this::checkClients, POLL_MILLIS, POLL_MILLIS);
     }
 
@@ -106,11 +106,11 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         return watch(new WatchedRequest(isGone, gone, () -> {}));
     }
 
-    private Runnable watch(WatchedRequest answer) {
-        answers.add(answer);
+    private Runnable watch(WatchedRequest request) {
+        watched.add(request);
         return () -> {
-            answers.remove(answer);
-            answer.end();
+            watched.remove(request);
+            request.end();
         };
     }
 
@@ -121,8 +121,8 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
      * @throws ReplicaException.Busy if too many requests are being answered; nothing was done
      */
     public void checkCapacity() {
-        if (answers.size() >= maxAnswers) {
-            throw new ReplicaException.Busy("busy: this node is already handling " + maxAnswers
+        if (watched.size() >= maxRequests) {
+            throw new ReplicaException.Busy("busy: this node is already handling " + maxRequests
                     + " requests. Nothing was done; retry, or use another node.");
         }
     }
@@ -149,11 +149,11 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     }
 
     private void checkClients() {
-        answers.removeIf(answer -> {
+        watched.removeIf(request -> {
             try {
-                answer.meanwhile.run();
-                if (answer.hasLostClient()) {
-                    answer.gone.run();
+                request.meanwhile.run();
+                if (request.hasLostClient()) {
+                    request.gone.run();
                 }
                 return false;
             } catch (RuntimeException e) {

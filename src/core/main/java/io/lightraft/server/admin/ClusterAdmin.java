@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The administrative operations of a node, with their JSON results. The server offers them below {@code /admin}, the
- * starter as an actuator endpoint. Each of the two takes calls that need the leader there first. Methods block, and
- * fail with a {@link ReplicaException}. Thread-safe.
+ * starter as an actuator endpoint. A method that needs the leader must be called on it; the caller forwards the
+ * request. Methods block, and fail with a {@link ReplicaException}. Thread-safe.
  */
 public final class ClusterAdmin {
 

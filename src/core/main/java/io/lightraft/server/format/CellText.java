@@ -75,15 +75,17 @@ public final class CellText {
         if (size >= PLAIN_REAL_MIN && size < PLAIN_REAL_MAX) {
             return decimal.setScale(Math.max(1, decimal.scale())).toPlainString();
         }
-        String digits = decimal.unscaledValue().abs().toString();
+        return (real < 0 ? "-" : "") + withExponent(decimal.abs());
+    }
+
+    /** Formats a positive number like 1.0e-05: with a fraction, and at least two digits in the exponent. */
+    private static String withExponent(BigDecimal decimal) {
+        String digits = decimal.unscaledValue().toString();
+        String fraction = digits.length() > 1 ? digits.substring(1) : "0";
         int exponent = digits.length() - 1 - decimal.scale();
-        return (real < 0 ? "-" : "")
-                + digits.charAt(0)
-                + "."
-                + (digits.length() > 1 ? digits.substring(1) : "0")
-                + (exponent < 0 ? "e-" : "e+")
-                + (Math.abs(exponent) < 10 ? "0" : "")
-                + Math.abs(exponent);
+        String sign = exponent < 0 ? "-" : "+";
+        String padding = Math.abs(exponent) < 10 ? "0" : "";
+        return digits.charAt(0) + "." + fraction + "e" + sign + padding + Math.abs(exponent);
     }
 
     /** The width of the widest line, in columns of a terminal. */

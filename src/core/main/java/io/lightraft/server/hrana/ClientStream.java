@@ -226,13 +226,14 @@ public final class ClientStream {
      */
     static ParsedStatement single(String sql) {
         List<ParsedStatement> parsed = ParsedStatement.parse(Statement.of(sql));
-        if (parsed.size() != 1) {
+        if (parsed.isEmpty()) {
+            throw new HranaException("the SQL text contains no statement", "SQL_NO_STATEMENT");
+        }
+        if (parsed.size() > 1) {
             throw new HranaException(
-                    parsed.isEmpty()
-                            ? "the SQL text contains no statement"
-                            : "the SQL text contains " + parsed.size()
-                                    + " statements. Send a sequence request, or one statement at a time.",
-                    parsed.isEmpty() ? "SQL_NO_STATEMENT" : "SQL_MANY_STATEMENTS");
+                    "the SQL text contains " + parsed.size()
+                            + " statements. Send a sequence request, or one statement at a time.",
+                    "SQL_MANY_STATEMENTS");
         }
         return parsed.get(0);
     }
