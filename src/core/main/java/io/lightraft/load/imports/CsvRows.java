@@ -203,7 +203,7 @@ final class CsvRows implements RowSource {
         emptyRows.report("a row without any value was skipped. --exact imports such rows.", notes);
         unevenRows.report("the row doesn't have " + required + " fields, and was imported as --ragged allows.", notes);
         repeatedHeaders.report("the header is repeated, and was imported as data.", notes);
-        if (last != null && last != first && !options.exact && mayBeFooter(last)) {
+        if (last != null && last.line != first.line && !options.exact && mayBeFooter(last)) {
             notes.add("line " + last.line + " looks like a row of totals or a footer, and was imported like the others."
                     + " To leave it out, use --skip-last.");
         }

@@ -57,7 +57,7 @@ final class UnevenRow {
         if (footer != null && isLikeData) {
             advice.add(footer);
         }
-        if (row.size() == 1 && row == layout.first()) {
+        if (row.size() == 1 && row.line == layout.first().line) {
             advice.add("If the delimiter is not " + layout.dialect().shownDelimiter() + ", use --delimiter");
         }
         return advice;

@@ -236,6 +236,22 @@ class AmbiguousFilesTests extends ImportTestBase {
     }
 
     @Test
+    void aFirstRowOfOneFieldMayHaveAnotherDelimiter() throws IOException {
+        sql.run("CREATE TABLE t(name TEXT, city TEXT)");
+        String file = "Al~Rome\nBo~Oslo\n";
+        assertThatThrownBy(() -> imported(file, "header=false")).hasMessageContaining("use --delimiter");
+
+        imported(file, "header=false", "delimiter=~");
+
+        assertThat(rows()).isEqualTo("'Al','Rome' / 'Bo','Oslo'");
+    }
+
+    @Test
+    void theOnlyRowIsNoFooter() throws IOException {
+        assertThat(imported("Total,7\n", "header=false").notes()).noneMatch(note -> note.contains("--skip-last"));
+    }
+
+    @Test
     void aHugeFirstRowIsNoHeader() {
         assertRefused("x".repeat(600_000), "--no-header");
     }
