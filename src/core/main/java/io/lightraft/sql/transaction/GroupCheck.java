@@ -129,7 +129,8 @@ final class GroupCheck {
             member.outcome().complete(known);
             return true;
         }
-        if (!(passed.isEmpty() && isLast && transcript.isValidAt(shared, base))) {
+        boolean isAloneAndCurrent = passed.isEmpty() && isLast && transcript.isValidAt(shared, base);
+        if (!isAloneAndCurrent) {
             shared.execute(SAVEPOINT);
             shared.onRowWritten((table, rowid) -> reservations.written(table, rowid, transcript.rowids));
             Conflict conflict = transcript.replay(shared, passed.isEmpty() ? base : -1);

@@ -117,11 +117,14 @@ final class GroupCommit {
     }
 
     private void refused(@Nullable Throwable failure) {
-        List<Member> failed = new ArrayList<>();
+        boolean timedOut = failure instanceof ReplicaException.Busy; // those with time left ask again
+        List<Member> failed;
         synchronized (this) {
             active = false;
-            boolean late = failure instanceof ReplicaException.Busy;
-            waiting.removeIf(member -> (!late || member.deadline.hasPassed()) && failed.add(member));
+            failed = waiting.stream()
+                    .filter(member -> !timedOut || member.deadline.hasPassed())
+                    .toList();
+            failed.forEach(this::withdraw);
         }
         failed.forEach(member -> member.outcome.completeExceptionally(failure));
         requestLock();

@@ -198,8 +198,10 @@ final class RequestRunner {
         }
         boolean isLogged = kept || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
         boolean writes = isControl(text) ? text.control().isBegin() : isLogged;
-        if (live.lock() == null && (writes || live.isParked())) {
-            if (concurrent && !kept && !statements.needsLock && canShare(statement, text, live.transcript())) {
+        boolean needsWriter = live.lock() == null && (writes || live.isParked());
+        if (needsWriter) {
+            boolean mayShare = concurrent && !kept && !statements.needsLock;
+            if (mayShare && canShare(statement, text, live.transcript())) {
                 runWithoutLock(statements, text, deadline);
                 return;
             }
