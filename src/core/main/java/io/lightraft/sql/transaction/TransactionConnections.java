@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactionConnections {
 
     private static final int MIN_IDLE = 4;
-    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** How many connections keep all their statements prepared. This bounds the memory of hundreds of snapshots. */
     private static final int MAX_FULL_CACHES = 40;
