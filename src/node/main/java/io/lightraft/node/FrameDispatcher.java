@@ -9,7 +9,13 @@ import io.lightraft.raft.api.SnapshotMetadata;
  * Passes frames from other nodes to the parts of the replica that handle them, and drops those that must not count. Owned
  * by the raft loop.
  */
-record FrameDispatcher<R>(ReplicaCore<R> core) {
+final class FrameDispatcher<R> {
+
+    private final ReplicaCore<R> core;
+
+    FrameDispatcher(ReplicaCore<R> core) {
+        this.core = core;
+    }
 
     void received(long from, Frame frame) {
         if (core.contacts.isDead(from)) {
@@ -21,30 +27,7 @@ record FrameDispatcher<R>(ReplicaCore<R> core) {
         }
         core.contacts.heard(from, frame);
         if (frame instanceof Frame.Raft carried) {
-            // A stream belongs to the node that opened it, and may only carry that node's messages.
-            boolean genuine =
-                    carried.message().from() == from && carried.message().to() == core.raft.id();
-            if (genuine
-                    && !core.bootstrap.ignores(carried.message())
-                    && !core.blankNodes.ignores(from)
-                    && !core.health.ignores(carried.message())) {
-                if (carried.message() instanceof Message.RequestPreVote request) {
-                    core.failover.otherCampaigns(request);
-                }
-                if (carried.message() instanceof Message.InstallSnapshot install) {
-                    core.healing.arrived(install);
-                    if (core.healing.isOfFollower(install)) {
-                        // A state holds only committed entries. Without a leader, nobody else would tell the core so.
-                        SnapshotMetadata copy = install.snapshot().metadata();
-                        core.raft.step(new Message.Committed(from, core.raft.id(), 0, copy.term(), copy.index()));
-                    } else {
-                        core.arrivals.arrived(install);
-                    }
-                } else if (!core.arrivals.ignores(carried.message())) {
-                    core.raft.step(carried.message());
-                    core.removed.received(from, carried.message());
-                }
-            }
+            received(from, carried.message());
         } else if (frame instanceof Frame.Proposals given) {
             core.proposals.received(from, given);
         } else if (frame instanceof Frame.NotMember refusal) {
@@ -81,6 +64,39 @@ record FrameDispatcher<R>(ReplicaCore<R> core) {
         core.removed.notMember(index);
         if (index > 0) {
             core.bootstrap.refusedBy(peer);
+        }
+    }
+
+    private void received(long from, Message message) {
+        // A stream belongs to the node that opened it, and may only carry that node's messages.
+        boolean genuine = message.from() == from && message.to() == core.raft.id();
+        if (!genuine
+                || core.bootstrap.ignores(message)
+                || core.blankNodes.ignores(from)
+                || core.health.ignores(message)) {
+            return;
+        }
+        if (message instanceof Message.RequestPreVote request) {
+            core.failover.otherCampaigns(request);
+        } else if (message instanceof Message.HeartbeatResponse response) {
+            core.output.heartbeats.received(response);
+        }
+        if (message instanceof Message.InstallSnapshot install) {
+            snapshotArrived(install);
+        } else if (!core.arrivals.ignores(message)) {
+            core.raft.step(message);
+            core.removed.received(from, message);
+        }
+    }
+
+    private void snapshotArrived(Message.InstallSnapshot install) {
+        core.healing.arrived(install);
+        if (core.healing.isOfFollower(install)) {
+            // A state holds only committed entries. Without a leader, nobody else would tell the core so.
+            SnapshotMetadata copy = install.snapshot().metadata();
+            core.raft.step(new Message.Committed(install.from(), core.raft.id(), 0, copy.term(), copy.index()));
+        } else {
+            core.arrivals.arrived(install);
         }
     }
 }
