@@ -85,20 +85,20 @@ final class ClientShell implements ShellHost {
     }
 
     /** Runs text that is complete, such as an argument. */
-    void run(StatementReader reader, String text) throws IOException {
+    void runText(StatementReader reader, String text) throws IOException {
         byte[] bytes = (text + "\n").getBytes(StandardCharsets.UTF_8);
         try {
             reader.take(bytes, bytes.length);
             reader.endComplete();
         } catch (StatementReader.UnusableInputException e) {
-            shell.unreadable(String.valueOf(e.getMessage()), "", 1);
+            reportUnreadable(e);
         }
         shell.runPending();
         shell.lineEnded(false);
     }
 
     /** Runs a script. What has arrived is run and printed before the shell waits for more. */
-    void run(InputStream in) throws IOException {
+    void runScript(InputStream in) throws IOException {
         byte[] bytes = new byte[CHUNK_BYTES];
         try (StatementReader reader = reader(shell)) {
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
@@ -111,17 +111,25 @@ final class ClientShell implements ShellHost {
                     break;
                 }
             }
-            // The last semicolon is optional, except where input that was cut short could change the wrong rows.
-            String verb = SqlHead.of(reader.unfinished()).verb();
-            if (verb.isEmpty() || verb.equals("UPDATE") || verb.equals("DELETE")) {
-                reader.end();
-            } else {
-                reader.endComplete();
-            }
+            endScript(reader);
         } catch (StatementReader.UnusableInputException e) {
-            shell.unreadable(String.valueOf(e.getMessage()), "", 1);
+            reportUnreadable(e);
         }
         shell.runPending();
+    }
+
+    /** The last semicolon is optional, except where input that was cut short could change the wrong rows. */
+    private static void endScript(StatementReader reader) throws IOException {
+        String verb = SqlHead.of(reader.unfinished()).verb();
+        if (verb.isEmpty() || verb.equals("UPDATE") || verb.equals("DELETE")) {
+            reader.end();
+        } else {
+            reader.endComplete();
+        }
+    }
+
+    private void reportUnreadable(StatementReader.UnusableInputException e) throws IOException {
+        shell.unreadable(String.valueOf(e.getMessage()), "", 1);
     }
 
     @Override
@@ -131,7 +139,7 @@ final class ClientShell implements ShellHost {
                 .findFirst()
                 .orElse(command.name());
         try {
-            return run(name, command, printer);
+            return runOwnCommand(name, command, printer);
         } catch (StandardOutput.Failure e) {
             throw e;
         } catch (IOException | InvalidPathException e) {
@@ -148,18 +156,13 @@ final class ClientShell implements ShellHost {
                 + (failure instanceof InvalidPathException ? FileErrors.remedy(command.line()) : "");
     }
 
-    private boolean run(String name, DotCommand command, ResultPrinter printer) throws IOException {
+    /** Returns false to leave the command to the {@link QueryShell}. */
+    private boolean runOwnCommand(String name, DotCommand command, ResultPrinter printer) throws IOException {
         List<String> words = command.words();
         switch (name) {
             case ".backup", ".save" -> files.backup(words);
             case ".dump" -> files.dump(words);
-            case ".import" -> {
-                String refusal = shell.whyNoSeparateWrite();
-                if (refusal != null) {
-                    throw new IOException(refusal);
-                }
-                files.importFile(words);
-            }
+            case ".import" -> importFile(words);
             case DotCommand.LOGIN -> logIn(command);
             case ".once" -> {
                 if (!command.usesFiles()) {
@@ -170,7 +173,9 @@ final class ClientShell implements ShellHost {
             case ".output" -> files.redirect(words, false);
             case ".read" -> read(words);
             case ".exit", ".quit" -> {
-                exitCode = command.argument().matches("\\d{1,3}") ? Integer.parseInt(command.argument()) : exitCode;
+                if (command.argument().matches("\\d{1,3}")) {
+                    exitCode = Integer.parseInt(command.argument());
+                }
                 return false;
             }
             case ".excel" -> printer.error(".excel is not supported. Use .mode excel and .once FILE.csv");
@@ -181,6 +186,14 @@ final class ClientShell implements ShellHost {
             }
         }
         return true;
+    }
+
+    private void importFile(List<String> words) throws IOException {
+        String refusal = shell.whyNoSeparateWrite();
+        if (refusal != null) {
+            throw new IOException(refusal);
+        }
+        files.importFile(words);
     }
 
     private void logIn(DotCommand command) throws IOException {
@@ -206,7 +219,7 @@ final class ClientShell implements ShellHost {
         String outer = out.source(words.get(0));
         depth++;
         try (InputStream in = Files.newInputStream(FileCommands.path(words.get(0)))) {
-            shell.runScript(() -> run(in));
+            shell.runScript(() -> runScript(in));
         } finally {
             depth--;
             out.source(outer);

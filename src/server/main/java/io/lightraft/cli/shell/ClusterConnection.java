@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** The shell's node and login, and the request that Ctrl-C cancels. Only {@link #cancel} is for other threads. */
 final class ClusterConnection {
@@ -53,26 +53,26 @@ final class ClusterConnection {
      * @return whether it did
      */
     boolean logIn(String authorization) throws IOException {
-        if (defaultSettings(node().as(authorization)) == null) {
+        if (defaultSettings(node().as(authorization)).isEmpty()) {
             return false;
         }
         finder.logIn(authorization);
         return true;
     }
 
-    /** Returns the settings that the cluster's sessions begin with, or null if a valid login is missing. */
-    @Nullable
-    Settings defaultSettings() throws IOException {
+    /** Returns the settings that the cluster's sessions begin with, or empty if a valid login is missing. */
+    Optional<Settings> defaultSettings() throws IOException {
         return defaultSettings(node());
     }
 
-    private @Nullable Settings defaultSettings(NodeClient node) throws IOException {
+    private Optional<Settings> defaultSettings(NodeClient node) throws IOException {
         try {
             List<?> rows = queryLocally(node, "PRAGMA foreign_keys", newCall());
-            return Settings.NONE.with(Setting.FOREIGN_KEYS, rows.equals(List.of(List.of(1L))));
+            boolean checksForeignKeys = rows.equals(List.of(List.of(1L)));
+            return Optional.of(Settings.NONE.with(Setting.FOREIGN_KEYS, checksForeignKeys));
         } catch (NodeClient.ErrorResponse e) {
             if (e.status() == UNAUTHORIZED) {
-                return null;
+                return Optional.empty();
             }
             throw e;
         }
@@ -82,15 +82,19 @@ final class ClusterConnection {
     static List<?> queryLocally(NodeClient node, String sql, Call call) throws IOException {
         Map<?, ?> reply =
                 node.getJson("/db/query?level=none&q=" + URLEncoder.encode(sql, StandardCharsets.UTF_8), call);
-        if (!(reply.get("results") instanceof List<?> results
-                && !results.isEmpty()
-                && results.get(0) instanceof Map<?, ?> result)) {
-            throw new IOException("the node can't answer queries yet");
-        }
+        Map<?, ?> result = firstResult(reply);
         if (result.get("error") instanceof String message) {
             throw new IOException(message);
         }
         return result.get("values") instanceof List<?> rows ? rows : List.of();
+    }
+
+    private static Map<?, ?> firstResult(Map<?, ?> reply) throws IOException {
+        List<?> results = reply.get("results") instanceof List<?> list ? list : List.of();
+        if (!results.isEmpty() && results.get(0) instanceof Map<?, ?> result) {
+            return result;
+        }
+        throw new IOException("the node can't answer queries yet");
     }
 
     void learnMembers() {

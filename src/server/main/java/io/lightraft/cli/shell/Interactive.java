@@ -98,7 +98,7 @@ final class Interactive {
             while (!shell.isOver()) {
                 out.flush();
                 try {
-                    client.run(statements, editor.readLine(client.prompt()));
+                    client.runText(statements, editor.readLine(client.prompt()));
                 } catch (UserInterruptException e) {
                     // Ctrl-C at the prompt discards what was typed.
                 } catch (EndOfFileException e) {

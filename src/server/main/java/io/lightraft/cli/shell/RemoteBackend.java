@@ -23,6 +23,7 @@ import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,13 @@ final class RemoteBackend implements ShellBackend {
     private static final int MAX_ATTEMPTS = 3;
 
     private record Step(Statement statement, ParsedStatement parsed, ResultSink sink) {}
+
+    /** What follows an attempt to send a batch. */
+    private enum Next {
+        /** Send the rest of the batch again. */
+        RESEND,
+        STOP
+    }
 
     private final ClusterConnection connection;
     private final RemoteSession session;
@@ -135,56 +143,63 @@ final class RemoteBackend implements ShellBackend {
             failInTransaction(batch, "not run.");
             return;
         }
-        boolean again = true;
-        for (int attempt = 1; again; attempt++) {
-            printing = false;
-            try {
-                session.open();
-                ServerError error = batch.element().parsed.control().isNone() ? send(batch, key) : sendControl(batch);
-                again = error != null && handle(error, batch, attempt);
-            } catch (RequestFailure e) {
-                again = handle(e, batch, attempt);
-            }
+        int attempt = 1;
+        while (attempt(batch, key, attempt) == Next.RESEND) {
+            attempt++;
         }
     }
 
-    /** Returns the error of the first step that is left, or null if all have succeeded. */
-    private @Nullable ServerError send(Queue<Step> batch, @Nullable String key) throws IOException, RequestFailure {
+    private Next attempt(Queue<Step> batch, @Nullable String key, int attempt) throws IOException {
+        printing = false;
+        try {
+            session.open();
+            boolean isControl = !batch.element().parsed.control().isNone();
+            Optional<ServerError> error = isControl ? sendControl(batch) : send(batch, key);
+            return error.isPresent() ? handleError(error.get(), batch, attempt) : Next.STOP;
+        } catch (RequestFailure e) {
+            return handleMissingAnswer(e, batch, attempt);
+        }
+    }
+
+    /** Removes the steps that succeed. If one fails, it is left at the head, and its error is returned. */
+    private Optional<ServerError> send(Queue<Step> batch, @Nullable String key) throws IOException, RequestFailure {
         ReplyReader reply = session.run(batch.stream().map(Step::statement).toList(), key);
-        ServerError error = null;
+        Optional<ServerError> error = Optional.empty();
         try {
             while (session.nextStep(reply)) {
-                if (error == null && !batch.isEmpty()) {
+                if (error.isEmpty() && !batch.isEmpty()) {
                     error = print(batch, reply);
                 }
             }
         } finally {
             reply.abandon();
         }
-        if (error == null && !batch.isEmpty()) {
+        if (error.isEmpty() && !batch.isEmpty()) {
             throw session.lost();
         }
         return error;
     }
 
     /** Prints the answer to the batch's first step and removes the step, or else returns its error. */
-    private @Nullable ServerError print(Queue<Step> batch, ReplyReader reply) throws IOException, RequestFailure {
+    private Optional<ServerError> print(Queue<Step> batch, ReplyReader reply) throws IOException, RequestFailure {
         Step step = batch.element();
         for (var row = session.nextRow(reply); row != null; row = session.nextRow(reply)) {
             begin(step, reply).row(row);
         }
-        if (reply.error() != null) {
-            return reply.error();
+        ServerError error = reply.error();
+        if (error != null) {
+            return Optional.of(error);
         }
         batch.remove();
         session.succeeded(step.parsed.text(), reply, inTransaction);
-        if (reply.columns().isEmpty() && !step.parsed.onlyReads() && step.parsed.kind() != SqlText.Kind.SETTING) {
+        boolean mayChangeRows = !step.parsed.onlyReads() && step.parsed.kind() != SqlText.Kind.SETTING;
+        if (mayChangeRows && reply.columns().isEmpty()) {
             step.sink.changed(reply.changedRows(), 0);
         } else {
             begin(step, reply).endOfRows();
         }
         printing = false;
-        return null;
+        return Optional.empty();
     }
 
     private ResultSink begin(Step step, ReplyReader reply) throws IOException {
@@ -197,34 +212,35 @@ final class RemoteBackend implements ShellBackend {
         return step.sink;
     }
 
-    private @Nullable ServerError sendControl(Queue<Step> batch) throws IOException, RequestFailure {
+    private Optional<ServerError> sendControl(Queue<Step> batch) throws IOException, RequestFailure {
         RemoteSession.Outcome outcome = session.execute(List.of(batch.element().statement));
         if (outcome.error() == null) {
             inTransaction = outcome.inTransaction();
             batch.remove().sink.nothing();
         }
-        return outcome.error();
+        return Optional.ofNullable(outcome.error());
     }
 
-    /** Handles an error that the node has reported, and says whether to send the rest of the batch again. */
-    private boolean handle(ServerError error, Queue<Step> batch, int attempt) throws IOException {
+    /** Handles the error that the node has reported for the batch's first step. */
+    private Next handleError(ServerError error, Queue<Step> batch, int attempt) throws IOException {
         if (error.is(ServerError.STREAM_EXPIRED)) {
             session.end();
             if (inTransaction) {
                 failInTransaction(batch, "the session on " + connection.address() + " has expired.");
-                return false;
+                return Next.STOP;
             } else if (attempt < MAX_ATTEMPTS) {
-                return true;
+                return Next.RESEND;
             }
         }
         int code = ErrorCode.parse(error.code(), error.specificCode());
+        boolean mayTryElsewhere = ErrorCode.general(code) == SqlErrors.NOT_DONE && attempt == 1 && !printing;
         if (inTransaction) {
             inTransaction = isStillInTransaction();
-        } else if (ErrorCode.general(code) == SqlErrors.NOT_DONE && attempt == 1 && !printing && leaveUnreadyNode()) {
-            return true;
+        } else if (mayTryElsewhere && leaveUnreadyNode()) {
+            return Next.RESEND;
         }
         batch.remove().sink.failed(code, error.message());
-        return false;
+        return Next.STOP;
     }
 
     private boolean isStillInTransaction() {
@@ -236,32 +252,33 @@ final class RemoteBackend implements ShellBackend {
         }
     }
 
-    /** Handles a request without a complete answer, and says whether to send the rest of the batch again. */
-    private boolean handle(RequestFailure failure, Queue<Step> batch, int attempt) throws IOException {
+    /** Handles a request without a complete answer. */
+    private Next handleMissingAnswer(RequestFailure failure, Queue<Step> batch, int attempt) throws IOException {
         boolean cancelled = connection.isCancelled();
         String what = cancelled ? "cancelled." : String.valueOf(failure.getMessage());
         if (failure.kind() == RequestFailure.Kind.REFUSED) {
             batch.remove().sink.failed(SqlErrors.REFUSED, what);
-            return false;
+            return Next.STOP;
         }
         session.end();
-        Step step = batch.peek();
-        if (step == null) { // only the end of the response is missing
-            return false;
+        if (batch.isEmpty()) { // only the end of the response is missing
+            return Next.STOP;
         }
-        Risk risk = risk(step.parsed);
+        Risk risk = risk(batch.element().parsed);
         boolean sent = failure.kind() == RequestFailure.Kind.LOST;
         boolean moved = !cancelled && move();
-        boolean mayResend = !cancelled && !printing && !inTransaction && (sent || moved);
-        switch (ResendPolicy.decide(risk, sent ? Result.BROKEN : Result.NOT_SENT, attempt, false, mayResend)
-                .action()) {
+        boolean mayReachNode = sent || moved;
+        boolean mayResend = mayReachNode && !cancelled && !printing && !inTransaction;
+        Result result = sent ? Result.BROKEN : Result.NOT_SENT;
+        ResendPolicy.Decision decision = ResendPolicy.decide(risk, result, attempt, /* inDoubt= */ false, mayResend);
+        switch (decision.action()) {
             case RESEND, FAIL_OVER -> {
-                return true;
+                return Next.RESEND;
             }
             case UNKNOWN -> failWithUnknownOutcome(batch, what);
             case LOST, NOT_DONE, DELIVER -> failWithoutEffect(batch, what, cancelled && risk == Risk.NONE);
         }
-        return false;
+        return Next.STOP;
     }
 
     /** A write counts as one without a key even after {@code .once KEY}: whether to repeat it is the user's choice. */

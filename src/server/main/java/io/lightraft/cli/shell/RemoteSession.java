@@ -38,12 +38,17 @@ final class RemoteSession {
      */
     record Outcome(@Nullable ServerError error, boolean inTransaction) {}
 
+    /** The error code of a node that can't check a login yet. */
+    private static final String NO_DATA = "NO_DATA";
+
     private final ClusterConnection connection;
     private final Supplier<ReadOptions> options;
     private Settings settings;
     private long lastInsertRowid;
     private long changes;
+    /** The client that opened {@link #stream}. Another node or login means another client. */
     private @Nullable NodeClient node;
+
     private @Nullable SingleNodeStream stream;
 
     /** Null until the session is opened. Volatile because a shutdown hook ends the session. */
@@ -68,14 +73,14 @@ final class RemoteSession {
         }
         ReadOptions reading = options.get();
         Call call = connection.newCall();
-        SingleNodeStream now = connect(call);
-        now.continueWith(baton);
-        now.readAt(reading.level().name().toLowerCase(Locale.ROOT), reading.freshness());
+        SingleNodeStream connected = connect(call);
+        connected.continueWith(baton);
+        connected.readAt(reading.level().name().toLowerCase(Locale.ROOT), reading.freshness());
         // A header's characters are bytes.
         String header = key == null ? null : new String(key.getBytes(UTF_8), ISO_8859_1);
         try {
-            ReplyReader reply = now.run(steps, false, header, call);
-            baton = now.baton();
+            ReplyReader reply = connected.run(steps, false, header, call);
+            baton = connected.baton();
             return reply;
         } catch (IOException e) {
             throw failure(e);
@@ -123,7 +128,9 @@ final class RemoteSession {
             while (nextRow(reply) != null) {
                 // An error may follow the rows.
             }
-            error = error == null ? reply.error() : error;
+            if (error == null) {
+                error = reply.error();
+            }
         }
         return new Outcome(error, reply.isInTransaction());
     }
@@ -163,7 +170,8 @@ final class RemoteSession {
     void succeeded(SqlText text, ReplyReader reply, boolean inTransaction) {
         Setting setting = text.kind() == SqlText.Kind.SETTING ? text.setting() : null;
         boolean ignoredBySqlite = setting == Setting.FOREIGN_KEYS && inTransaction;
-        if (setting != null && setting != Setting.DEFER_FOREIGN_KEYS && !ignoredBySqlite) {
+        boolean endsWithTransaction = setting == Setting.DEFER_FOREIGN_KEYS;
+        if (setting != null && !endsWithTransaction && !ignoredBySqlite) {
             settings = settings.with(setting, text.on());
         }
         Long rowid = reply.insertedRowid();
@@ -176,8 +184,8 @@ final class RemoteSession {
     }
 
     /**
-     * Ends the session, which rolls back its transaction. If the node doesn't hear of it, a timeout does that. It uses a
-     * connection of its own, so any thread may call it, also after Ctrl-C.
+     * Ends the session, which rolls back its transaction. It uses a connection of its own, so any thread may call it,
+     * also after Ctrl-C.
      */
     synchronized void end() {
         String last = baton;
@@ -187,7 +195,7 @@ final class RemoteSession {
                 other.continueWith(last);
                 other.end(NodeClient.brief());
             } catch (IOException e) {
-                // See above.
+                // The node's timeout ends the session.
             }
         }
     }
@@ -209,7 +217,7 @@ final class RemoteSession {
         }
         if (e instanceof RefusedException refused && !refused.error().is(ServerError.UNKNOWN)) {
             ServerError error = refused.error();
-            boolean unavailable = error.isNodeUnavailable() || error.is(ServerError.BUSY) || error.is("NO_DATA");
+            boolean unavailable = error.isNodeUnavailable() || error.is(ServerError.BUSY) || error.is(NO_DATA);
             return new RequestFailure(
                     unavailable ? RequestFailure.Kind.UNREACHABLE : RequestFailure.Kind.REFUSED, error.message());
         }

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,8 @@ public final class SqlCommand extends RemoteCommand {
     private static final int CLOSED_PIPE = 141;
 
     private static final int MAX_PASSWORD_PROMPTS = 3;
+    private static final String WRONG_LOGIN = "wrong name or password";
+    /** Tells a URL from SQL: it has a scheme, or is localhost, an IP address, or a host with a port. */
     private static final Pattern URL = Pattern.compile(
             "(?is)[a-z]+://.*|(\\S*@)?(localhost|\\d+(\\.\\d+){3}|\\w[\\w.-]*:\\d+|\\[[\\p{XDigit}:.]+](:\\d+)?)/?");
 
@@ -144,11 +147,11 @@ public final class SqlCommand extends RemoteCommand {
         QueryShell shell = client.shell();
         shell.stopAtFirstError();
         if (texts.isEmpty()) {
-            client.run(StandardStreams.input());
+            client.runScript(StandardStreams.input());
         }
         try (StatementReader reader = ClientShell.reader(shell)) {
             for (String text : texts) {
-                client.run(reader, text);
+                client.runText(reader, text);
             }
         }
         shell.end();
@@ -161,25 +164,38 @@ public final class SqlCommand extends RemoteCommand {
     /** Logs in if the cluster has users, and returns the settings that its sessions begin with. */
     private Settings logIn(ClusterConnection connection) throws IOException {
         String user = userWithoutPassword();
-        boolean given = connection.node().authorization() != null && user == null;
-        // An empty password would count as a wrong guess.
-        Settings settings = user != null && Terminals.isInput() ? null : connection.defaultSettings();
-        for (int i = 0; settings == null && !given && Terminals.isInput() && i < MAX_PASSWORD_PROMPTS; i++) {
-            if (i > 0) {
+        boolean hasPassword = connection.node().authorization() != null && user == null;
+        if (hasPassword) {
+            return connection.defaultSettings().orElseThrow(() -> new IOException(WRONG_LOGIN));
+        }
+        if (!Terminals.isInput()) {
+            return connection.defaultSettings().orElseThrow(() -> loginNeeded(connection));
+        }
+        if (user != null) {
+            return askForLogin(connection, user); // at once: an empty password would count as a wrong guess
+        }
+        Optional<Settings> withoutLogin = connection.defaultSettings();
+        return withoutLogin.isPresent() ? withoutLogin.get() : askForLogin(connection, null);
+    }
+
+    /** @param user null to ask for the name too */
+    private Settings askForLogin(ClusterConnection connection, @Nullable String user) throws IOException {
+        for (int prompts = 0; prompts < MAX_PASSWORD_PROMPTS; prompts++) {
+            if (prompts > 0) {
                 errors.println("Wrong name or password.");
             }
-            if (connection.logIn(Interactive.askLogin(user))) {
-                settings = connection.defaultSettings();
+            boolean accepted = connection.logIn(Interactive.askLogin(user));
+            Optional<Settings> settings = accepted ? connection.defaultSettings() : Optional.empty();
+            if (settings.isPresent()) {
+                return settings.get();
             }
         }
-        if (settings == null) {
-            throw new IOException(
-                    given || Terminals.isInput()
-                            ? "wrong name or password"
-                            : "the cluster needs a login. Put the user in the URL, as in http://ann@"
-                                    + connection.address() + ", and pass --password-file FILE");
-        }
-        return settings;
+        throw new IOException(WRONG_LOGIN);
+    }
+
+    private static IOException loginNeeded(ClusterConnection connection) {
+        return new IOException("the cluster needs a login. Put the user in the URL, as in http://ann@"
+                + connection.address() + ", and pass --password-file FILE");
     }
 
     private static Writer writer(OutputStream stream) {

@@ -10,6 +10,8 @@ import java.io.PrintStream;
 /** The shell's standard output. It reports failures, which a PrintStream hides, in a way that no other failure has. */
 final class StandardOutput extends OutputStream {
 
+    private static final int DESCRIPTOR = 1;
+
     /** Nothing more can be printed, so the shell has to end. */
     static final class Failure extends IOException {
 
@@ -17,9 +19,12 @@ final class StandardOutput extends OutputStream {
             super("cannot write to standard output: " + cause.getMessage(), cause);
         }
 
-        /** Whether the reader has gone, as {@code head} does. The system's message may be translated. */
+        /**
+         * Whether the reader has gone, as {@code head} does. Java gives no error number, and the system's message may
+         * be translated, so the message is only a fallback for where the descriptor is unknown.
+         */
         boolean isClosedPipe() {
-            return StandardStreams.descriptor(1).startsWith("pipe:")
+            return StandardStreams.descriptor(DESCRIPTOR).startsWith("pipe:")
                     || String.valueOf(getMessage()).contains("pipe");
         }
     }

@@ -5,10 +5,12 @@ import io.lightraft.cli.command.StandardStreams;
 /** What the shell needs to know about its terminal before it loads JLine, which scripts do without. */
 final class Terminals {
 
+    private static final int INPUT_DESCRIPTOR = 0;
+
     private Terminals() {}
 
     static boolean isInput() {
-        return StandardStreams.isTerminal(0);
+        return StandardStreams.isTerminal(INPUT_DESCRIPTOR);
     }
 
     static boolean hasColours() {
