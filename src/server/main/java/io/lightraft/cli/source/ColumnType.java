@@ -1,17 +1,24 @@
 package io.lightraft.cli.source;
 
+import java.util.Optional;
+import java.util.OptionalInt;
+
 /**
  * What a type of the source becomes.
  *
- * @param declared the type in SQLite. Hibernate's validation and the driver's {@code getObject} go by it
  * @param storage whether the values are stored as what they are
- * @param collation the collation in SQLite, or "" for the default
- * @param scale the digits after a decimal's point, or {@link #ANY_SCALE}
  * @param template the SQL that reads a value in the source, with {@code %s} for the value
- * @param remark how the column differs from the source's, for the report; or ""
+ * @param remark how the column differs from the source's, for the report
  */
-record ColumnType(
-        ValueKind kind, String declared, Storage storage, String collation, int scale, String template, String remark) {
+record ColumnType(ValueKind kind, Declaration declaration, Storage storage, String template, Optional<String> remark) {
+
+    /**
+     * The type in SQLite.
+     *
+     * @param name Hibernate's validation and the driver's {@code getObject} go by it
+     * @param scale the digits after a decimal's point, if their number is fixed
+     */
+    record Declaration(String name, Optional<String> collation, OptionalInt scale) {}
 
     enum Storage {
         NATIVE,
@@ -21,12 +28,16 @@ record ColumnType(
         LARGE_OBJECT
     }
 
-    static final int ANY_SCALE = -1;
+    /** The length or precision of a type that the source doesn't limit. */
+    static final int NO_LIMIT = 0;
+
+    private static final String VALUE = "%s";
 
     static final ColumnType BOOLEAN = of(ValueKind.BOOLEAN, "BOOLEAN");
     static final ColumnType SMALLINT = of(ValueKind.INTEGER, "SMALLINT");
     static final ColumnType INTEGER = of(ValueKind.INTEGER, "INTEGER");
     static final ColumnType BIGINT = of(ValueKind.INTEGER, "BIGINT");
+    static final ColumnType NUMERIC = of(ValueKind.DECIMAL, "NUMERIC");
     static final ColumnType FLOAT = of(ValueKind.FLOAT, "FLOAT");
     static final ColumnType DOUBLE = of(ValueKind.DOUBLE, "DOUBLE");
     static final ColumnType TEXT = of(ValueKind.TEXT, "TEXT");
@@ -38,64 +49,77 @@ record ColumnType(
     static final ColumnType INSTANT = of(ValueKind.INSTANT, "TIMESTAMP");
     static final ColumnType DATE_TIME = of(ValueKind.DATE_TIME, "TIMESTAMP");
     static final ColumnType INTERVAL =
-            textFor(ValueKind.TEXT, "TEXT").remark("intervals are text in ISO 8601, such as P1DT2H");
-    static final ColumnType ENUM = TEXT.remark("enums are text, which sorts alphabetically and accepts any value");
+            textFor(ValueKind.TEXT, "TEXT").withRemark("intervals are text in ISO 8601, such as P1DT2H");
+    static final ColumnType ENUM = TEXT.withRemark("enums are text, which sorts alphabetically and accepts any value");
 
     /** The dialect for Hibernate knows arrays by this name. */
-    static final ColumnType ARRAY = textFor(ValueKind.TEXT, "JSON ARRAY TEXT").remark("arrays are JSON text");
+    static final ColumnType ARRAY = textFor(ValueKind.TEXT, "JSON ARRAY TEXT").withRemark("arrays are JSON text");
 
     static ColumnType of(ValueKind kind, String declared) {
-        return new ColumnType(kind, declared, Storage.NATIVE, "", ANY_SCALE, "%s", "");
+        return of(kind, declared, Storage.NATIVE);
     }
 
     private static ColumnType textFor(ValueKind kind, String declared) {
-        return new ColumnType(kind, declared, Storage.AS_TEXT, "", ANY_SCALE, "%s", "");
+        return of(kind, declared, Storage.AS_TEXT);
     }
 
-    /** Returns a decimal type. The precision is 0 if the source has no limit. */
+    private static ColumnType of(ValueKind kind, String declared, Storage storage) {
+        Declaration declaration = new Declaration(declared, Optional.empty(), OptionalInt.empty());
+        return new ColumnType(kind, declaration, storage, VALUE, Optional.empty());
+    }
+
+    /** Returns a decimal type. One with a negative scale is declared without limits. */
     static ColumnType decimal(int precision, int scale) {
-        if (precision <= 0 || scale < 0) {
-            return of(ValueKind.DECIMAL, "NUMERIC");
+        if (precision <= NO_LIMIT || scale < 0) {
+            return NUMERIC;
         }
-        String declared = "NUMERIC(" + precision + ", " + scale + ")";
-        return new ColumnType(ValueKind.DECIMAL, declared, Storage.NATIVE, "", scale, "%s", "");
+        String name = "NUMERIC(" + precision + ", " + scale + ")";
+        return NUMERIC.declaredAs(new Declaration(name, Optional.empty(), OptionalInt.of(scale)));
     }
 
-    /** Returns a text type. The length is 0 if the source has no limit. */
     static ColumnType varchar(long length) {
-        return of(ValueKind.TEXT, length > 0 ? "VARCHAR(" + length + ")" : "VARCHAR");
+        return of(ValueKind.TEXT, withLength("VARCHAR", length));
     }
 
     /** Returns the type for CHAR, whose values are padded with spaces that comparisons ignore. */
     static ColumnType padded(long length) {
-        return of(ValueKind.TEXT, length > 0 ? "CHAR(" + length + ")" : "CHAR").collate("RTRIM");
+        return of(ValueKind.TEXT, withLength("CHAR", length)).collate("RTRIM");
+    }
+
+    private static String withLength(String name, long length) {
+        return length > NO_LIMIT ? name + "(" + length + ")" : name;
     }
 
     static ColumnType largeObjectText(String template) {
-        String remark = "the ids of large objects are replaced by their text";
-        return new ColumnType(ValueKind.TEXT, "TEXT", Storage.LARGE_OBJECT, "", ANY_SCALE, template, remark);
+        return of(ValueKind.TEXT, "TEXT", Storage.LARGE_OBJECT)
+                .readAs(template)
+                .withRemark("the ids of large objects are replaced by their text");
     }
 
     /** Returns the type for values that have no form in the driver. */
     static ColumnType unknown(String sourceType) {
         return textFor(ValueKind.TEXT, "TEXT")
-                .remark("values of the type " + sourceType + " are text, as the source prints them");
+                .withRemark("values of the type " + sourceType + " are text, as the source prints them");
     }
 
     ColumnType ignoringCase() {
         return collate("UNICODE_NOCASE");
     }
 
-    private ColumnType collate(String name) {
-        return new ColumnType(kind, declared, storage, name, scale, template, remark);
+    private ColumnType collate(String collation) {
+        return declaredAs(new Declaration(declaration.name, Optional.of(collation), declaration.scale));
+    }
+
+    private ColumnType declaredAs(Declaration other) {
+        return new ColumnType(kind, other, storage, template, remark);
     }
 
     ColumnType readAs(String sql) {
-        return new ColumnType(kind, declared, storage, collation, scale, sql, remark);
+        return new ColumnType(kind, declaration, storage, sql, remark);
     }
 
-    ColumnType remark(String text) {
-        return new ColumnType(kind, declared, storage, collation, scale, template, text);
+    ColumnType withRemark(String text) {
+        return new ColumnType(kind, declaration, storage, template, Optional.of(text));
     }
 
     /** Returns the type that {@code --text} gives the column. */
@@ -107,7 +131,7 @@ record ColumnType(
         ValueKind textKind = kind.isTemporal() ? kind : ValueKind.TEXT;
         return textFor(textKind, "TEXT")
                 .readAs(template)
-                .remark("stored as text (--text), which is also sorted as text");
+                .withRemark("stored as text (--text), which is also sorted as text");
     }
 
     boolean isText() {
@@ -116,14 +140,15 @@ record ColumnType(
 
     /** Whether comparisons and functions see the same values as in the source. */
     boolean isPlain() {
-        return collation.isEmpty() && storage == Storage.NATIVE;
+        return declaration.collation.isEmpty() && storage == Storage.NATIVE;
     }
 
     String select(String value) {
-        return template.replace("%s", value);
+        return template.replace(VALUE, value);
     }
 
     String definition() {
-        return collation.isEmpty() ? declared : declared + " COLLATE " + collation;
+        return declaration.name
+                + declaration.collation.map(name -> " COLLATE " + name).orElse("");
     }
 }

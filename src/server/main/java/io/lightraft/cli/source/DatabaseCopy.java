@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
@@ -53,10 +54,13 @@ public final class DatabaseCopy {
             to.commit();
             return report;
         } catch (SQLException e) {
-            String message = String.valueOf(e.getMessage());
-            String sentence = message.endsWith("\n") ? message : message.replaceFirst("\\.?$", ". ");
-            throw new IOException(sentence + "Nothing was imported.", e);
+            throw new IOException(withEnding(String.valueOf(e.getMessage())) + "Nothing was imported.", e);
         }
+    }
+
+    /** Ends a message so that another sentence can follow: with a period and a space, unless it ends with its line. */
+    private static String withEnding(String message) {
+        return message.endsWith("\n") ? message : message.replaceFirst("\\.?$", ". ");
     }
 
     /** After a failure the file is useless, so it needs neither a journal nor fsync. */
@@ -90,8 +94,9 @@ public final class DatabaseCopy {
     private void remarkOnTypes(SourceTable table) {
         boolean isUtc = options.zone().normalized().equals(ZoneOffset.UTC);
         for (Column column : table.columns()) {
-            if (!column.type().remark().isEmpty()) {
-                report.remark(table.nameOf(column), column.type().remark());
+            Optional<String> remark = column.type().remark();
+            if (remark.isPresent()) {
+                report.remark(table.nameOf(column), remark.get());
             } else if (column.type().kind() == ValueKind.DATE_TIME && isUtc) {
                 report.remark(
                         table.nameOf(column),

@@ -16,21 +16,27 @@ import org.jspecify.annotations.Nullable;
 /** Translates a column's default: a constant, the current time, or a random UUID. */
 final class DefaultTranslator {
 
+    /** What may follow a value: closing parentheses, and PostgreSQL's casts, such as {@code ::numeric(5,2)}. */
     private static final String CASTS = "(?:\\)|::[\\w .\"\\[\\]]+(?:\\([\\d,]+\\))?)*+";
 
     /** A string may have a prefix, such as DATE or X. */
     private static final String LITERAL =
             "(?:-?[\\d.]+(?:e[-+]?\\d+)?|0x\\w+|true|false|null|(?!'now')[\\w &]*'(?:[^']++|'')*+'|ARRAY ?\\[])";
 
+    /** For example {@code ('a'::text)}, or {@code CAST(1 AS NUMERIC(5, 2))}. */
     private static final Pattern CONSTANT =
             Pattern.compile("(?i)\\(*" + LITERAL + CASTS + "|CAST\\(" + LITERAL + " AS [\\w ]+(?:\\([\\d, ]+\\))?\\)");
 
+    /** For example {@code CURRENT_TIMESTAMP(3)}, or {@code timezone('utc'::text, now())}. */
     private static final Pattern NOW = Pattern.compile("(?i)\\(*(?:timezone\\('utc'::text, )?"
             + "(?:current_(?:timestamp|date|time)|local(?:timestamp|time)|now|curdate|curtime|utc_timestamp"
             + "|(?:transaction|statement|clock)_timestamp)(?:\\(\\d?\\))?(?: AT TIME ZONE 'utc'::text)?" + CASTS);
 
     private static final Pattern RANDOM_UUID =
             Pattern.compile("(?i)\\(*(?:\\w+\\.)?(?:gen_random_uuid|uuid_generate_v4|random_uuid|uuid)\\(\\)" + CASTS);
+
+    /** SQLite has no literal for infinity, but reads a number this large as it. */
+    private static final String INFINITY = "9e999";
 
     private final Connection source;
     private final ValueReader values;
@@ -75,6 +81,6 @@ final class DefaultTranslator {
         } else if (value instanceof byte[] bytes) {
             return "X'" + HexFormat.of().formatHex(bytes) + "'";
         }
-        return value == null ? "NULL" : value.toString().replace("Infinity", "9e999");
+        return value == null ? "NULL" : value.toString().replace("Infinity", INFINITY);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -18,8 +19,10 @@ import java.util.regex.Pattern;
  */
 final class ExpressionTranslator {
 
+    /** A string, a quoted name, a type of two words, a number, a word, an operator, or any other character. */
     private static final Pattern TOKEN = Pattern.compile("'(?:[^']++|'')*+'|\"(?:[^\"]++|\"\")*+\"|`(?:[^`]++|``)*+`"
             + "|(?i:character varying|double precision)|\\d+(?:\\.\\d+)?(?!\\w)|[\\w$]+|::|\\[]|[<>=!~|]+|\\S");
+
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
     private static final Set<String> COMPARISONS = Set.of("=", "<>", "!=", "<", "<=", ">", ">=");
 
@@ -61,15 +64,20 @@ final class ExpressionTranslator {
 
     /** Translates the value of a generated column. */
     static Optional<String> translateValue(SourceTable table, String expression, ColumnType column) {
-        return parse(table, expression).flatMap(term -> switch (column.kind()) {
-            case DECIMAL ->
-                Optional.of("round(" + term.sql + ", " + column.scale() + ")")
-                        .filter(sql -> column.scale() != ColumnType.ANY_SCALE);
-            case INTEGER, BOOLEAN ->
-                Optional.of(term.sql).filter(sql -> term.type == Type.INTEGER || term.type == Type.BOOLEAN);
-            case TEXT -> Optional.of(term.sql).filter(sql -> term.type == Type.TEXT);
-            default -> Optional.empty();
-        });
+        return parse(table, expression).flatMap(term -> storedAs(term, column));
+    }
+
+    private static Optional<String> storedAs(Term term, ColumnType column) {
+        OptionalInt scale = column.declaration().scale();
+        if (column.kind() == ValueKind.DECIMAL && scale.isPresent()) {
+            return Optional.of("round(" + term.sql + ", " + scale.getAsInt() + ")");
+        }
+        boolean needsNoConversion = switch (column.kind()) {
+            case INTEGER, BOOLEAN -> term.type == Type.INTEGER || term.type == Type.BOOLEAN;
+            case TEXT -> term.type == Type.TEXT;
+            default -> false;
+        };
+        return needsNoConversion ? Optional.of(term.sql) : Optional.empty();
     }
 
     private static Optional<Term> parse(SourceTable table, String expression) {

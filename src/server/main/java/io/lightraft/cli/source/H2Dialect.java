@@ -66,7 +66,7 @@ final class H2Dialect implements Dialect {
             case "BIGINT" -> ColumnType.BIGINT;
             case "NUMERIC" ->
                 ColumnType.decimal((int) limit(column.getInt("numeric_precision")), column.getInt("numeric_scale"));
-            case "DECFLOAT" -> ColumnType.decimal(0, 0);
+            case "DECFLOAT" -> ColumnType.NUMERIC;
             case "REAL" -> ColumnType.FLOAT;
             case "DOUBLE PRECISION" -> ColumnType.DOUBLE;
             case "CHARACTER VARYING" -> ColumnType.varchar(length);
@@ -82,13 +82,13 @@ final class H2Dialect implements Dialect {
             case "TIME WITH TIME ZONE" -> ColumnType.OFFSET_TIME;
             case "TIMESTAMP" -> ColumnType.DATE_TIME;
             case "TIMESTAMP WITH TIME ZONE" ->
-                ColumnType.INSTANT.remark("timestamps keep their instant, not their offset");
+                ColumnType.INSTANT.withRemark("timestamps keep their instant, not their offset");
             default -> ColumnType.unknown(name);
         };
     }
 
     private static long limit(long reported) {
-        return reported < UNLIMITED ? reported : 0;
+        return reported < UNLIMITED ? reported : ColumnType.NO_LIMIT;
     }
 
     /** H2 invents a name for the index of a constraint. The user's name for it is the constraint's. */

@@ -21,10 +21,18 @@ import java.util.regex.Pattern;
  */
 final class IdGenerators {
 
+    /** A default such as {@code nextval('s'::regclass)} or {@code NEXT VALUE FOR s}. Captures the sequence's name. */
     private static final Pattern NEXT_VALUE = Pattern.compile(
             "(?i)\\(?(?:nextval\\('?|NEXT VALUE FOR )(?:[^()]*\\.)?[\"`]?([^\"`'.()]+)[\"`]?(?:'::regclass)?\\)*");
 
     private record Position(long next, long increment) {}
+
+    /**
+     * A column whose ids come from a sequence.
+     *
+     * @param byDefault whether its default says so. Otherwise only the sequence's name does
+     */
+    private record Use(SourceTable table, Column column, boolean byDefault) {}
 
     private final Connection source;
     private final Connection target;
@@ -82,20 +90,8 @@ final class IdGenerators {
     }
 
     private void copySequence(String name, String query) throws SQLException {
-        List<Long> highestIds = new ArrayList<>();
-        List<String> autoincrementColumns = new ArrayList<>();
-        for (SourceTable table : catalog.tables().values()) {
-            for (Column column : table.columns()) {
-                boolean isDefault = sequenceOf(column).equals(Optional.of(name));
-                if (isDefault || isConventionalName(name, table, column)) {
-                    highestIds.add(highestId(table, column));
-                }
-                if (isDefault && isAutoincrement(table, column)) {
-                    autoincrementColumns.add(table.nameOf(column));
-                }
-            }
-        }
-        if (highestIds.isEmpty() && !catalog.isChosen(name)) {
+        List<Use> uses = usesOf(name);
+        if (uses.isEmpty() && !catalog.isChosen(name)) {
             report.leaveOut("sequence " + name + " (not in --table)");
             return;
         }
@@ -104,17 +100,47 @@ final class IdGenerators {
             report.leaveOut("sequence " + name + " (it counts down)");
             return;
         }
-        long next = position.next;
-        for (long highest : highestIds) {
-            // Hibernate takes the value as the last id of a block that is one increment long.
-            next = highest > 0 ? Math.max(next, Math.addExact(highest, position.increment)) : next;
-        }
+        long next = nextValue(position, uses);
         names.reserve(name);
         SqliteConnections.execute(target, "CREATE TABLE " + quoted(name) + "(next_val BIGINT)");
         SqliteConnections.execute(target, "INSERT INTO " + quoted(name) + " VALUES(" + next + ")");
         report.addSequence(name, next);
-        if (autoincrementColumns.size() > 1 || position.increment > 1) {
-            autoincrementColumns.forEach(
+        remarkOnNumbering(position, uses);
+    }
+
+    private List<Use> usesOf(String sequence) {
+        List<Use> uses = new ArrayList<>();
+        for (SourceTable table : catalog.tables().values()) {
+            for (Column column : table.columns()) {
+                boolean byDefault = sequenceOf(column).equals(Optional.of(sequence));
+                if (byDefault || isConventionalName(sequence, table, column)) {
+                    uses.add(new Use(table, column, byDefault));
+                }
+            }
+        }
+        return uses;
+    }
+
+    /** Hibernate takes the value as the last id of a block that is one increment long. No id in it may be in use. */
+    private long nextValue(Position position, List<Use> uses) throws SQLException {
+        long next = position.next;
+        for (Use use : uses) {
+            long highest = highestId(use.table, use.column);
+            if (highest > 0) {
+                next = Math.max(next, Math.addExact(highest, position.increment));
+            }
+        }
+        return next;
+    }
+
+    /** AUTOINCREMENT counts in steps of 1, and for each table separately. */
+    private void remarkOnNumbering(Position position, List<Use> uses) {
+        List<String> columns = uses.stream()
+                .filter(use -> use.byDefault && isAutoincrement(use.table, use.column))
+                .map(use -> use.table.nameOf(use.column))
+                .toList();
+        if (columns.size() > 1 || position.increment > 1) {
+            columns.forEach(
                     column -> report.remark(column, "without an id, a new row gets its table's highest id plus 1"));
         }
     }

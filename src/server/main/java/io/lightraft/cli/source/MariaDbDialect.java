@@ -11,11 +11,18 @@ import java.util.regex.Pattern;
 /** MariaDB, where a schema is called a database. */
 final class MariaDbDialect implements Dialect {
 
+    /** The values of a tinyint(1) are kept as they are, also those other than 0 and 1. */
+    private static final ColumnType FLAG =
+            ColumnType.of(ValueKind.INTEGER, "BOOLEAN").readAs("%s + 0");
+
+    /** The largest unsigned 64-bit number, which turns {@code sql_select_limit} off. */
+    private static final String ALL_ROWS = "18446744073709551615";
+
     @Override
     public List<String> begin() {
         return List.of(
-                "SET time_zone = '+00:00', sql_mode = '', sql_select_limit = 18446744073709551615,"
-                        + " max_statement_time = 0, net_write_timeout = 3600, sql_quote_show_create = 1",
+                "SET time_zone = '+00:00', sql_mode = '', sql_select_limit = " + ALL_ROWS
+                        + ", max_statement_time = 0, net_write_timeout = 3600, sql_quote_show_create = 1",
                 "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ",
                 "START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY");
     }
@@ -45,16 +52,24 @@ final class MariaDbDialect implements Dialect {
                 WHERE c.table_schema = ? AND t.table_schema = ? ORDER BY ordinal_position""";
     }
 
-    /** Most types are read through an expression, or else the JDBC driver would reinterpret them. */
     @Override
     public ColumnType type(Connection connection, ResultSet column) throws SQLException {
+        ColumnType type = typeWithoutCollation(column);
+        boolean ignoresCase = String.valueOf(column.getString("collation_name")).endsWith("_ci");
+        if (!ignoresCase) {
+            return type;
+        }
+        return type.ignoringCase()
+                .withRemark(type.remark().orElse("comparisons still ignore case, but not accents or trailing spaces"));
+    }
+
+    /** Most types are read through an expression, or else the JDBC driver would reinterpret them. */
+    private static ColumnType typeWithoutCollation(ResultSet column) throws SQLException {
         String name = column.getString("data_type");
         String fullName = column.getString("column_type");
-        // The values of a tinyint(1) are kept as they are, also those other than 0 and 1.
-        ColumnType flag = ColumnType.of(ValueKind.INTEGER, "BOOLEAN").readAs("%s + 0");
-        ColumnType type = switch (name) {
-            case "tinyint" -> fullName.startsWith("tinyint(1)") ? flag : ColumnType.SMALLINT;
-            case "bit" -> fullName.equals("bit(1)") ? flag : ColumnType.BIGINT.readAs("CAST(%s AS UNSIGNED)");
+        return switch (name) {
+            case "tinyint" -> fullName.startsWith("tinyint(1)") ? FLAG : ColumnType.SMALLINT;
+            case "bit" -> fullName.equals("bit(1)") ? FLAG : ColumnType.BIGINT.readAs("CAST(%s AS UNSIGNED)");
             case "smallint" -> fullName.contains("unsigned") ? ColumnType.INTEGER : ColumnType.SMALLINT;
             case "year" -> ColumnType.SMALLINT.readAs("%s + 0");
             case "mediumint", "int" -> fullName.contains("unsigned") ? ColumnType.BIGINT : ColumnType.INTEGER;
@@ -72,15 +87,8 @@ final class MariaDbDialect implements Dialect {
             case "datetime" -> ColumnType.DATE_TIME.readAs("CAST(%s AS CHAR)");
             case "timestamp" -> ColumnType.INSTANT.readAs("concat(%s, 'Z')");
             case "set", "inet4", "inet6" -> ColumnType.unknown(name);
-            default -> ColumnType.BLOB.remark("values of the type " + name + " are blobs, as MariaDB stores them");
+            default -> ColumnType.BLOB.withRemark("values of the type " + name + " are blobs, as MariaDB stores them");
         };
-        boolean ignoresCase = String.valueOf(column.getString("collation_name")).endsWith("_ci");
-        if (!ignoresCase) {
-            return type;
-        }
-        return type.remark().isEmpty()
-                ? type.ignoringCase().remark("comparisons still ignore case, but not accents or trailing spaces")
-                : type.ignoringCase();
     }
 
     @Override

@@ -20,6 +20,12 @@ final class PostgresDialect implements Dialect {
 
     private static final int SCALE_BITS = 11;
 
+    /** Money is a 64-bit count of cents. */
+    private static final ColumnType MONEY = ColumnType.decimal(19, 2).readAs("(%s)::numeric");
+
+    /** The estimated size of a value that is neither text nor bytes. */
+    private static final int SMALL_VALUE_BYTES = 32;
+
     /** Defines {@code s}, the schema, and {@code t}, its tables with what follows FROM to read them. */
     private static final String WITH_TABLES = """
             WITH RECURSIVE s AS (SELECT oid, nspname FROM pg_namespace WHERE nspname = ?),
@@ -102,7 +108,7 @@ final class PostgresDialect implements Dialect {
             case "int4" -> ColumnType.INTEGER;
             case "int8" -> ColumnType.BIGINT;
             case "numeric" -> numeric(size);
-            case "money" -> ColumnType.decimal(19, 2).readAs("(%s)::numeric");
+            case "money" -> MONEY;
             case "float4" -> ColumnType.FLOAT;
             case "float8" -> ColumnType.DOUBLE;
             case "varchar" -> ColumnType.varchar(size);
@@ -143,8 +149,8 @@ final class PostgresDialect implements Dialect {
                 + " LEFT JOIN pg_largeobject_metadata o ON o.oid = c.%1$s";
         String sql = query.formatted(quote(column.getString("name")), column.getString("source"));
         return Queries.list(connection, sql, row -> row.getBoolean(1)).get(0)
-                ? ColumnType.BLOB.readAs("lo_get(%s)").remark("large objects are blobs in their rows")
-                : ColumnType.BIGINT.remark("oids that name no large object are numbers");
+                ? ColumnType.BLOB.readAs("lo_get(%s)").withRemark("large objects are blobs in their rows")
+                : ColumnType.BIGINT.withRemark("oids that name no large object are numbers");
     }
 
     /** Hibernate makes a large object of a {@code @Lob} even if its column is text, and stores the id there. */
@@ -281,7 +287,7 @@ final class PostgresDialect implements Dialect {
         return switch (column.type().kind()) {
             case BYTES -> "coalesce(octet_length(" + column.select() + "), 0)";
             case TEXT -> "coalesce(octet_length((" + column.select() + ")::text), 0)";
-            default -> "32";
+            default -> String.valueOf(SMALL_VALUE_BYTES);
         };
     }
 }

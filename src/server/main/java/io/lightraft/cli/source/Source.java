@@ -28,7 +28,8 @@ public final class Source {
     }
 
     Dialect dialect() throws CopyException {
-        return switch (url.split(":", -1)[1]) {
+        String subprotocol = url.split(":", -1)[1]; // jdbc:SUBPROTOCOL:...
+        return switch (subprotocol) {
             case "postgresql" -> new PostgresDialect();
             case "mariadb" -> new MariaDbDialect();
             case "h2" -> new H2Dialect();

@@ -70,17 +70,17 @@ final class SourceCatalog {
         checkLargeObjects();
         forEachOfTables(dialect.indexes(), SourceCatalog::addIndexPart);
         forEachOfTables(dialect.foreignKeys(), this::addForeignKeyColumn);
-        forEachOfTables(
-                dialect.checks(),
-                (table, row) -> table.checks().add(new Check(row.getString("name"), row.getString("expression"))));
-        forEach(dialect.leftOut(), row -> {
-            String table = row.getString("table_name");
-            if (table == null) {
-                report.leaveOut(row.getString("description"));
-            } else if (tables.containsKey(table)) {
-                report.leaveOut(table, row.getString("description"));
-            }
-        });
+        forEachOfTables(dialect.checks(), SourceCatalog::addCheck);
+        forEach(dialect.leftOut(), this::reportLeftOut);
+    }
+
+    private void reportLeftOut(ResultSet row) throws SQLException {
+        String table = row.getString("table_name");
+        if (table == null) {
+            report.leaveOut(row.getString("description"));
+        } else if (tables.containsKey(table)) {
+            report.leaveOut(table, row.getString("description"));
+        }
     }
 
     /** Returns the chosen tables by name. */
@@ -162,7 +162,7 @@ final class SourceCatalog {
                 row.getString("default_value"),
                 row.getString("generated_as"),
                 row.getString("next_id"));
-        table.columns().add(column);
+        table.addColumn(column);
     }
 
     /** PostgreSQL and H2 allow them, but SQLite doesn't. */
@@ -216,39 +216,34 @@ final class SourceCatalog {
     private static void addIndexPart(SourceTable table, ResultSet row) throws SQLException {
         String column = row.getString("column_name");
         if (row.getBoolean("is_primary")) {
-            table.primaryKey().add(column);
+            table.addToPrimaryKey(column);
             return;
         }
-        String name = row.getString("name");
-        List<Index> indexes = table.indexes();
-        if (indexes.isEmpty() || !last(indexes).name().equals(name)) {
-            indexes.add(new Index(name, row.getBoolean("is_unique"), row.getString("predicate"), new ArrayList<>()));
-        }
         String text = column == null ? row.getString("expression") : column;
-        last(indexes).parts().add(new Part(text, column != null, row.getBoolean("descending")));
+        Part part = new Part(text, column != null, row.getBoolean("descending"));
+        table.addIndex(new Index(
+                row.getString("name"), row.getBoolean("is_unique"), row.getString("predicate"), List.of(part)));
     }
 
     private void addForeignKeyColumn(SourceTable table, ResultSet row) throws SQLException {
-        String name = row.getString("name");
-        List<ForeignKey> keys = table.foreignKeys();
-        if (keys.isEmpty() || !last(keys).name().equals(name)) {
-            String parentSchema = row.getString("parent_schema");
-            String parent = (parentSchema.equals(schema) ? "" : parentSchema + ".") + row.getString("parent_table");
-            String actions = withoutDefaults(dialect.actions(connection, table, row));
-            keys.add(new ForeignKey(name, parent, actions, new ArrayList<>(), new ArrayList<>()));
-        }
-        last(keys).columns().add(row.getString("column_name"));
-        last(keys).parentColumns().add(row.getString("parent_column"));
+        String parentSchema = row.getString("parent_schema");
+        String parent = (parentSchema.equals(schema) ? "" : parentSchema + ".") + row.getString("parent_table");
+        table.addForeignKey(new ForeignKey(
+                row.getString("name"),
+                parent,
+                withoutDefaults(dialect.actions(connection, table, row)),
+                List.of(row.getString("column_name")),
+                List.of(row.getString("parent_column"))));
+    }
+
+    private static void addCheck(SourceTable table, ResultSet row) throws SQLException {
+        table.addCheck(new Check(row.getString("name"), row.getString("expression")));
     }
 
     /** H2 calls its default RESTRICT. SQLite's would refuse to delete a row together with its children. */
     private static String withoutDefaults(String actions) {
         String defaults = actions.contains("DEFERRED") ? "NO ACTION" : "NO ACTION|RESTRICT";
         return actions.replaceAll(" ON (UPDATE|DELETE) (" + defaults + ")", "");
-    }
-
-    private static <T> T last(List<T> list) {
-        return list.get(list.size() - 1);
     }
 
     private void forEachOfTables(String query, TableRowHandler handler) throws SQLException {

@@ -1,24 +1,14 @@
 package io.lightraft.cli.source;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A table as the source defines it. Expressions are in the source's SQL.
- *
- * @param source what follows FROM to read the rows
- * @param primaryKey its columns; empty if there is none
- */
-record SourceTable(
-        String name,
-        String source,
-        List<Column> columns,
-        List<String> primaryKey,
-        List<Index> indexes,
-        List<ForeignKey> foreignKeys,
-        List<Check> checks) {
+/** A table as the source defines it, which {@link SourceCatalog} fills in. Expressions are in the source's SQL. */
+final class SourceTable {
 
     /**
      * A column.
@@ -35,25 +25,102 @@ record SourceTable(
             @Nullable String generatedAs,
             @Nullable String nextIdQuery) {}
 
-    record Index(String name, boolean unique, @Nullable String predicate, List<Part> parts) {}
+    record Index(String name, boolean unique, @Nullable String predicate, List<Part> parts) {
+        private Index followedBy(Index more) {
+            return new Index(name, unique, predicate, concat(parts, more.parts));
+        }
+    }
 
     /** A part of an index. Its text is a column's name, or else an expression. */
     record Part(String text, boolean isColumn, boolean descending) {}
 
     /** A foreign key. Its actions are in SQLite's SQL, and its parent includes the schema if that is another one. */
-    record ForeignKey(String name, String parent, String actions, List<String> columns, List<String> parentColumns) {}
+    record ForeignKey(String name, String parent, String actions, List<String> columns, List<String> parentColumns) {
+        private ForeignKey followedBy(ForeignKey more) {
+            return new ForeignKey(
+                    name, parent, actions, concat(columns, more.columns), concat(parentColumns, more.parentColumns));
+        }
+    }
 
     record Check(String name, String expression) {}
 
+    private final String name;
+    private final String source;
+    private final List<Column> columns = new ArrayList<>();
+    private final List<String> primaryKey = new ArrayList<>();
+    private final List<Index> indexes = new ArrayList<>();
+    private final List<ForeignKey> foreignKeys = new ArrayList<>();
+    private final List<Check> checks = new ArrayList<>();
+
     SourceTable(String name, String source) {
-        this(
-                name,
-                source,
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>());
+        this.name = name;
+        this.source = source;
+    }
+
+    void addColumn(Column column) {
+        columns.add(column);
+    }
+
+    void addToPrimaryKey(String column) {
+        primaryKey.add(column);
+    }
+
+    /** Adds an index, or extends the last one if that has the same name. */
+    void addIndex(Index index) {
+        int last = indexes.size() - 1;
+        if (last >= 0 && indexes.get(last).name.equals(index.name)) {
+            indexes.set(last, indexes.get(last).followedBy(index));
+        } else {
+            indexes.add(index);
+        }
+    }
+
+    /** Adds a foreign key, or extends the last one if that has the same name. */
+    void addForeignKey(ForeignKey key) {
+        int last = foreignKeys.size() - 1;
+        if (last >= 0 && foreignKeys.get(last).name.equals(key.name)) {
+            foreignKeys.set(last, foreignKeys.get(last).followedBy(key));
+        } else {
+            foreignKeys.add(key);
+        }
+    }
+
+    void addCheck(Check check) {
+        checks.add(check);
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns what follows FROM to read the rows. */
+    String source() {
+        return source;
+    }
+
+    List<Column> columns() {
+        return Collections.unmodifiableList(columns);
+    }
+
+    /** Returns the key's columns; empty if there is no key. */
+    List<String> primaryKey() {
+        return Collections.unmodifiableList(primaryKey);
+    }
+
+    List<Index> indexes() {
+        return Collections.unmodifiableList(indexes);
+    }
+
+    List<ForeignKey> foreignKeys() {
+        return Collections.unmodifiableList(foreignKeys);
+    }
+
+    List<Check> checks() {
+        return Collections.unmodifiableList(checks);
     }
 
     Optional<Column> column(String columnName) {
