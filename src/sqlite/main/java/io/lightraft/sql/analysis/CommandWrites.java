@@ -11,6 +11,7 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.text.Token;
+import java.util.Optional;
 
 /**
  * Collects the tables that some commands may write, judging by the schema before them. A command that changes the
@@ -55,24 +56,24 @@ public final class CommandWrites {
 
     public void add(Command command) {
         if (command instanceof Command.Write || command instanceof Command.Transaction) {
-            command.forEachStatement(statement -> add(statement.sql()));
+            command.forEachStatement(statement -> addStatement(statement.sql()));
         } else if (command instanceof Command.Import rows) {
-            rows.steps().forEach(this::add);
+            rows.steps().forEach(this::addImportStep);
         } else if (!(command instanceof Command.Part || command instanceof Command.HashContent)) {
             addEverything();
         }
     }
 
     /** An import's INSERT can't be compiled here, as its rows are attached only while it is applied. */
-    private void add(ImportStep step) {
+    private void addImportStep(ImportStep step) {
         if (step.kind() == ImportStep.Kind.STATEMENT) {
-            add(step.sql());
+            addStatement(step.sql());
         } else if (step.kind() == ImportStep.Kind.INSERT) {
             addIfIsolated(SqlHead.of(step.sql()));
         }
     }
 
-    private void add(String sql) {
+    private void addStatement(String sql) {
         if (written.isAll() || !TextCache.accepts(sql)) {
             addEverything();
             return;
@@ -120,13 +121,18 @@ public final class CommandWrites {
     }
 
     private void addUniqueIndex(String sql) {
-        SqlLexer.tokens(sql).stream()
+        indexedTable(sql)
+                .filter(catalog()::mayPassOnWrites)
+                .ifPresent(table -> newlyUnique = newlyUnique.union(TableSet.of(table)));
+    }
+
+    /** Returns the name that follows ON in a CREATE INDEX. */
+    private static Optional<String> indexedTable(String sql) {
+        return SqlLexer.tokens(sql).stream()
                 .dropWhile(token -> !token.isWord("ON"))
                 .skip(1)
-                .limit(1)
-                .map(Token::text)
-                .filter(catalog()::mayPassOnWrites)
-                .forEach(table -> newlyUnique = newlyUnique.union(TableSet.of(table)));
+                .findFirst()
+                .map(Token::text);
     }
 
     private SchemaCatalog catalog() {

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /** The tables that SQLite's program for a query, INSERT, UPDATE or DELETE opens, as EXPLAIN lists them. */
@@ -47,7 +48,7 @@ final class ProgramTables {
     static ProgramTables of(Connection connection, SchemaCatalog catalog, String sql) throws SQLException {
         ProgramTables tables = new ProgramTables(catalog);
         try {
-            Queries.forEach(connection, "EXPLAIN " + sql, tables::add);
+            Queries.forEach(connection, "EXPLAIN " + sql, tables::addInstruction);
         } catch (SQLException e) {
             if (!SqlErrors.isPrimary(e, SqlErrors.ERROR) && !SqlErrors.isPrimary(e, SqlErrors.TOO_BIG)) {
                 throw e;
@@ -65,11 +66,11 @@ final class ProgramTables {
         return writesAll ? TableSet.ALL : TableSet.of(written);
     }
 
-    private void add(ResultSet instruction) throws SQLException {
+    private void addInstruction(ResultSet instruction) throws SQLException {
         switch (instruction.getString(OPCODE)) {
-            case "OpenRead", "ReopenIdx" -> readsAll |= !add(read, instruction.getInt(P3), instruction.getInt(P2));
-            case "OpenWrite" -> writesAll |= !add(written, instruction.getInt(P3), instruction.getInt(P2));
-            case "Clear" -> writesAll |= !add(written, instruction.getInt(P2), instruction.getInt(P1));
+            case "OpenRead", "ReopenIdx" -> addRead(instruction.getInt(P3), instruction.getInt(P2));
+            case "OpenWrite" -> addWrite(instruction.getInt(P3), instruction.getInt(P2));
+            case "Clear" -> addWrite(instruction.getInt(P2), instruction.getInt(P1));
             case "VOpen" -> readsAll = true;
             case "VUpdate" -> writesAll = true;
             case "Function", "PureFunc" -> readsAll |= READ_ANYTHING.contains(instruction.getString(P4));
@@ -77,14 +78,22 @@ final class ProgramTables {
         }
     }
 
-    /** Adds the table that a b-tree belongs to. Returns false unless it is one that only statements change. */
-    private boolean add(Set<String> tables, int database, int rootPage) {
+    private void addRead(int database, int rootPage) {
+        trackedTable(database, rootPage).ifPresentOrElse(read::add, () -> readsAll = true);
+    }
+
+    private void addWrite(int database, int rootPage) {
+        trackedTable(database, rootPage).ifPresentOrElse(written::add, () -> writesAll = true);
+    }
+
+    /** Returns the table that a b-tree belongs to, if it is one that only statements change. */
+    private Optional<String> trackedTable(int database, int rootPage) {
         SchemaObject tree = database == MAIN_DATABASE ? catalog.atRootPage(rootPage) : null;
         if (tree == null) {
-            return false;
+            return Optional.empty();
         }
         String table = AsciiCase.lower(tree.table());
-        tables.add(table);
-        return !table.startsWith(SqlText.RESERVED_PREFIX) && !table.startsWith("sqlite_stat");
+        boolean isInternal = table.startsWith(SqlText.RESERVED_PREFIX) || table.startsWith("sqlite_stat");
+        return isInternal ? Optional.empty() : Optional.of(table);
     }
 }
