@@ -35,7 +35,7 @@ final class EngineChange {
 
     private EngineChange() {}
 
-    /** Returns the record as of the last time that the file was opened; empty if there is none. Thread-safe. */
+    /** Returns the recorded {@link #description}; empty if there is none. Thread-safe. */
     static String recorded(OpenDatabase database) {
         return database.registry().getOrDefault(REGISTRY_NAME, "");
     }
@@ -43,26 +43,27 @@ final class EngineChange {
     /** Whether these engines are on record with the rules in force, or those rules keep no record. Thread-safe. */
     static boolean isRecorded(OpenDatabase database, String engines) {
         int rules = database.rulesVersion();
-        return !new Rules(rules).recordEngines() || record(rules, engines).equals(recorded(database));
+        return !new Rules(rules).recordEngines() || description(rules, engines).equals(recorded(database));
     }
 
-    private static String record(int rules, String engines) {
+    private static String description(int rules, String engines) {
         return "rules " + rules + ", SQLite " + engines;
     }
 
     /**
-     * Applies the engines of a {@code RaiseRules} command, within its transaction. If the writer's functions are still
-     * the old ones, nothing is recorded, and so the leader sends the command again.
+     * Applies the engines of a {@code RaiseRules} command, within its transaction. If nothing is recorded, the leader
+     * sends the command again as soon as it knows the engines.
+     *
+     * @param engines empty if the leader doesn't know them, or the rules keep no record
      */
     static void apply(OpenDatabase database, int rules, String engines, EntryHeader header) throws SQLException {
-        String record = record(rules, engines);
-        boolean mayRebuild = hasFunctionsOf(new Rules(database.rulesVersion()), new Rules(rules))
-                || LineageTable.isIncomplete(database.lineage());
-        if (engines.isEmpty() || !mayRebuild || record.equals(recorded(database))) {
+        String description = description(rules, engines);
+        boolean hasChanged = !engines.isEmpty() && !description.equals(recorded(database));
+        if (!hasChanged || !canRebuildNow(database, new Rules(rules))) {
             return;
         }
-        InternalTables.register(database.writer(), REGISTRY_NAME, record);
-        Rowids.lowerInSystemTables(database.writer().connection());
+        InternalTables.register(database.writer(), REGISTRY_NAME, description);
+        Rowids.lowerInSystemTables(database.writer().connection()); // older rules allowed any rowid there
         database.executor().start(SessionValues.NONE, 0);
         for (String index : computedIndexes(SchemaReader.of(database.writer().connection()))) {
             rebuild(database.executor(), Token.quoted(index), new Moment(header.clockMillis(), header.seed()));
@@ -79,9 +80,18 @@ final class EngineChange {
         return indexes;
     }
 
-    /** The writer keeps the functions of its rules until it is reopened. */
-    private static boolean hasFunctionsOf(Rules ofWriter, Rules raised) {
-        return ofWriter.usesFunctionsOfSqlite355() && (ofWriter.extendRegexpSyntax() || !raised.extendRegexpSyntax());
+    /**
+     * Whether a rebuild in this entry would use the functions of the raised rules. The writer keeps those of the
+     * previous rules until it is reopened, after the entry. They don't matter in a cluster's first command, before
+     * which the lineage is incomplete, because no command has created an index yet.
+     */
+    private static boolean canRebuildNow(OpenDatabase database, Rules raised) {
+        boolean isFirstCommand = LineageTable.isIncomplete(database.lineage());
+        Rules ofWriter = new Rules(database.rulesVersion());
+        boolean hasOlderBuiltIns = !ofWriter.usesFunctionsOfSqlite355();
+        boolean hasOlderRegexps = raised.extendRegexpSyntax() && !ofWriter.extendRegexpSyntax();
+        boolean hasOlderFunctions = hasOlderBuiltIns || hasOlderRegexps;
+        return isFirstCommand || !hasOlderFunctions;
     }
 
     /** A failure is not part of the entry's result, because it may depend on this node's SQLite. */
