@@ -26,11 +26,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteErrorCode;
-import org.sqlite.SQLiteException;
 
 /**
  * Runs the statements of one command inside the open transaction. Each statement gets a savepoint, or all share one if
@@ -43,7 +42,9 @@ import org.sqlite.SQLiteException;
  */
 public final class CommandExecutor implements AutoCloseable {
 
-    static final Set<String> OF_SAVEPOINTS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
+    static final Set<String> SAVEPOINT_VERBS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
+
+    private static final int PRIMARY_CODE_MASK = 0xFF;
 
     /** After these errors SQLite may have rolled back, even for a read. The next write would then commit by itself. */
     private static final Set<Integer> END_TRANSACTION = Set.of(SqlErrors.NO_MEMORY, SqlErrors.IO_ERROR, SqlErrors.FULL);
@@ -55,7 +56,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final SessionCounts counts;
     private final StatementRunner runner;
     private final EntrySavepoint savepoint;
-    private final RefusedStatements refused;
+    private final KnownFailures known;
     private final TableRebuild rebuild;
     private final Rules rules;
     private final ChangeRecorder feed;
@@ -63,8 +64,6 @@ public final class CommandExecutor implements AutoCloseable {
     private boolean ranSetting;
     /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
     private boolean keysOff;
-    /** The statements known to roll back the whole transaction, as passed to {@link #execute}. */
-    private Map<Integer, StatementResult.Failed> lost = Map.of();
 
     /** Creates an executor whose writes are always rolled back. */
     public CommandExecutor(WriteConnection writer) throws SQLException {
@@ -78,9 +77,9 @@ public final class CommandExecutor implements AutoCloseable {
         rules = new Rules(InternalTables.version(writer.jdbc()));
         runner = new StatementRunner(writer, counts, rules);
         savepoint = new EntrySavepoint(counts, rules);
-        refused = RefusedStatements.read(writer);
+        known = new KnownFailures(writer, runner);
         rebuild = new TableRebuild(writer, counts);
-        feed = new ChangeRecorder(writer, rules, runner.budget, applies);
+        feed = new ChangeRecorder(writer, rules, runner.budget(), applies);
     }
 
     ChangeRecorder feed() {
@@ -138,7 +137,7 @@ public final class CommandExecutor implements AutoCloseable {
         if (knownLost.containsValue(StatementRunner.TOO_HEAVY)) {
             return CommandOutcome.tooHeavy(from);
         }
-        lost = knownLost;
+        known.expectRollbacks(knownLost);
         Moment moment = new Moment(header.clockMillis(), header.seed());
         Long sessionRowid = command.session().rowid();
         long startRowid = sessionRowid != null ? sessionRowid : from.lastInsertRowid();
@@ -184,7 +183,7 @@ public final class CommandExecutor implements AutoCloseable {
     /** Begins a transaction whose statements arrive one at a time. Its work is not limited. */
     public void start(SessionValues session, long previousRowid) throws SQLException {
         Long rowid = session.rowid();
-        lost = Map.of();
+        known.expectRollbacks(Map.of());
         beginCommand(StepBudget.UNLIMITED, true);
         counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
     }
@@ -204,8 +203,9 @@ public final class CommandExecutor implements AutoCloseable {
     /** Runs a read-only statement, after {@link #start}. */
     public StatementResult read(RecordedStatement recorded) throws TransactionLost, SQLException {
         StatementResult result = runner.read(recorded);
-        if (result instanceof StatementResult.Failed failed && END_TRANSACTION.contains(failed.code() & 0xFF)) {
-            throw new TransactionLost(0, failed);
+        if (result instanceof StatementResult.Failed failed
+                && END_TRANSACTION.contains(failed.code() & PRIMARY_CODE_MASK)) {
+            throw new TransactionLost(failed);
         }
         return result;
     }
@@ -213,11 +213,11 @@ public final class CommandExecutor implements AutoCloseable {
     /** Runs a statement that is being recorded, after {@link #start}. */
     public StatementResult step(RecordedStatement recorded) throws TransactionLost, SQLException {
         StatementResult result = run(recorded, Shortcuts.COUNTS);
-        if (result == SEQUENCE_EXHAUSTED && !rules.failsOnlyTheStatementOfAnExhaustedSequence()) {
-            throw new TransactionLost(0, SEQUENCE_EXHAUSTED); // as in SQLite before 3.55, which other nodes may have
+        if (SEQUENCE_EXHAUSTED.equals(result) && !rules.failsOnlyTheStatementOfAnExhaustedSequence()) {
+            throw new TransactionLost(SEQUENCE_EXHAUSTED); // as in SQLite before 3.55, which other nodes may have
         }
         if (result instanceof StatementResult.Failed failed && runner.mayHavePickedRowid()) {
-            throw new TransactionLost(0, failed); // failed statements are replayed too, and this one can't be repeated
+            throw new TransactionLost(failed); // failed statements are replayed too, and this one can't be repeated
         }
         return result;
     }
@@ -230,15 +230,15 @@ public final class CommandExecutor implements AutoCloseable {
     /**
      * Runs a statement that was recorded.
      *
-     * @param known its failure, if it is known to roll back the SQLite transaction. It is not run then
+     * @param failure its result, if it is known to roll back the SQLite transaction. It is not run then
      */
-    public StatementResult repeat(RecordedStatement recorded, StatementResult.@Nullable Failed known)
+    public StatementResult repeat(RecordedStatement recorded, StatementResult.@Nullable Failed failure)
             throws TransactionLost, SQLException {
-        lost = known == null ? Map.of() : Map.of(0, known);
+        known.expectRollbacks(failure == null ? Map.of() : Map.of(0, failure));
         try {
             return run(recorded, Shortcuts.NONE);
         } finally {
-            lost = Map.of();
+            known.expectRollbacks(Map.of());
         }
     }
 
@@ -264,7 +264,7 @@ public final class CommandExecutor implements AutoCloseable {
     private StatementResult run(RecordedStatement recorded, Shortcuts shortcuts) throws TransactionLost, SQLException {
         Statement statement = recorded.statement();
         CachedStatement text = writer.cache().get(statement.sql());
-        if (!OF_SAVEPOINTS.contains(text.head().verb())) {
+        if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
             return run(new Call(statement, text, recorded.moment(), 0, shortcuts));
         }
         counts.ready();
@@ -318,39 +318,52 @@ public final class CommandExecutor implements AutoCloseable {
     /** Runs a statement, and undoes it if it fails. */
     private StatementResult run(Call call) throws TransactionLost, SQLException {
         boolean isPlain = prepareCounts(call);
-        boolean isReliable = call.text.isPrepared() && !StatementFacts.of(call.text).hasFailed;
+        boolean isReliable =
+                call.text.isPrepared() && !StatementFacts.of(call.text).hasFailed();
         if (call.shortcuts == Shortcuts.ALL && isPlain && isReliable) {
             return attempt(call, false);
         }
-        int number = call.number;
         long rowidBefore = counts.rowid();
-        savepoint.begin(number);
+        savepoint.begin(call.number);
         StatementResult result = attempt(call, true);
         if (result instanceof StatementResult.Failed failed) {
-            boolean counted = (lost.containsKey(number) || runner.ran())
-                    && call.text.head().countsRows();
-            if (counted && lost.containsKey(number) && rules.resetChangesAfterRollback()) {
-                counts.rolledBack();
-            } else {
-                counts.failed(counted, SqlErrors.isConstraint(failed.code()));
-            }
-            if (SqlErrors.isConstraint(failed.code())) {
-                // SQLite has already undone what it should; OR FAIL and RAISE(FAIL) keep the earlier changes.
-                savepoint.releaseAfter(number, failed);
-                counts.undone(rowidBefore);
-                return result;
-            }
-            if (failed.code() == SqlErrors.FULL) {
-                savepoint.rollBackAfter(number, failed);
-                if (Rowids.takesFromSequence(writer.connection(), call.statement.sql())) {
-                    failed = SEQUENCE_EXHAUSTED;
-                    result = failed;
-                }
-            }
-            undo(number, failed, rowidBefore);
+            countFailure(call, failed);
+            return endSavepointAfter(call, failed, rowidBefore);
         }
-        savepoint.release(number);
+        savepoint.release(call.number);
         return result;
+    }
+
+    private void countFailure(Call call, StatementResult.Failed failure) throws SQLException {
+        boolean rolledBack = known.rollsBack(call.number);
+        boolean hasRun = rolledBack || runner.ran();
+        boolean counted = hasRun && call.text.head().countsRows();
+        if (counted && rolledBack && rules.resetChangesAfterRollback()) {
+            counts.rolledBack();
+        } else {
+            counts.failed(counted, SqlErrors.isConstraint(failure.code()));
+        }
+    }
+
+    /** Ends the savepoint of a statement that has failed, and returns the failure to report. */
+    private StatementResult endSavepointAfter(Call call, StatementResult.Failed failure, long rowidBefore)
+            throws TransactionLost, SQLException {
+        if (SqlErrors.isConstraint(failure.code())) {
+            // SQLite has already undone what it should; OR FAIL and RAISE(FAIL) keep the earlier changes.
+            savepoint.releaseAfter(call.number, failure);
+            counts.undone(rowidBefore);
+            return failure;
+        }
+        StatementResult.Failed reported = failure;
+        if (failure.code() == SqlErrors.FULL) {
+            savepoint.rollBackAfter(call.number, failure);
+            if (Rowids.takesFromSequence(writer.connection(), call.statement.sql())) {
+                reported = SEQUENCE_EXHAUSTED;
+            }
+        }
+        undo(call.number, reported, rowidBefore);
+        savepoint.release(call.number);
+        return reported;
     }
 
     /** @param undoable whether there is a savepoint to which a failure can be rolled back */
@@ -361,44 +374,24 @@ public final class CommandExecutor implements AutoCloseable {
         ranSetting |= isSetting;
         changedSchema |= head.changesSchema() || (isPragma && !isSetting);
         counts.keepChanges();
-        StatementResult.Failed known = knownFailure(call);
-        StatementResult result = known != null ? known : runWithFeed(call, head);
+        Optional<StatementResult.Failed> expected = known.of(call.statement, call.number);
+        StatementResult result = expected.isPresent() ? expected.get() : runWithFeed(call, head);
         if (runner.needsRecount()) {
             throw new Inconclusive(call.number, StatementRunner.TOO_HEAVY);
         }
         if (result instanceof StatementResult.Failed failed) {
-            StatementFacts.of(call.text).hasFailed = true;
+            StatementFacts.of(call.text).markFailed();
             boolean countIsUncertain = counts.hasDeferred() && runner.ran() && !SqlErrors.isConstraint(failed.code());
-            if (!undoable || (countIsUncertain && call.shortcuts == Shortcuts.ALL)) {
+            boolean needsExactCount = countIsUncertain && call.shortcuts == Shortcuts.ALL;
+            if (!undoable || needsExactCount) {
                 throw new Inconclusive(call.number, failed);
             }
-            boolean isUnreadable = failed.code() == SqlErrors.CORRUPT && known == null;
+            boolean isUnreadable = failed.code() == SqlErrors.CORRUPT && expected.isEmpty();
             if (failed.code() == SqlErrors.TOO_HEAVY || isUnreadable) {
                 throw new TransactionLost(call.number, failed);
             }
         }
         return result;
-    }
-
-    /** Returns the result of a statement that must not run, or null if it may. */
-    private StatementResult.@Nullable Failed knownFailure(Call call) throws SQLException {
-        StatementResult.Failed refusal = refused.refusal(call.statement);
-        if (refusal != null) {
-            return refusal;
-        }
-        StatementResult.Failed known = lost.get(call.number);
-        if (StatementRunner.LONG_TEXTS.equals(known)) {
-            runner.takeLongTexts();
-            return null;
-        }
-        if (known != null && known.code() == SqlErrors.FULL) {
-            if (Rowids.takesFromSequence(writer.connection(), call.statement.sql())) {
-                return SEQUENCE_EXHAUSTED;
-            }
-            lost.remove(call.number); // it will succeed once there is space
-            throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
-        }
-        return known;
     }
 
     private StatementResult runWithFeed(Call call, SqlHead head) throws SQLException {

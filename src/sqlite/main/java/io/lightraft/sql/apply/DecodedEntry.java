@@ -30,16 +30,22 @@ final class DecodedEntry {
         this.entry = entry;
         this.command = command;
         this.parts = parts;
-        boolean isShort = command instanceof Command.Transaction some && some.statements() instanceof List;
-        if (command != null && (command instanceof Command.Write || isShort)) {
+        if (command != null && hasStatementsInMemory(command)) {
             command.forEachStatement(statement -> add(cache.get(statement.sql()).head()));
         }
+    }
+
+    private static boolean hasStatementsInMemory(Command command) {
+        if (command instanceof Command.Transaction transaction) {
+            return transaction.isInMemory();
+        }
+        return command instanceof Command.Write;
     }
 
     private void add(SqlHead head) {
         heads.add(head);
         affectsLaterEntries |=
-                head.changesSchema() || head.isConfiguration() || CommandExecutor.OF_SAVEPOINTS.contains(head.verb());
+                head.changesSchema() || head.isConfiguration() || CommandExecutor.SAVEPOINT_VERBS.contains(head.verb());
     }
 
     CommittedEntry entry() {
@@ -57,7 +63,7 @@ final class DecodedEntry {
         return parts;
     }
 
-    /** Returns the head of each statement, if the command is a {@link Command.Write} or a short transaction. */
+    /** Returns the head of each statement of a {@link Command.Write}, or of a transaction that is in memory. */
     List<SqlHead> heads() {
         return heads;
     }

@@ -16,6 +16,9 @@ final class EntrySavepoint {
     static final String ROLLBACK_TO = "ROLLBACK TO _lightraft_entry";
     static final String RELEASE = "RELEASE _lightraft_entry";
 
+    /** SQLite has no code of its own for this error. */
+    private static final String SAVEPOINT_IS_GONE = "no such savepoint";
+
     private final SessionCounts counts;
     private final Rules rules;
 
@@ -34,18 +37,19 @@ final class EntrySavepoint {
     }
 
     /**
-     * Runs a savepoint statement, and blames a failure on statement number {@code writer}. A full-text index writes a
+     * Runs a savepoint statement, and blames a failure on statement number {@code blamed}. A full-text index writes a
      * statement's changes only when the next savepoint begins or the statement's own ends. So if the index's tables are
      * inconsistent, it is that statement that failed.
      */
-    private void runOrBlame(String savepoint, int writer) throws TransactionLost, SQLException {
+    private void runOrBlame(String savepoint, int blamed) throws TransactionLost, SQLException {
         try {
             counts.runSavepointStatement(savepoint);
         } catch (SQLException e) {
-            if (writer < 0 || !rules.blamesStatementsForFullTextErrors() || !SqlErrors.isDeterministic(e)) {
+            boolean precedesFirstStatement = blamed < 0;
+            if (precedesFirstStatement || !rules.blamesStatementsForFullTextErrors() || !SqlErrors.isDeterministic(e)) {
                 throw e;
             }
-            throw new TransactionLost(writer, SqlErrors.failed(e));
+            throw new TransactionLost(blamed, SqlErrors.failed(e));
         }
     }
 
@@ -64,7 +68,7 @@ final class EntrySavepoint {
         try {
             counts.runSavepointStatement(savepoint);
         } catch (SQLException e) {
-            if (SqlErrors.message(e).startsWith("no such savepoint")) {
+            if (SqlErrors.message(e).startsWith(SAVEPOINT_IS_GONE)) {
                 throw new TransactionLost(number, failure);
             }
             throw e;

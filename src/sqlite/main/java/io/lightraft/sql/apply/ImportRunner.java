@@ -27,8 +27,6 @@ import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteErrorCode;
-import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteLimits;
 
 /**
@@ -46,6 +44,9 @@ final class ImportRunner {
     private static final List<Column> CULPRIT =
             List.of(new Column("step", null), new Column("row", null), new Column("line", null));
 
+    /** The row and line in the results if no single row is to blame. */
+    private static final long NO_ROW = 0;
+
     private static final Failed DAMAGED = new Failed(SqlErrors.NOT_DONE, "the rows were damaged in transit");
     private static final Failed FOREIGN_KEY = new Failed(SqlErrors.CONSTRAINT, "FOREIGN KEY constraint failed");
 
@@ -57,9 +58,15 @@ final class ImportRunner {
     private final Rules rules;
 
     private int stepNumber;
-    private int ranges;
+    /** The number of the current range of rows, counted over all steps. */
+    private int rangeNumber;
+
+    /** Whether the next INSERT runs without the update listeners. */
     private boolean unwatched;
+
+    /** Counts the statements, so that each gets different random values. */
     private long statements;
+
     private long inserted;
 
     ImportRunner(OpenDatabase database, DecodedEntry work, EntryHeader header) {
@@ -91,7 +98,7 @@ final class ImportRunner {
         try {
             unpack(command);
         } catch (ZipException | EOFException e) {
-            throw refuse(DAMAGED, 0, 0);
+            throw refuse(DAMAGED);
         } catch (IOException e) {
             throw LoadedDatabase.failure(e, command.bytes(), file.toPath());
         }
@@ -134,29 +141,34 @@ final class ImportRunner {
                     writer.pauseUpdateListeners(false);
                 }
             }
-            case STATEMENT, FOREIGN_KEY_CHECK -> {
-                StatementResult result = execute(step, List.of());
-                if (result instanceof Failed failed) {
-                    throw refuse(failed, 0, 0);
-                } else if (result instanceof StatementResult.Rows found
-                        && !found.rows().isEmpty()
-                        && found.rows().get(0).get(0) instanceof Long row) {
-                    throw refuse(FOREIGN_KEY, row, line(row));
-                }
+            case STATEMENT, FOREIGN_KEY_CHECK -> runAndCheck(step);
+        }
+    }
+
+    /** The query of a foreign key check returns the rowid of a row that violates the key. */
+    private void runAndCheck(ImportStep step) throws TransactionLost, SQLException {
+        StatementResult result = execute(step, List.of());
+        if (result instanceof Failed failed) {
+            throw refuse(failed);
+        }
+        if (result instanceof StatementResult.Rows found && !found.rows().isEmpty()) {
+            Object violatingRow = found.rows().get(0).get(0);
+            if (violatingRow instanceof Long row) {
+                throw refuseRow(FOREIGN_KEY, row);
             }
         }
     }
 
     private void insert(ImportStep step) throws TransactionLost, SQLException {
-        for (long first = step.first(); first <= step.last(); first += ROWS_PER_STATEMENT, ranges++) {
+        for (long first = step.first(); first <= step.last(); first += ROWS_PER_STATEMENT, rangeNumber++) {
             long last = Math.min(step.last(), first + ROWS_PER_STATEMENT - 1);
-            Failed known = work.lost().get(ranges);
+            Failed known = work.lost().get(rangeNumber);
             if (known != null) {
                 throw findCulprit(step, first, last, known);
             }
             if (execute(step, List.of(first, last)) instanceof Failed failed) {
-                work.lost().put(ranges, failed);
-                throw new TransactionLost(ranges, failed);
+                work.lost().put(rangeNumber, failed);
+                throw new TransactionLost(rangeNumber, failed);
             }
             inserted += executor.counted().rowsAffected();
         }
@@ -165,10 +177,10 @@ final class ImportRunner {
     private TransactionLost findCulprit(ImportStep step, long first, long last, Failed ofRange) throws SQLException {
         for (long row = first; row <= last; row++) {
             if (execute(step, List.of(row, row)) instanceof Failed failed) {
-                return refuse(failed, row, line(row));
+                return refuseRow(failed, row);
             }
         }
-        return refuse(ofRange, 0, 0);
+        return refuse(ofRange);
     }
 
     private StatementResult execute(ImportStep step, List<@Nullable Object> range) throws SQLException {
@@ -177,17 +189,21 @@ final class ImportRunner {
             return executor.repeat(new RecordedStatement(new Statement(step.sql(), range, Map.of()), moment));
         } catch (TransactionLost lost) {
             if (lost.failure.code() == SqlErrors.FULL) {
-                throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
+                throw StatementErrors.diskFull();
             }
             return lost.failure;
         }
     }
 
-    private long line(long row) throws SQLException {
-        return writer.number("SELECT line FROM " + ImportStep.ROWS + " WHERE rowid = ?", row);
+    private TransactionLost refuseRow(Failed failure, long row) throws SQLException {
+        return refuse(failure, row, writer.number("SELECT line FROM " + ImportStep.ROWS + " WHERE rowid = ?", row));
     }
 
-    /** Sets the entry's results, which the next attempt returns without running anything. Row 0 means no row. */
+    private TransactionLost refuse(Failed failure) {
+        return refuse(failure, NO_ROW, NO_ROW);
+    }
+
+    /** Sets the entry's results, which the next attempt returns without running anything. */
     private TransactionLost refuse(Failed failure, long row, long line) {
         StatementResult culprit = new StatementResult.Rows(CULPRIT, List.of(List.of((long) stepNumber, row, line)));
         work.refuse(List.of(culprit, failure));

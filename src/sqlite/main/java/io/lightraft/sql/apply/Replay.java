@@ -10,8 +10,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.sqlite.SQLiteErrorCode;
-import org.sqlite.SQLiteException;
 
 /**
  * Applies a recorded interactive transaction: either all of it, with exactly the results the client saw, or nothing.
@@ -61,7 +59,7 @@ public final class Replay {
             throw e;
         } catch (CommandExecutor.TransactionLost lost) {
             if (lost.failure.code() == SqlErrors.FULL) {
-                throw new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
+                throw StatementErrors.diskFull();
             }
             if (executor.failsAlone(lost) && failing.putIfAbsent(number, lost.failure) == null) {
                 throw lost;

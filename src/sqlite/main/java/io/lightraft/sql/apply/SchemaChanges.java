@@ -2,7 +2,7 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.connection.LikeInSchema;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.guard.ShadowTables;
@@ -17,6 +17,7 @@ import io.lightraft.sql.text.WrittenTables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,18 +36,18 @@ final class SchemaChanges {
         schema = SchemaReader.of(writer.connection());
     }
 
-    /** Checks a statement that is about to run. Returns the failure to report, or null if it may run. */
-    StatementResult.@Nullable Failed violation(String sql, SqlHead head, SchemaTraits traits) throws SQLException {
+    /** Checks a statement that is about to run. Returns the failure to report instead, if any. */
+    Optional<Failed> checkBefore(String sql, SqlHead head, SchemaTraits traits) throws SQLException {
         if (!rules.checksSchemaChanges()) {
-            return rules.refusesLikeInSchema() ? violationOfLike(sql, head) : null;
+            return rules.refusesLikeInSchema() ? checkLike(sql, head) : Optional.empty();
         }
         if (head.isSchemaTable()) {
             VirtualTableRow row = VirtualTableRow.of(sql);
-            return row == null ? null : violation(row);
+            return row == null ? Optional.empty() : checkRow(row);
         }
         // A write to rows was checked before it became an entry, but on a node that may have lagged.
         if (!ShadowTables.needsCheck(head, traits.ordinaryTables())) {
-            return null;
+            return Optional.empty();
         }
         SqlHead own = writer.cache().get(sql).head(); // this may be only a step of the client's statement
         return refusal(ShadowTables.violation(writer.connection(), sql, own, traits.ordinaryTables()));
@@ -54,16 +55,16 @@ final class SchemaChanges {
 
     /**
      * Refuses LIKE in an index, as SQLite did under versions 2 and 3 of the rules, where every connection had set
-     * case_sensitive_like. Returns null if the statement may run.
+     * case_sensitive_like.
      */
-    private StatementResult.@Nullable Failed violationOfLike(String sql, SqlHead head) throws SQLException {
+    private Optional<Failed> checkLike(String sql, SqlHead head) throws SQLException {
         if (!head.verb().equals("CREATE") || !AsciiCase.contains(sql, "like")) {
-            return null;
+            return Optional.empty();
         }
         List<String> on = List.copyOf(WrittenTables.of(sql));
         SchemaObject table = on.isEmpty() ? null : schema.findTable(on.get(0));
         String violation = LikeInSchema.complaint(table == null ? null : table.sql(), sql);
-        return violation == null ? null : new StatementResult.Failed(SqlErrors.ERROR, violation);
+        return Optional.ofNullable(violation).map(message -> new Failed(SqlErrors.ERROR, message));
     }
 
     /**
@@ -82,42 +83,42 @@ final class SchemaChanges {
         return head.isSchemaTable() && writer.settings().isWritableSchema() && VirtualTableRow.of(sql) != null;
     }
 
-    private static StatementResult.@Nullable Failed refusal(@Nullable String violation) {
-        return violation == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, violation);
+    private static Optional<Failed> refusal(@Nullable String violation) {
+        return Optional.ofNullable(violation).map(message -> new Failed(SqlErrors.REFUSED, message));
     }
 
     /**
      * Checks a virtual table's row that is inserted into the schema. SQLite would report errors only when it next reads
      * the schema, and then to everybody.
      */
-    private StatementResult.@Nullable Failed violation(VirtualTableRow row) throws SQLException {
+    private Optional<Failed> checkRow(VirtualTableRow row) throws SQLException {
         if (schema.contains(row.name())) {
-            return new StatementResult.Failed(SqlErrors.ERROR, "table " + row.name() + " already exists");
+            return Optional.of(new Failed(SqlErrors.ERROR, "table " + row.name() + " already exists"));
         }
         try {
             // Parse the definition without running it.
             ((Connection) writer.connection())
                     .prepareStatement(row.definition())
                     .close();
-            return null;
+            return Optional.empty();
         } catch (SQLException e) {
             if (SqlErrors.isDeterministic(e)) {
-                return SqlErrors.failed(e);
+                return Optional.of(SqlErrors.failed(e));
             }
             throw e;
         }
     }
 
     /**
-     * Checks a statement that has just run, and renumbers randomly named columns. Returns the failure to report, or
-     * null.
+     * Checks a statement that has just run, and renumbers randomly named columns. Returns the failure to report, if
+     * any.
      */
-    StatementResult.@Nullable Failed finish(String sql, SqlHead head) throws SQLException {
+    Optional<Failed> finish(String sql, SqlHead head) throws SQLException {
         String table = head.table();
         boolean creates = head.verb().equals("CREATE");
         boolean defines = creates || head.verb().equals("ALTER");
         if (table == null || !defines) {
-            return null;
+            return Optional.empty();
         }
         List<Token> tokens = SqlLexer.tokens(sql);
         boolean hasKeys = tokens.stream().anyMatch(token -> token.isWord("REFERENCES"));
@@ -126,17 +127,19 @@ final class SchemaChanges {
             return refusal(violation);
         }
         if (!creates) {
-            return violationOfNew(tokens.get(tokens.size() - 1).text()); // the new name, if it was renamed
+            String nameIfRenamed = tokens.get(tokens.size() - 1).text();
+            return checkNewTable(nameIfRenamed);
         }
-        if (tokens.get(1).isWord("VIRTUAL")) {
-            return violationOfNew(table);
+        boolean createsVirtualTable = tokens.get(1).isWord("VIRTUAL");
+        if (createsVirtualTable) {
+            return checkNewTable(table);
         }
         new RandomColumnNames(writer).renumber(sql, table, head.temporary() ? "temp" : "main");
-        return null;
+        return Optional.empty();
     }
 
     /** Checks what may be a new virtual table against the definitions that name its shadow tables. */
-    private StatementResult.@Nullable Failed violationOfNew(String table) throws SQLException {
+    private Optional<Failed> checkNewTable(String table) throws SQLException {
         String violation = ShadowTables.violationOfNew(writer.connection(), table);
         return refusal(violation != null ? violation : violationOfKeys(table));
     }

@@ -23,7 +23,7 @@ final class SessionCounts {
     private final DB database;
     private long rowid;
     /** Whether SQLite's own values are still another session's. */
-    private boolean pending;
+    private boolean hasStaleValues;
 
     /** Whether the current statement's rowid comes from {@link #insertedRowid} instead of from SQLite's own value. */
     private boolean followsRows;
@@ -42,7 +42,7 @@ final class SessionCounts {
     private long changesBefore;
 
     /** Whether SQLite's own count is the session's. If not, a count of 0 means that no statement has set it. */
-    private boolean exact;
+    private boolean isCountExact;
 
     SessionCounts(WriteConnection writer) throws SQLException {
         this.writer = writer;
@@ -66,14 +66,14 @@ final class SessionCounts {
         rowsAffected = affected;
         rowid = sessionRowid;
         changesBefore = sessionChanges;
-        pending = true;
+        hasStaleValues = true;
         hasDeferred = false;
     }
 
     /** Prepares for a statement that may see the session's values. */
     void ready() throws SQLException {
         followsRows = false;
-        if (pending) {
+        if (hasStaleValues) {
             startFrom(rowid);
         }
     }
@@ -108,21 +108,21 @@ final class SessionCounts {
     }
 
     /**
-     * Prepares for a statement whose triggers may call changes(). Inside a trigger, a count of 0 means that the previous statement
-     * found no row: {@code INSERT ... WHERE changes() = 0}. So SQLite's own count must be right from the start, or be
-     * {@link #MANY}.
+     * Prepares for a statement whose triggers may call changes(). Inside a trigger, a count of 0 means that the
+     * previous statement found no row: {@code INSERT ... WHERE changes() = 0}. So SQLite's own count must be right from
+     * the start, or be {@link #MANY}.
      */
     void readyForTriggers() throws SQLException {
         if (database.changes() == 0) {
             set(rowid, Math.min(changesBefore, MANY));
         }
-        exact = true;
+        isCountExact = true;
     }
 
     /** Saves changes(). Call this before internal statements that reset SQLite's own count to 0. */
     void keepChanges() throws SQLException {
         changesBefore = changes();
-        exact = false;
+        isCountExact = false;
     }
 
     /**
@@ -152,12 +152,12 @@ final class SessionCounts {
      * @param counts whether the statement sets changes()
      */
     void succeeded(boolean counts) throws SQLException {
-        exact = false;
+        isCountExact = false;
         if (counts) {
             rowsAffected = database.changes();
-            changesBefore = pending ? rowsAffected : 0;
+            changesBefore = hasStaleValues ? rowsAffected : 0;
         }
-        hasDeferred |= pending;
+        hasDeferred |= hasStaleValues;
         if (!followsRows) {
             rowid = writer.number("SELECT last_insert_rowid()");
         } else if (isInsert) {
@@ -175,15 +175,15 @@ final class SessionCounts {
         if (!counted) {
             changesBefore = changes();
         } else {
-            changesBefore = pending && !byConstraint ? 0 : database.changes();
+            changesBefore = hasStaleValues && !byConstraint ? 0 : database.changes();
         }
-        exact = false;
+        isCountExact = false;
     }
 
     /** Updates the values for a statement that is not run again, as it rolled back the SQLite transaction. */
     void rolledBack() {
         changesBefore = 0;
-        exact = false;
+        isCountExact = false;
     }
 
     /** Resets the values after a statement was rolled back. */
@@ -199,35 +199,39 @@ final class SessionCounts {
     }
 
     private long changes() throws SQLException {
-        if (pending) {
+        if (hasStaleValues) {
             return changesBefore;
         }
         long own = database.changes();
-        boolean isBefore = exact ? own == MANY && changesBefore > MANY : own == 0;
-        return isBefore ? changesBefore : own;
+        if (isCountExact) {
+            boolean standsInForMore = own == MANY && changesBefore > MANY;
+            return standsInForMore ? changesBefore : own;
+        }
+        return own == 0 ? changesBefore : own;
     }
 
     /** Sets last_insert_rowid() to a value, and SQLite's own count of changes to 0. */
     private void startFrom(long wantedRowid) throws SQLException {
         set(wantedRowid, 0);
         rowid = wantedRowid;
-        pending = false;
-        exact = false;
+        hasStaleValues = false;
+        isCountExact = false;
     }
 
     /** Sets SQLite's own last rowid and count of changes, by inserting and deleting that many rows. */
     private void set(long wantedRowid, long wantedChanges) throws SQLException {
         if (wantedChanges > 1) {
+            long firstFillerRowid = wantedRowid < 0 ? 0 : Long.MIN_VALUE; // the fillers never reach the wanted rowid
             writer.execute(
                     "INSERT INTO _lightraft_rowid WITH RECURSIVE n(i) AS (SELECT ?1 UNION ALL SELECT i + 1 FROM n LIMIT ?2)"
                             + " SELECT i FROM n",
-                    wantedRowid < 0 ? 0 : Long.MIN_VALUE,
+                    firstFillerRowid,
                     wantedChanges - 1);
         }
         writer.execute("INSERT INTO _lightraft_rowid VALUES(?)", wantedRowid);
         writer.execute("DELETE FROM _lightraft_rowid");
         if (wantedChanges == 0) {
-            writer.execute("DELETE FROM _lightraft_rowid WHERE 0");
+            writer.execute("DELETE FROM _lightraft_rowid WHERE 0"); // resets the count to 0
         }
     }
 }

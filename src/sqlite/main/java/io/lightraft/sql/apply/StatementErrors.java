@@ -9,12 +9,17 @@ import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.text.SqlHead;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /** Tells the errors that are a statement's result on every node from those that are a failure of this node. */
 final class StatementErrors {
 
     /** With less free space than this, SQLite's "full" error is taken to mean a full disk. */
     private static final long MIN_FREE_DISK_BYTES = 64L << 20;
+
+    /** The message for a value above the length limit. Other errors have the same code. */
+    private static final String VALUE_TOO_BIG = "string or blob too big";
 
     private final Path file;
     private final Rules rules;
@@ -24,6 +29,11 @@ final class StatementErrors {
         this.file = file;
         this.rules = rules;
         this.budget = budget;
+    }
+
+    /** Returns the failure that makes the node wait for disk space, and then apply the entry again. */
+    static SQLException diskFull() {
+        return new SQLiteException("the database or the disk is full", SQLiteErrorCode.SQLITE_FULL);
     }
 
     /**
@@ -40,7 +50,7 @@ final class StatementErrors {
         }
         if (SqlErrors.isDeterministic(e)) {
             StatementResult.Failed failed = SqlErrors.failed(e);
-            return failed.message().equals("string or blob too big") && rules.namesValueLimitInErrors()
+            return failed.message().equals(VALUE_TOO_BIG) && rules.namesValueLimitInErrors()
                     ? new StatementResult.Failed(failed.code(), failed.message() + " (valueBytes)")
                     : failed;
         }

@@ -16,12 +16,9 @@ import org.sqlite.SQLiteConnection;
  */
 final class StatementFacts {
 
-    final boolean mayListTables;
-
-    /** Whether the statement has failed on this connection, and so may well fail again. */
-    boolean hasFailed;
-
     private final CachedStatement statement;
+    private final boolean mayListTables;
+    private boolean hasFailed;
     private @Nullable Boolean plainWrite;
     private @Nullable Boolean plainQuery;
     private @Nullable Boolean slowCalls;
@@ -39,6 +36,19 @@ final class StatementFacts {
         StatementFacts facts = new StatementFacts(statement);
         statement.attach(facts);
         return facts;
+    }
+
+    boolean mayListTables() {
+        return mayListTables;
+    }
+
+    /** Whether the statement has failed on this connection, and so may well fail again. */
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    void markFailed() {
+        hasFailed = true;
     }
 
     /** Whether it is a short INSERT, UPDATE or DELETE whose text {@linkplain SchemaTraits#isPlain(String) is plain}. */
@@ -77,6 +87,7 @@ final class StatementFacts {
         }
     }
 
+    /** @param guard the one from {@link LongTexts#of} */
     boolean hasSlowCalls(LongTexts guard) throws SQLException {
         if (slowCalls == null) {
             slowCalls = guard.hasSlowCalls(statement.sql());
@@ -84,6 +95,7 @@ final class StatementFacts {
         return slowCalls;
     }
 
+    /** @param guard the one from {@link LongTexts#ofPatches}, whose slow calls are JSON patches */
     boolean hasPatches(LongTexts guard) throws SQLException {
         if (patches == null) {
             patches = guard.hasSlowCalls(statement.sql());

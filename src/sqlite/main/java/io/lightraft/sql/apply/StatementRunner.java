@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.apply.TextLimits.Guard;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
@@ -25,6 +26,7 @@ import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -45,16 +47,34 @@ final class StatementRunner implements AutoCloseable {
             new StatementResult.Failed(SqlErrors.TOO_HEAVY, "a text is too long for SQLite's own functions");
 
     private static final SqlHead READ = SqlHead.of("SELECT");
-    private static final Statement EMPTY_NO_SEQUENCE = Statement.of("DELETE FROM temp._lightraft_rowid WHERE 0");
+    private static final Statement DELETE_NOTHING = Statement.of("DELETE FROM temp._lightraft_rowid WHERE 0");
+
+    /** How the current command runs, and what its statements have done since {@link #begin}. */
+    private static final class CommandState {
+        final boolean isTransaction;
+        final boolean usesCache;
+
+        /** Whether a statement came from the cache. */
+        boolean hasReused;
+
+        boolean changedSchema;
+
+        /** Whether {@link LargestRowid} has refused a statement that had run. */
+        boolean mayHavePickedRowid;
+
+        CommandState(boolean isTransaction, boolean usesCache) {
+            this.isTransaction = isTransaction;
+            this.usesCache = usesCache;
+        }
+    }
 
     private final WriteConnection writer;
     private final ClusterLimits limits;
     private final SessionCounts counts;
-    final StepBudget budget = new StepBudget();
+    private final StepBudget budget = new StepBudget();
     private final DeterministicFunctions functions;
     private final NodeFunctions ofNode;
-    private final LongTexts texts;
-    private final LongTexts patches;
+    private final TextLimits textLimits;
     private final SchemaChanges schema;
     private final StatementErrors errors;
     /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
@@ -63,19 +83,12 @@ final class StatementRunner implements AutoCloseable {
     private final Rules rules;
     private final CurrentSchema current;
     private final SchemaTraits traits;
+    private CommandState command = new CommandState(false, false);
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
     private boolean ran;
-    /** Whether {@link LargestRowid} has refused a statement that had run, since {@link #begin}. */
-    private boolean mayHavePickedRowid;
 
-    private boolean isTransaction;
     private boolean isReading;
-    private boolean usesCache;
-    /** Whether a statement since {@link #begin} came from the cache. */
-    private boolean hasReused;
-    /** Whether a statement has changed the schema since {@link #begin}. */
-    private boolean changedSchema;
 
     StatementRunner(WriteConnection writer, SessionCounts counts, Rules rules) throws SQLException {
         this.writer = writer;
@@ -91,8 +104,11 @@ final class StatementRunner implements AutoCloseable {
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());
-        texts = LongTexts.of(writer.connection(), current, limits.maxValueBytes(), rules.treatsLongPatternsAsHeavy());
-        patches = LongTexts.ofPatches(writer.connection(), current, limits.maxValueBytes());
+        textLimits = new TextLimits(writer, current, rules);
+    }
+
+    StepBudget budget() {
+        return budget;
     }
 
     void stopWhen(BooleanSupplier condition) {
@@ -101,22 +117,18 @@ final class StatementRunner implements AutoCloseable {
 
     /** Gives a new command its limits, and says whether it may use cached statements; see {@link StepBudget}. */
     void begin(long steps, boolean cached) {
-        usesCache = cached;
-        hasReused = false;
+        undone();
+        command = new CommandState(steps == StepBudget.UNLIMITED, cached);
         returnableBytes = limits.maxReturnedBytes();
         budget.reset(steps);
-        isTransaction = steps == StepBudget.UNLIMITED;
-        if (!isTransaction && rules.limitAmplification()) {
+        if (!command.isTransaction && rules.limitAmplification()) {
             budget.makeProportional();
         }
-        undone();
-        changedSchema = false;
-        mayHavePickedRowid = false;
     }
 
     /** Clears cached schema information after a rollback, which may have undone schema changes since {@link #begin}. */
     void undone() {
-        if (changedSchema) {
+        if (command.changedSchema) {
             forgetSchema();
         }
     }
@@ -128,12 +140,12 @@ final class StatementRunner implements AutoCloseable {
 
     /** Whether a statement is a plain write; see {@link SchemaTraits#keepsPlain}. */
     boolean isPlainWrite(CachedStatement text) throws SQLException {
-        return !changedSchema && StatementFacts.of(text).isPlainWrite() && traits.keepsPlain(text.head());
+        return !command.changedSchema && StatementFacts.of(text).isPlainWrite() && traits.keepsPlain(text.head());
     }
 
     /** Whether the command has exceeded its budget by a count that may be too high; see {@link StepBudget}. */
     boolean needsRecount() {
-        return hasReused && budget.exceeded();
+        return command.hasReused && budget.exceeded();
     }
 
     /** Runs a read-only statement. It may change neither the database nor the session's counts. */
@@ -186,7 +198,7 @@ final class StatementRunner implements AutoCloseable {
 
     /** Whether a statement since {@link #begin} was refused, for which SQLite may have picked a random rowid. */
     boolean mayHavePickedRowid() {
-        return mayHavePickedRowid;
+        return command.mayHavePickedRowid;
     }
 
     /**
@@ -211,7 +223,7 @@ final class StatementRunner implements AutoCloseable {
         if (violation == null) {
             return result;
         }
-        mayHavePickedRowid = true;
+        command.mayHavePickedRowid = true;
         return new StatementResult.Failed(SqlErrors.REFUSED, violation);
     }
 
@@ -219,7 +231,7 @@ final class StatementRunner implements AutoCloseable {
             Statement statement, CachedStatement text, SqlHead head, Moment moment, int number) throws SQLException {
         ran = false;
         budget.credit(() -> SqlLexer.countTokens(statement.sql()));
-        if (isTransaction && rules.limitsReturnedBytesPerStatement()) {
+        if (command.isTransaction && rules.limitsReturnedBytesPerStatement()) {
             returnableBytes = limits.maxReturnedBytes();
         }
         // Set the clock before preparing: the planner calls date functions to estimate row counts.
@@ -233,15 +245,16 @@ final class StatementRunner implements AutoCloseable {
             if (refusal != null) {
                 return new StatementResult.Failed(SqlErrors.REFUSED, refusal);
             }
-            StatementResult violation = violation(statement, head);
-            if (violation != null) {
-                return violation;
+            Optional<StatementResult.Failed> violation = checkBefore(statement, head);
+            if (violation.isPresent()) {
+                return violation.get();
             }
-            if (!isTransaction && rules.treatFullTextCallsAsHeavy() && traits.mayCallFullText(statement.sql(), head)) {
+            boolean avoidsFullTextCalls = !command.isTransaction && rules.treatFullTextCallsAsHeavy();
+            if (avoidsFullTextCalls && traits.mayCallFullText(statement.sql(), head)) {
                 return TOO_HEAVY;
             }
             if (schema.emptiesMissingSequence(head)) {
-                return runInstead(EMPTY_NO_SEQUENCE, head);
+                return runInstead(DELETE_NOTHING, head);
             }
             return head.changesSchema() ? change(statement, text, head) : runWithTextLimits(statement, text, head);
         } catch (SQLException e) {
@@ -261,14 +274,14 @@ final class StatementRunner implements AutoCloseable {
         }
     }
 
-    /** Checks a statement before it runs. Returns the failure to report, or null if it may run. */
-    private StatementResult.@Nullable Failed violation(Statement statement, SqlHead head) throws SQLException {
-        StatementResult.Failed violation = schema.violation(statement.sql(), head, traits);
-        if (violation != null || largest == null) {
+    /** Checks a statement before it runs. Returns the failure to report instead, if any. */
+    private Optional<StatementResult.Failed> checkBefore(Statement statement, SqlHead head) throws SQLException {
+        Optional<StatementResult.Failed> violation = schema.checkBefore(statement.sql(), head, traits);
+        if (violation.isPresent() || largest == null) {
             return violation;
         }
-        String message = largest.before(head, statement);
-        return message == null ? null : new StatementResult.Failed(SqlErrors.REFUSED, message);
+        return Optional.ofNullable(largest.before(head, statement))
+                .map(message -> new StatementResult.Failed(SqlErrors.REFUSED, message));
     }
 
     private StatementResult runInstead(Statement substitute, SqlHead head) throws SQLException {
@@ -276,7 +289,7 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private StatementResult change(Statement statement, CachedStatement text, SqlHead head) throws SQLException {
-        changedSchema = true;
+        command.changedSchema = true;
         boolean byHand = schema.isWrittenByHand(statement.sql(), head);
         if (byHand) {
             writer.execute("PRAGMA writable_schema = 1");
@@ -290,71 +303,46 @@ final class StatementRunner implements AutoCloseable {
                 writer.execute("PRAGMA writable_schema = 0");
             }
         }
-        StatementResult violation = rules.checksSchemaChanges() && !(result instanceof StatementResult.Failed)
-                ? schema.finish(statement.sql(), head)
-                : null;
-        return violation != null ? violation : result;
+        if (!rules.checksSchemaChanges() || result instanceof StatementResult.Failed) {
+            return result;
+        }
+        Optional<StatementResult.Failed> violation = schema.finish(statement.sql(), head);
+        return violation.isPresent() ? violation.get() : result;
     }
 
     /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */
     private StatementResult runWithTextLimits(Statement statement, CachedStatement text, SqlHead head)
             throws SQLException {
-        StatementFacts facts = StatementFacts.of(text);
-        boolean hasPatches = !isTransaction && rules.limitAmplification() && facts.hasPatches(patches);
-        if (hasPatches && !patches.isLimitSafe()) {
+        Guard guard = textLimits.guard(statement, StatementFacts.of(text), command.isTransaction);
+        if (guard == Guard.IMPOSSIBLE) {
             return TOO_HEAVY;
-        }
-        boolean hasSlowCalls = facts.hasSlowCalls(texts);
-        boolean limited = hasSlowCalls && limitOrReplaceSlowCalls(statement);
-        if (hasPatches) {
-            patches.limit(statement.sql());
         }
         long rowid = counts.rowid();
         long affected = counts.rowsAffected();
         try {
-            boolean hasUsualLimits = isTransaction || !(hasSlowCalls || hasPatches);
-            return run(statement, text, head, hasUsualLimits && mayCache(text, head));
+            return run(statement, text, head, guard == Guard.NONE && mayCache(text, head));
         } catch (SQLException e) {
-            if (limited && LongTexts.isTooLong(e)) {
+            if (guard == Guard.TEXT_LIMIT && LongTexts.isTooLong(e)) {
                 return LONG_TEXTS;
-            } else if (hasPatches && LongTexts.isTooLong(e)) {
+            }
+            if (guard == Guard.PATCH_LIMIT && LongTexts.isTooLong(e)) {
                 return TOO_HEAVY;
-            } else if (!texts.isTooComplex(e)) {
+            }
+            if (!textLimits.isPatternTooComplex(e)) {
                 throw e;
-            } else if (!isTransaction) {
-                return TOO_HEAVY; // no other entry may be planned without SQLite's own LIKE
             }
         } finally {
-            unlimit();
+            textLimits.restore();
         }
-        texts.allowLongPatterns(statement, false);
-        writer.markForReopen();
-        if (!isReading) {
+        if (!command.isTransaction) {
+            return TOO_HEAVY; // no other entry may be planned without SQLite's own LIKE
+        }
+        textLimits.allowLongPatterns(statement);
+        if (!isReading) { // undo the first run
             counts.restore(rowid, affected);
             counts.runSavepointStatement(EntrySavepoint.ROLLBACK_TO);
         }
         return run(statement, text, head, false);
-    }
-
-    /** Lowers the length limit if that is safe, and otherwise replaces the functions. Returns whether it was lowered. */
-    private boolean limitOrReplaceSlowCalls(Statement statement) throws SQLException {
-        if (isTransaction || mayDamageFullText()) {
-            texts.replaceFunctions(); // hitting the length limit would end the transaction, or damage an index
-            return false;
-        }
-        if (texts.hasReplacedFunctions()) {
-            writer.markForReopen(); // so that the next connection has the fast built-in functions again
-        }
-        return texts.limit(statement.sql());
-    }
-
-    private boolean mayDamageFullText() throws SQLException {
-        return rules.protectFullTextBlocks() && !texts.isLimitSafe();
-    }
-
-    private void unlimit() throws SQLException {
-        patches.unlimit();
-        texts.unlimit();
     }
 
     /**
@@ -362,11 +350,11 @@ final class StatementRunner implements AutoCloseable {
      * command.
      */
     void takeLongTexts() throws SQLException {
-        texts.replaceFunctions();
+        textLimits.replaceFunctions();
     }
 
     private boolean mayCache(CachedStatement text, SqlHead head) throws SQLException {
-        if (!usesCache || changedSchema || writer.needsReopen()) {
+        if (!command.usesCache || command.changedSchema || writer.needsReopen()) {
             return false;
         }
         return isReading ? StatementFacts.of(text).isPlainQuery(writer.connection()) : head.countsRows();
@@ -374,27 +362,18 @@ final class StatementRunner implements AutoCloseable {
 
     private StatementResult run(Statement statement, CachedStatement text, SqlHead head, boolean cached)
             throws SQLException {
-        if (StatementFacts.of(text).mayListTables) {
+        if (StatementFacts.of(text).mayListTables()) {
             TableList.learnViews(writer.connection());
         }
-        hasReused |= cached && text.isPrepared();
+        command.hasReused |= cached && text.isPrepared();
         long clockReads = functions.clockReads();
         Prepared prepared = cached ? text.take() : text.prepare();
         boolean keep = cached && functions.clockReads() == clockReads; // otherwise its plan depends on the time
         try {
+            // The template closes the statement afterwards.
             return Objects.requireNonNull(writer.jdbc()
                     .execute((PreparedStatementCreator) connection -> prepared, same -> {
-                        Parameters.bind(prepared, statement);
-                        boolean triggersSeeChanges = head.countsRows() && rules.countsChangesInTriggers();
-                        if (triggersSeeChanges && counts.hasChanges() && traits.mayCallChanges()) {
-                            counts.readyForTriggers();
-                        }
-                        budget.count(true);
-                        ran = true;
-                        StatementResult result;
-                        try (Cursor cursor = new Cursor(prepared, writer.isWriting())) {
-                            result = result(statement, head, cursor);
-                        }
+                        StatementResult result = runPrepared(statement, head, prepared);
                         if (keep) {
                             prepared.keep();
                         }
@@ -408,10 +387,23 @@ final class StatementRunner implements AutoCloseable {
         }
     }
 
+    private StatementResult runPrepared(Statement statement, SqlHead head, Prepared prepared) throws SQLException {
+        Parameters.bind(prepared, statement);
+        boolean triggersSeeChanges = head.countsRows() && rules.countsChangesInTriggers();
+        if (triggersSeeChanges && counts.hasChanges() && traits.mayCallChanges()) {
+            counts.readyForTriggers();
+        }
+        budget.count(true);
+        ran = true;
+        try (Cursor cursor = new Cursor(prepared, writer.isWriting())) {
+            return result(statement, head, cursor);
+        }
+    }
+
     private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {
         List<List<@Nullable Object>> rows = cursor.all(returnableBytes);
         returnableBytes -= cursor.bytes();
-        unlimit();
+        textLimits.restore();
         if (rows == null) {
             return new StatementResult.Failed(
                     SqlErrors.TOO_BIG,

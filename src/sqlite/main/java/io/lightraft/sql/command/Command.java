@@ -81,6 +81,11 @@ public sealed interface Command {
         public void forEachStatement(Consumer<Statement> action) {
             statements.forEach(recorded -> action.accept(recorded.statement()));
         }
+
+        /** Whether the statements are decoded already, and not anew each time that they are iterated. */
+        public boolean isInMemory() {
+            return statements instanceof List;
+        }
     }
 
     /** Stores the results of a write that failed on the leader and changed nothing, for when it is sent again. */
