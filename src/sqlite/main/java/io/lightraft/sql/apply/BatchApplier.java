@@ -2,17 +2,18 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.node.api.state.ApplyActivity.Obstacle;
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
-import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -45,22 +47,25 @@ final class BatchApplier {
     /** Nothing was changed: an entry rolled the transaction back, or was refused. The entry has recorded why. */
     private record RolledBack() implements Attempt {}
 
-    final RunningEntry running = new RunningEntry();
-    volatile BiConsumer<CommittedEntry, Command> beforeEachCommand = (entry, command) -> {};
-
     private final OpenDatabase database;
     private final EntryRunner entries;
     private final SqliteHashes hashes;
     private final WriteGate gate;
     private final WriteAheadLog writeAheadLog;
+    private final RunningEntry running;
+    private volatile BiConsumer<CommittedEntry, Command> beforeEachCommand = (entry, command) -> {};
+
+    /** The index of the entry that was started last. */
     private long applying;
+
     private @Nullable DiskSpaceWaiter diskSpaceWaiter;
 
-    BatchApplier(OpenDatabase database, SqliteHashes hashes, WriteGate gate) {
+    BatchApplier(OpenDatabase database, SqliteHashes hashes, WriteGate gate, RunningEntry running) {
         this.database = database;
         this.hashes = hashes;
         writeAheadLog = new WriteAheadLog(database.file());
         this.gate = gate;
+        this.running = running;
         entries = new EntryRunner(database);
     }
 
@@ -69,18 +74,35 @@ final class BatchApplier {
         diskSpaceWaiter = waiter;
     }
 
-    /** Returns the index of the entry that was started last. */
-    long applying() {
-        return applying;
+    /** Sets who is told of each command before it is applied. Thread-safe. */
+    void beforeEachCommand(BiConsumer<CommittedEntry, Command> listener) {
+        beforeEachCommand = listener;
+    }
+
+    /** Applies a batch as {@link SqliteStateMachine#apply} specifies. The caller must hold the write gate. */
+    List<List<StatementResult>> apply(List<CommittedEntry> batch) {
+        List<List<StatementResult>> results = new ArrayList<>(batch.size());
+        try {
+            applyAll(batch, results);
+            return results;
+        } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            RuntimeException failure = rollBackAfter(e, applying);
+            if (failure instanceof FailedEntryException && !results.isEmpty()) {
+                return results; // they are committed. The caller passes the rest again, and gets the failure then
+            }
+            throw failure;
+        } finally {
+            running.clear();
+        }
     }
 
     /**
-     * Applies a batch. The caller must hold the write gate.
+     * Groups the entries into transactions, and applies those.
      *
      * @param results receives the results of every committed entry, even if a later entry fails; null for an entry
      *     without a command, as the API specifies
      */
-    void applyAll(List<CommittedEntry> batch, List<List<StatementResult>> results) throws SQLException {
+    private void applyAll(List<CommittedEntry> batch, List<List<StatementResult>> results) throws SQLException {
         List<DecodedEntry> together = new ArrayList<>();
         for (CommittedEntry entry : batch) {
             if (entry.index() <= database.state().index()) {
@@ -88,7 +110,7 @@ final class BatchApplier {
                 continue;
             }
             applying = entry.index();
-            DecodedEntry work = entries.work(entry);
+            DecodedEntry work = entries.decode(entry);
             if (work.command() != null) {
                 beforeEachCommand.accept(entry, work.command());
                 database.chooseFirstRules(work.command());
@@ -97,34 +119,60 @@ final class BatchApplier {
             boolean hasOtherSettings =
                     !together.isEmpty() && !settings(together.get(0)).equals(settings(work));
             if (alone || hasOtherSettings) {
-                apply(together, results);
+                applyTogether(together, results);
                 together.clear();
             }
             if (alone) {
                 DecodedEntry whole = entries.assemble(work);
                 OptionalLong versionBefore = schemaVersion(whole);
-                apply(List.of(whole), results);
+                applyTogether(List.of(whole), results);
                 afterOwnTransaction(whole, versionBefore);
             } else {
                 together.add(work);
             }
         }
-        apply(together, results);
+        applyTogether(together, results);
         writeAheadLog.afterBatch(database.writer());
     }
 
     /**
      * Applies an entry as a failed write, which still records its idempotency key and counts in the running hash. The
-     * result is on disk when this returns.
+     * result is on disk when this returns. The caller must hold the write gate.
      */
-    List<StatementResult> fail(CommittedEntry entry) throws SQLException {
-        DecodedEntry work = entries.givenUp(entry);
-        database.writer().execute("PRAGMA synchronous = FULL");
-        List<List<StatementResult>> results = new ArrayList<>(1);
-        apply(List.of(work), results);
-        database.reopen(); // restores the usual setting, and reads the newly refused statements
-        gate.nextGeneration();
-        return results.get(0);
+    List<StatementResult> applyAsFailed(CommittedEntry entry) {
+        try {
+            DecodedEntry work = entries.givenUp(entry);
+            database.writer().execute("PRAGMA synchronous = FULL");
+            List<List<StatementResult>> results = new ArrayList<>(1);
+            applyTogether(List.of(work), results);
+            database.reopen(); // restores the usual setting, and reads the newly refused statements
+            gate.nextGeneration();
+            return results.get(0);
+        } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            throw rollBackAfter(e, entry.index());
+        } finally {
+            running.clear();
+        }
+    }
+
+    /** Rolls back, discards the connection's state if the node can go on, and returns the exception to throw. */
+    private RuntimeException rollBackAfter(Throwable cause, long index) {
+        RuntimeException failure = ApplyFailures.of(cause, index, database.file());
+        try {
+            database.writer().rollback();
+            if (failure instanceof FailedEntryException) {
+                database.reopen();
+                WriteAheadLog.discardRolledBack(database.writer());
+            }
+        } catch (SQLException | RuntimeException e) {
+            failure.addSuppressed(e);
+            if (failure instanceof FailedEntryException) {
+                String message = "can't reopen " + database.file() + " after the entry at index " + index + " failed: "
+                        + NodeFault.reason(e) + ". Restart this node.";
+                return new NodeFault(message, failure);
+            }
+        }
+        return failure;
     }
 
     private Settings settings(DecodedEntry work) {
@@ -179,7 +227,7 @@ final class BatchApplier {
                 || command instanceof Command.Register
                 || command instanceof Command.RaiseRules;
         boolean changedSchema = database.executor().hasChangedSchema();
-        String engines = EngineChange.recorded(database);
+        String enginesBefore = EngineChange.recorded(database);
         if (changedCluster
                 || database.writer().needsReopen()
                 || SchemaReader.hasTemporaryObjects(database.writer().cache())) {
@@ -187,7 +235,8 @@ final class BatchApplier {
         } else if (changedSchema || database.executor().hasChangedSetting()) {
             database.readSchemaAnew();
         }
-        if (!engines.equals(EngineChange.recorded(database)) && LoadedDatabase.hasTables(database.writer())) {
+        boolean changedEngines = !enginesBefore.equals(EngineChange.recorded(database));
+        if (changedEngines && LoadedDatabase.hasTables(database.writer())) {
             hashes.hashContent(); // the nodes may have computed differently until now
         }
         boolean othersSeeNewSchema = changedSchema && !hasKeptVersion(work, versionBefore);
@@ -202,7 +251,7 @@ final class BatchApplier {
         return versionBefore.isPresent() && versionBefore.getAsLong() >= 0 && versionBefore.equals(schemaVersion(work));
     }
 
-    private void apply(List<DecodedEntry> batch, List<List<StatementResult>> results) throws SQLException {
+    private void applyTogether(List<DecodedEntry> batch, List<List<StatementResult>> results) throws SQLException {
         if (batch.isEmpty()) {
             return;
         }
@@ -215,7 +264,7 @@ final class BatchApplier {
             return;
         }
         for (DecodedEntry work : batch) {
-            apply(List.of(work), results);
+            applyTogether(List.of(work), results);
         }
     }
 
@@ -235,26 +284,20 @@ final class BatchApplier {
                 boolean conflict = outcome != null && outcome.kind() == CommandOutcome.Kind.CONFLICT;
                 boolean mustRunAlone = batch.size() > 1 && (conflict || changedPlanning(work));
                 if (mustRunAlone) {
-                    database.writer().rollback();
-                    return new RolledBack();
-                } else if (conflict) {
+                    return rollBack();
+                }
+                if (conflict) { // undo its statements, but still record the entry
                     database.writer().rollback();
                     begin(work);
                 }
-                if (work.parts() != null) {
-                    CommandParts.remove(database.writer(), work.parts());
-                }
-                if (work.givenUp()) {
-                    entries.refuseFromNowOn(work);
-                }
+                entries.finish(work);
                 next = entries.after(next, work, outcome);
                 states.add(next);
                 done.add(outcome == null ? null : outcome.results());
             }
             InternalTables.write(database.writer(), next);
         } catch (CommandExecutor.TransactionLost lost) {
-            database.writer().rollback();
-            return new RolledBack();
+            return rollBack();
         }
         Attempt attempt = commit(batch, done);
         if (attempt instanceof Committed) {
@@ -262,6 +305,11 @@ final class BatchApplier {
             hashes.applied(states);
         }
         return attempt;
+    }
+
+    private Attempt rollBack() throws SQLException {
+        database.writer().rollback();
+        return new RolledBack();
     }
 
     /** Commits a batch that has run. An entry that violates a deferred key, and so runs alone, is refused instead. */
@@ -304,12 +352,11 @@ final class BatchApplier {
         running.start(work, null);
         List<StatementResult> done = List.of(StatementResult.NOTHING);
         AppliedState before = database.state();
-        AppliedState next = entries.after(before, work, CommandOutcome.of(done, before));
+        AppliedState next = entries.after(before, work, CommandOutcome.answered(done, before));
         LoadedDatabase loaded = new LoadedDatabase(database, load, EntryRunner.forFeed(work, next.logClockMillis()));
-        StatementResult.Failed refusal = loaded.replacePresent(
-                next, work.parts() == null ? null : work.parts().command());
-        if (refusal != null) {
-            work.refuse(List.of(refusal));
+        UUID partsId = work.parts() == null ? null : work.parts().command();
+        if (loaded.replacePresent(next, partsId) instanceof LoadedDatabase.Refused refused) {
+            work.refuse(List.of(refused.failure()));
             return new RolledBack();
         }
         gate.nextGeneration();
@@ -329,8 +376,8 @@ final class BatchApplier {
                     return transaction(batch);
                 } catch (SQLException e) {
                     boolean locked = SqlErrors.isPrimary(e, SqlErrors.BUSY);
-                    boolean mayPass = locked || SqlErrors.isDiskFull(e);
-                    if (waiter == null || !mayPass) {
+                    boolean isTemporary = locked || SqlErrors.isDiskFull(e);
+                    if (waiter == null || !isTemporary) {
                         throw e;
                     }
                     database.writer().rollback();
@@ -341,7 +388,8 @@ final class BatchApplier {
                         return new RolledBack(); // to find out which entry writes so much
                     }
                     running.blockedBy(isAmplified(batch.get(0), written) ? Obstacle.OWN_OUTPUT : Obstacle.DISK);
-                    waits = waiter.awaitDiskSpace(impediment, !waits);
+                    boolean isFirstWait = !waits;
+                    waits = waiter.awaitDiskSpace(impediment, isFirstWait);
                     if (!waits) { // the node is stopping
                         throw e;
                     }

@@ -23,7 +23,7 @@ record CommandOutcome(Kind kind, List<StatementResult> results, long lastInsertR
     }
 
     /** The outcome of a command that leaves the session as it was. */
-    static CommandOutcome of(List<StatementResult> results, AppliedState from) {
+    static CommandOutcome answered(List<StatementResult> results, AppliedState from) {
         return unchanged(Kind.ANSWERED, results, from);
     }
 
@@ -43,7 +43,7 @@ record CommandOutcome(Kind kind, List<StatementResult> results, long lastInsertR
         return kind == Kind.RAN;
     }
 
-    /** Whether the results are the command's last word, and so are stored under its idempotency key. */
+    /** Whether the command is not to be tried again, so that its results are stored under its idempotency key. */
     boolean isFinal() {
         return kind == Kind.RAN || kind == Kind.ANSWERED;
     }

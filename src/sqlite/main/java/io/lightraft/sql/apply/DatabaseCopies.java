@@ -23,6 +23,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
 
 /** Makes, inspects and installs whole copies of a database file, also while it is being written. Thread-safe. */
 public final class DatabaseCopies {
@@ -33,7 +34,15 @@ public final class DatabaseCopies {
     private static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     /** The start of SQLite's message about damaged pages. It comes before any messages about rows. */
-    private static final String OF_PAGES = "*** in database";
+    private static final String DAMAGED_PAGES = "*** in database";
+
+    /** The argument with which {@code quick_check} checks the whole file, up to its first finding. */
+    private static final String FIRST_FINDING = "1";
+
+    private enum Check {
+        FORMAT,
+        FORMAT_AND_PAGES
+    }
 
     private DatabaseCopies() {}
 
@@ -44,15 +53,16 @@ public final class DatabaseCopies {
     static StateMachine.AppliedPosition copy(Path file, Path target, ClusterLimits limits) throws IOException {
         checkDiskSpace(Files.size(file), Disks.directoryOf(target));
         try (SQLiteConnection source = SqliteConnections.openReader(file, limits)) {
+            // No progress observer, and no pauses or retries for a busy database.
             int code = source.getDatabase().backup("main", target.toString(), null, 0, 0, WHOLE_FILE);
-            if (code != 0) {
+            if (code != SQLiteErrorCode.SQLITE_OK.code) {
                 throw new IOException(
                         "SQLite could not copy " + file + " to " + target + " (result code " + code + ")");
             }
         } catch (SQLException e) {
             throw new IOException("can't copy " + file + ": " + SqlErrors.message(e), e);
         }
-        return read(target, false);
+        return read(target, Check.FORMAT);
     }
 
     /**
@@ -173,7 +183,7 @@ public final class DatabaseCopies {
         JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
         String verdict;
         try {
-            verdict = quickCheck(jdbc, "1");
+            verdict = quickCheck(jdbc, FIRST_FINDING);
         } catch (DataAccessException e) {
             if (!(e.getCause() instanceof SQLException sql) || !SqlErrors.isPrimary(sql, SqlErrors.ERROR)) {
                 throw e;
@@ -182,28 +192,33 @@ public final class DatabaseCopies {
             verdict = SchemaReader.of(connection).objects().stream()
                     .filter(SchemaObject::isStoredTable)
                     .map(table -> quickCheck(jdbc, Token.quoted(table.name())))
-                    .filter(found -> found.startsWith(OF_PAGES))
+                    .filter(found -> found.startsWith(DAMAGED_PAGES))
                     .findFirst()
                     .orElse("ok");
         }
-        if (verdict.startsWith(OF_PAGES)) {
+        if (verdict.startsWith(DAMAGED_PAGES)) {
             throw new IOException("it is damaged: " + verdict);
         }
     }
 
     private static String quickCheck(JdbcTemplate jdbc, String what) {
-        return "" + jdbc.queryForObject("PRAGMA quick_check(" + what + ")", String.class);
+        return String.valueOf(jdbc.queryForObject("PRAGMA quick_check(" + what + ")", String.class));
     }
 
-    /**
-     * Returns the last entry applied in a copy.
-     *
-     * @param check whether to check all of its pages too
-     */
-    static StateMachine.AppliedPosition read(Path copy, boolean check) throws IOException {
+    /** Checks that this release can use a copy. It doesn't look for damaged pages. */
+    static void checkFormat(Path copy) throws IOException {
+        read(copy, Check.FORMAT);
+    }
+
+    /** Checks a copy's format and all of its pages, and returns the last entry applied in it. */
+    static StateMachine.AppliedPosition inspect(Path copy) throws IOException {
+        return read(copy, Check.FORMAT_AND_PAGES);
+    }
+
+    private static StateMachine.AppliedPosition read(Path copy, Check check) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
-            if (check) {
+            if (check == Check.FORMAT_AND_PAGES) {
                 checkPages(connection);
             }
             InternalTables.checkFormat(jdbc);

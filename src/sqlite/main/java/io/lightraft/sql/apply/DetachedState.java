@@ -35,7 +35,7 @@ public final class DetachedState implements AutoCloseable {
      * @throws IOException if it is damaged, or was written by a newer release
      */
     public static DetachedState open(Path copy) throws IOException {
-        DatabaseCopies.read(copy, false);
+        DatabaseCopies.checkFormat(copy);
         try {
             SqliteStateMachine machine = SqliteStateMachine.open(copy, ClusterLimits.DEFAULT);
             machine.suspendHashes();

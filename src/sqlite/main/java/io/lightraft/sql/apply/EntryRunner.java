@@ -36,8 +36,10 @@ final class EntryRunner {
     private static final StatementResult PARTS_MISSING = new StatementResult.Failed(
             SqlErrors.NOT_DONE, "the write expired: its remaining parts did not arrive within an hour. Send it again.");
 
+    /** The first version of the rules that has {@link RefusedStatements}. */
     private static final int KNOWS_REFUSED_STATEMENTS = 4;
-    private static final int MAX_SHORT_TRANSACTION = 1_000;
+
+    private static final int MAX_STATEMENTS_IN_MEMORY = 1_000;
 
     private final OpenDatabase database;
 
@@ -54,32 +56,40 @@ final class EntryRunner {
      *
      * @throws UnappliableEntryException if this release can't read it
      */
-    DecodedEntry work(CommittedEntry entry) {
+    DecodedEntry decode(CommittedEntry entry) {
         EntryHeader header = entry.header();
         if (header == null || database.skips(entry.index())) {
             return decoded(entry, null, null);
         }
         try {
-            if (header.formatVersion() != EntryHeader.FORMAT_VERSION) {
-                throw new IllegalArgumentException("entry format version " + header.formatVersion()
-                        + " is not supported by this release (it supports " + EntryHeader.FORMAT_VERSION
-                        + "); start a newer release");
-            }
+            checkFormat(header);
             Command command = CommandCodec.decode(entry.command());
-            if (command instanceof Command.RaiseRules raise && raise.version() > Rules.NEWEST.version()) {
-                throw new IllegalArgumentException("the cluster now uses rules of version " + raise.version()
-                        + ", which this release does not support (it supports up to "
-                        + Rules.NEWEST.version() + "); start a newer release");
-            }
+            checkRules(command);
             return decoded(entry, withStatements(command), null);
         } catch (IllegalArgumentException e) {
             throw new UnappliableEntryException(entry.index(), String.valueOf(e.getMessage()), e);
         }
     }
 
+    private static void checkFormat(EntryHeader header) {
+        if (header.formatVersion() != EntryHeader.FORMAT_VERSION) {
+            throw new IllegalArgumentException("entry format version " + header.formatVersion()
+                    + " is not supported by this release (it supports " + EntryHeader.FORMAT_VERSION
+                    + "); start a newer release");
+        }
+    }
+
+    private static void checkRules(Command command) {
+        if (command instanceof Command.RaiseRules raise && raise.version() > Rules.NEWEST.version()) {
+            throw new IllegalArgumentException("the cluster now uses rules of version " + raise.version()
+                    + ", which this release does not support (it supports up to "
+                    + Rules.NEWEST.version() + "); start a newer release");
+        }
+    }
+
     /** Decodes the statements of a short transaction, which are otherwise decoded each time they are read. */
     private static Command withStatements(Command command) {
-        if (!(command instanceof Command.Transaction lazy) || lazy.count() > MAX_SHORT_TRANSACTION) {
+        if (!(command instanceof Command.Transaction lazy) || lazy.count() > MAX_STATEMENTS_IN_MEMORY) {
             return command;
         }
         List<RecordedStatement> statements = new ArrayList<>(lazy.count());
@@ -93,18 +103,28 @@ final class EntryRunner {
      * be the very thing no node can do. So its idempotency key is not remembered.
      */
     DecodedEntry givenUp(CommittedEntry entry) {
-        Command command = work(entry).command();
+        Command command = decode(entry).command();
         Command.Assembled parts = command instanceof Command.Assembled whole ? whole : null;
         DecodedEntry work = decoded(entry, command, parts);
         work.giveUp();
         return work;
     }
 
+    /** Updates Lightraft's own tables for an entry that has run, whatever its outcome. */
+    void finish(DecodedEntry work) throws SQLException {
+        if (work.parts() != null) {
+            CommandParts.remove(database.writer(), work.parts());
+        }
+        if (work.givenUp()) {
+            refuseFromNowOn(work);
+        }
+    }
+
     /**
      * Records the statements of a given-up entry as refused. This also locks out older releases, which don't know about
      * refused statements and would run them and the entry.
      */
-    void refuseFromNowOn(DecodedEntry work) throws SQLException {
+    private void refuseFromNowOn(DecodedEntry work) throws SQLException {
         WriteConnection writer = database.writer();
         InternalTables.raise(writer, KNOWS_REFUSED_STATEMENTS);
         if (work.command() != null) {
@@ -149,7 +169,7 @@ final class EntryRunner {
         database.executor().feed().beginEntry(forFeed(work, clockMillis));
         List<StatementResult> first = key == null ? null : database.keys().find(key, clockMillis);
         if (first != null) {
-            return CommandOutcome.of(repeatedResults(command, first), from);
+            return CommandOutcome.answered(repeatedResults(command, first), from);
         }
         Optional<List<StatementResult>> refusal = work.refusal();
         CommandOutcome outcome = refusal.isEmpty()
@@ -191,18 +211,27 @@ final class EntryRunner {
     private CommandOutcome runCommand(
             DecodedEntry work, Command command, EntryHeader header, AppliedState from, long clockMillis)
             throws TransactionLost, SQLException {
-        WriteConnection writer = database.writer();
         if (command instanceof Command.Write write) {
             return runWrite(work, write, header, from);
         } else if (command instanceof Command.Transaction transaction) {
             return replay(work, transaction, from);
         } else if (command instanceof Command.FailedWrite failed) {
-            return CommandOutcome.of(failed.results(), from);
+            return CommandOutcome.answered(failed.results(), from);
         } else if (command instanceof Command.Import rows) {
             return new ImportRunner(database, work, header).run(rows, from);
         } else if (command instanceof Command.HashContent) {
-            return CommandOutcome.of(List.of(indexAsRow(work, from)), from);
-        } else if (command instanceof Command.Part part) {
+            return CommandOutcome.answered(List.of(indexAsRow(work, from)), from);
+        } else if (command instanceof Command.Assembled incomplete) { // it would have been assembled otherwise
+            CommandParts.giveUp(database.writer(), incomplete);
+            return CommandOutcome.answered(List.of(PARTS_MISSING), from);
+        }
+        runWithoutResults(command, header, clockMillis);
+        return CommandOutcome.answered(List.of(), from);
+    }
+
+    private void runWithoutResults(Command command, EntryHeader header, long clockMillis) throws SQLException {
+        WriteConnection writer = database.writer();
+        if (command instanceof Command.Part part) {
             CommandParts.add(writer, part, clockMillis);
         } else if (command instanceof Command.ChangeSettings settings) {
             InternalTables.change(writer, settings.changes());
@@ -210,13 +239,9 @@ final class EntryRunner {
             InternalTables.register(writer, register.name(), register.value());
         } else if (command instanceof Command.RaiseRules raise) {
             raiseRules(raise, header);
-        } else if (command instanceof Command.Assembled whole) {
-            CommandParts.giveUp(writer, whole);
-            return CommandOutcome.of(List.of(PARTS_MISSING), from);
         } else {
             throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
-        return CommandOutcome.of(List.of(), from);
     }
 
     private static StatementResult indexAsRow(DecodedEntry work, AppliedState from) {
@@ -270,7 +295,7 @@ final class EntryRunner {
                     "gap in the log: the entry at index " + entry.index() + " does not follow index " + before.index());
         }
         EntryHeader header = entry.header();
-        CommandOutcome after = outcome != null ? outcome : CommandOutcome.of(List.of(), before);
+        CommandOutcome after = outcome != null ? outcome : CommandOutcome.answered(List.of(), before);
         ConfState conf = entry.confState() != null ? entry.confState() : before.confState();
         long clockMillis = before.logClockMillis();
         if (header != null && outcome != null) {

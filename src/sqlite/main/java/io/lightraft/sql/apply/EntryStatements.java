@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the next entry of a {@link DetachedState} statement by statement, to show what each one did. */
@@ -39,6 +40,9 @@ public final class EntryStatements {
         void accept(Statement statement, @Nullable StatementResult result);
     }
 
+    /** The part of an import's INSERT that follows the quoted names of its table and columns. */
+    private static final Pattern IMPORT_SELECT = Pattern.compile("(?s) SELECT [^\"]*$");
+
     private final SqliteStateMachine machine;
     private final OpenDatabase database;
 
@@ -55,7 +59,7 @@ public final class EntryStatements {
         }
         for (ImportStep step : rows.steps()) {
             if (step.kind() == ImportStep.Kind.INSERT) {
-                String into = step.sql().replaceFirst("(?s) SELECT [^\"]*$", "");
+                String into = IMPORT_SELECT.matcher(step.sql()).replaceFirst("");
                 listener.accept(
                         Statement.of("/* import */ " + into),
                         new StatementResult.Changed(step.last() - step.first() + 1, 0));
@@ -68,7 +72,7 @@ public final class EntryStatements {
         boolean repeated = command != null && isRepeated(command.key(), Objects.requireNonNull(entry.header()));
         if (!repeated && command instanceof Command.Transaction transaction && isCurrent(transaction)) {
             // Applying a transaction yields only its last result, so the others come from a trial run.
-            run(transaction, transaction.count(), listener);
+            runUncommitted(transaction, transaction.count(), listener);
             database.writer().rollback();
             database.reopen();
         } else if (command != null && !(command instanceof Command.Write)) {
@@ -108,9 +112,10 @@ public final class EntryStatements {
     void applyFirst(CommittedEntry entry, int count) throws SQLException {
         DecodedEntry work = decode(entry);
         if (work.command() instanceof Command.Transaction transaction) {
-            run(transaction, count, (statement, result) -> {});
+            runUncommitted(transaction, count, (statement, result) -> {});
         } else if (work.command() instanceof Command.Write write) {
-            run(new Command.Write(write.statements().subList(0, count), write.mode(), write.session(), null), work);
+            List<Statement> first = write.statements().subList(0, count);
+            runUncommitted(new Command.Write(first, write.mode(), write.session(), null), work);
         } else {
             throw new SQLException("an import can't be undone by statement. Use --except to leave tables out");
         }
@@ -119,7 +124,7 @@ public final class EntryStatements {
 
     private DecodedEntry decode(CommittedEntry entry) throws SQLException {
         EntryRunner entries = new EntryRunner(database);
-        return entries.assemble(entries.work(entry));
+        return entries.assemble(entries.decode(entry));
     }
 
     private boolean isRepeated(@Nullable IdempotencyKey key, EntryHeader header) throws SQLException {
@@ -131,7 +136,11 @@ public final class EntryStatements {
         return transaction.base() == database.state().lastSqlIndex();
     }
 
-    private void run(Command.Transaction transaction, int count, Listener listener) throws SQLException {
+    /**
+     * Runs the first statements of a transaction, and reports each of them once. If one rolls the SQLite transaction
+     * back, they start again, and that one then fails without being run.
+     */
+    private void runUncommitted(Command.Transaction transaction, int count, Listener listener) throws SQLException {
         Map<Integer, StatementResult.Failed> failing = new HashMap<>();
         int reported = 0;
         while (true) {
@@ -157,18 +166,18 @@ public final class EntryStatements {
         }
     }
 
-    private void run(Command.Write write, DecodedEntry work) throws SQLException {
+    /** Runs a write, and starts again after each statement that rolls the SQLite transaction back. */
+    private void runUncommitted(Command.Write write, DecodedEntry work) throws SQLException {
         EntryHeader header = Objects.requireNonNull(work.entry().header());
         Map<Integer, StatementResult.Failed> lost = new HashMap<>();
         while (true) {
             begin(write);
             try {
-                if (database.executor()
-                        .execute(write, false, header, database.state(), lost)
-                        .ran()) {
-                    return;
+                CommandOutcome outcome = database.executor().execute(write, false, header, database.state(), lost);
+                if (!outcome.ran()) {
+                    throw new SQLException("the statement can't be replayed separately from the rest of its log entry");
                 }
-                throw new SQLException("the statement can't be replayed separately from the rest of its log entry");
+                return;
             } catch (TransactionLost e) {
                 database.writer().rollback();
                 lost.put(e.statement, e.failure);

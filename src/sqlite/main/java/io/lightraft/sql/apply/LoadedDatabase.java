@@ -47,9 +47,9 @@ public final class LoadedDatabase {
 
     private static final Logger log = LoggerFactory.getLogger(LoadedDatabase.class);
 
-    private static final StatementResult.Failed REFUSED = new StatementResult.Failed(SqlErrors.REFUSED, NOT_EMPTY);
-    private static final StatementResult.Failed DAMAGED = new StatementResult.Failed(
-            SqlErrors.NOT_DONE, "the file was damaged in transit. Nothing was changed; load it again.");
+    private static final Refused HAS_TABLES = new Refused(new StatementResult.Failed(SqlErrors.REFUSED, NOT_EMPTY));
+    private static final Refused DAMAGED = new Refused(new StatementResult.Failed(
+            SqlErrors.NOT_DONE, "the file was damaged in transit. Nothing was changed; load it again."));
 
     /**
      * From this version of the rules on, a load works with any current schema. Before, it failed if a view or trigger
@@ -58,6 +58,14 @@ public final class LoadedDatabase {
     private static final int TAKES_ANY_PRESENT_SCHEMA = 4;
 
     private static final int BUFFER_BYTES = 64 << 10;
+
+    /** How a load ended. It is the same on every node. */
+    sealed interface Outcome {}
+
+    record Replaced() implements Outcome {}
+
+    /** Nothing has changed. */
+    record Refused(StatementResult.Failed failure) implements Outcome {}
 
     private final OpenDatabase database;
     private final Command.Load load;
@@ -76,25 +84,16 @@ public final class LoadedDatabase {
      *
      * @param state the state after the load's entry
      * @param command the id of the command whose parts are no longer needed
-     * @return null on success, or else the failure, which is the same on every node; nothing has changed then
      * @throws SQLException on a failure of this node
      */
-    StatementResult.@Nullable Failed replacePresent(AppliedState state, @Nullable UUID command) throws SQLException {
+    Outcome replacePresent(AppliedState state, @Nullable UUID command) throws SQLException {
         if (!load.replace() && hasTables(database.writer())) {
-            return REFUSED;
+            return HAS_TABLES;
         }
         try {
             DatabaseCopies.delete(file); // left over from an attempt that crashed
             try {
-                StatementResult.Failed failure = unpack() ? complete(state, command) : DAMAGED;
-                if (failure == null) {
-                    // The old file must be complete by itself, because its write-ahead log is deleted before the
-                    // rename.
-                    database.writer().number("PRAGMA wal_checkpoint");
-                    database.replaceWith(file);
-                    log.info("a database of {} bytes was loaded at index {}", load.bytes(), state.index());
-                }
-                return failure;
+                return unpack() ? install(state, command) : DAMAGED;
             } finally {
                 DatabaseCopies.delete(file);
             }
@@ -107,6 +106,7 @@ public final class LoadedDatabase {
         return SchemaReader.of(writer.connection()).objects().stream().anyMatch(object -> !object.isInternal());
     }
 
+    /** Writes the loaded file, and returns whether it is intact. */
     private boolean unpack() throws IOException {
         MessageDigest digest = Sha256.begin();
         InputStream packed = load.packedFile().get();
@@ -119,47 +119,67 @@ public final class LoadedDatabase {
         return MessageDigest.isEqual(digest.digest(), load.sha256());
     }
 
-    /**
-     * Copies Lightraft's own tables into the new file, and syncs it. Opens the file as a node will, so that a file
-     * SQLite can't open never replaces the current one.
-     */
-    private StatementResult.@Nullable Failed complete(AppliedState state, @Nullable UUID command)
-            throws SQLException, IOException {
-        try (WriteConnection writer = new WriteConnection(file, database.limits())) {
-            writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
-            if (database.rulesVersion() >= TAKES_ANY_PRESENT_SCHEMA) {
-                SqliteConnections.loadSchema(writer.connection());
-                writer.execute("PRAGMA writable_schema = ON"); // so that the attached schema needn't be readable
-            }
-            writer.execute("ATTACH ? AS present", database.file().toString());
-            writer.execute("BEGIN");
-            for (SchemaObject table :
-                    SchemaReader.of(writer.connection()).in("present").ownTables()) {
-                writer.execute(table.sql());
-                if (table.name().equals(CommandParts.TABLE)) {
-                    CommandParts.copy(writer, "present", command, state.logClockMillis());
-                } else {
-                    writer.execute("INSERT INTO main." + table.name() + " SELECT * FROM present." + table.name());
-                }
-            }
-            if (load.replace() && new Rules(database.rulesVersion()).discardKeysOnReplace()) {
-                // Or a resent write would be answered as done, without its rows. The other keys only live within one
-                // call.
-                writer.execute("DELETE FROM main._lightraft_keys");
-            }
-            if (new Rules(database.rulesVersion()).haveChangeFeed()) {
-                ChangeRecorder.appendResets(writer, entry);
-            }
-            InternalTables.write(writer, state);
-            writer.commit();
+    /** Completes the new file, and puts it in the place of the current one. */
+    private Outcome install(AppliedState state, @Nullable UUID command) throws SQLException, IOException {
+        try {
+            complete(state, command);
         } catch (SQLException e) {
             if (SqlErrors.isDeterministic(e) || SqlErrors.isDamagedFile(e)) {
-                return SqlErrors.failed(e);
+                return new Refused(SqlErrors.failed(e));
             }
             throw e;
         }
         Disks.sync(file);
-        return null;
+        // The old file must be complete by itself, because its write-ahead log is deleted before the rename.
+        database.writer().number("PRAGMA wal_checkpoint");
+        database.replaceWith(file);
+        log.info("a database of {} bytes was loaded at index {}", load.bytes(), state.index());
+        return new Replaced();
+    }
+
+    /**
+     * Adds Lightraft's own tables to the new file. Opens the file as a node will, so that a file SQLite can't open
+     * never replaces the current one.
+     */
+    private void complete(AppliedState state, @Nullable UUID command) throws SQLException {
+        Rules rules = new Rules(database.rulesVersion());
+        try (WriteConnection writer = new WriteConnection(file, database.limits())) {
+            attachPresent(writer);
+            writer.execute("BEGIN");
+            copyOwnTables(writer, state, command);
+            if (load.replace() && rules.discardKeysOnReplace()) {
+                // Or a resent write would be answered as done, without its rows. The other keys only live within one
+                // call.
+                writer.execute("DELETE FROM main._lightraft_keys");
+            }
+            if (rules.haveChangeFeed()) {
+                ChangeRecorder.appendResets(writer, entry);
+            }
+            InternalTables.write(writer, state);
+            writer.commit();
+        }
+    }
+
+    private void attachPresent(WriteConnection writer) throws SQLException {
+        writer.connection().setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
+        if (database.rulesVersion() >= TAKES_ANY_PRESENT_SCHEMA) {
+            SqliteConnections.loadSchema(writer.connection());
+            writer.execute("PRAGMA writable_schema = ON"); // so that the attached schema needn't be readable
+        }
+        writer.execute("ATTACH ? AS present", database.file().toString());
+    }
+
+    private static void copyOwnTables(WriteConnection writer, AppliedState state, @Nullable UUID command)
+            throws SQLException {
+        for (SchemaObject table :
+                SchemaReader.of(writer.connection()).in("present").ownTables()) {
+            writer.execute(table.sql());
+            if (table.name().equals(CommandParts.TABLE)) {
+                CommandParts.copy(writer, "present", command, state.logClockMillis());
+            } else {
+                writer.execute("INSERT INTO main." + table.name() + " SELECT * FROM present." + table.name());
+            }
+        }
     }
 
     /** Converts an I/O failure. A full disk becomes SQLITE_FULL, so that the node waits for space as for any entry. */

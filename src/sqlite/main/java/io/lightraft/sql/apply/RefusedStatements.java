@@ -79,10 +79,11 @@ public final class RefusedStatements {
         if (entries == null) {
             return null;
         }
-        String values = values(statement);
-        boolean isMeant = entries.size() > 1
+        String values = hashOfValues(statement);
+        boolean wasGivenUpTwice = entries.size() > 1;
+        boolean isRefused = wasGivenUpTwice
                 || entries.values().stream().anyMatch(known -> known.contains(ANY) || known.contains(values));
-        return isMeant ? failure(entries.keySet().iterator().next()) : null;
+        return isRefused ? failure(entries.keySet().iterator().next()) : null;
     }
 
     /** Returns the result of a given-up entry, which its statements also get when they are sent again. */
@@ -101,7 +102,7 @@ public final class RefusedStatements {
         for (Statement statement : culprits(command, writer.cache())) {
             if (texts.size() < MAX_TEXTS || texts.containsKey(statement.sql())) {
                 texts.computeIfAbsent(statement.sql(), text -> new LinkedHashSet<>())
-                        .add(values(statement));
+                        .add(hashOfValues(statement));
             }
         }
         for (Map.Entry<String, Set<String>> text : texts.entrySet()) {
@@ -140,7 +141,7 @@ public final class RefusedStatements {
         return refused;
     }
 
-    private static String values(Statement statement) {
+    private static String hashOfValues(Statement statement) {
         long positional = RunningHash.foldValues(1, statement.positional().toArray());
         long named =
                 RunningHash.foldValues(positional, statement.named().keySet().toArray());

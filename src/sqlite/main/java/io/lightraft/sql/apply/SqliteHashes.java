@@ -44,8 +44,11 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     private static final long INTERRUPT_AGAIN_MILLIS = 10;
 
+    /** No entry has this index. */
+    private static final long NO_INDEX = 0;
+
     private final OpenDatabase database;
-    /** The most recent indexes, each at its {@link #slot}; 0 where there is none. */
+    /** The most recent indexes, each at its {@link #slot}; {@link #NO_INDEX} where there is none. */
     private final long[] indexes = new long[MAX_KEPT_HASHES];
 
     private final long[] runningHashes = new long[MAX_KEPT_HASHES];
@@ -86,7 +89,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     @Override
     public synchronized @Nullable String runningHash(long index) {
-        boolean isKept = index > 0 && indexes[slot(index)] == index;
+        boolean isKept = index > NO_INDEX && indexes[slot(index)] == index;
         return isKept ? String.format("%016x", runningHashes[slot(index)]) : null;
     }
 
@@ -122,12 +125,16 @@ public final class SqliteHashes implements StateHashes, FileUser {
         thread.start();
     }
 
-    /** Returns the index as of which all nodes hash their content, given the results of the entry that requested it. */
+    /**
+     * Returns the index as of which all nodes hash their content, given the results of the entry that requested it.
+     * If that entry was refused, it returns an index at which nothing is hashed.
+     */
     public static long index(List<StatementResult> results) {
-        return results.get(0) instanceof StatementResult.Rows rows
-                        && rows.rows().get(0).get(0) instanceof Long index
-                ? index
-                : 0;
+        if (results.get(0) instanceof StatementResult.Rows rows
+                && rows.rows().get(0).get(0) instanceof Long index) {
+            return index;
+        }
+        return NO_INDEX;
     }
 
     private void hash(SQLiteConnection snapshot, long index) {
@@ -174,7 +181,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
     @Override
     public synchronized void resume() {
         suspended = false;
-        Arrays.fill(indexes, 0);
+        Arrays.fill(indexes, NO_INDEX);
         applied(List.of(database.state()));
     }
 }

@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +51,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final OpenDatabase database;
     private final SqliteHashes hashes;
     private final WriteGate gate = new WriteGate();
+    private final RunningEntry running = new RunningEntry();
     private final BatchApplier applier;
     private final StatementAnalyzer analyzer;
     private volatile Runnable onApplied = () -> {};
@@ -65,7 +65,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(gate); // first, so that the others resume in the new file's generation
         database.addUser(analyzer);
         database.addUser(hashes);
-        applier = new BatchApplier(database, hashes, gate);
+        applier = new BatchApplier(database, hashes, gate, running);
     }
 
     /**
@@ -142,7 +142,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     /** Sets who is told of each command before it is applied. It must return at once. */
     public void beforeEachCommand(BiConsumer<CommittedEntry, Command> listener) {
-        applier.beforeEachCommand = listener;
+        applier.beforeEachCommand(listener);
     }
 
     /** Sets what to run when readers can see new entries or a new file. It must return at once. */
@@ -263,22 +263,16 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /**
      * Applies a batch in one transaction, except for entries that need their own; each transaction commits separately.
      * So if a fault stops a batch, the entries before the faulty one may have been applied, as {@link #applied} shows.
+     *
+     * @return a result for each entry that was applied. There are fewer results than entries if a later entry can't be
+     *     applied on this node. The caller then passes the rest again, and gets the failure if it recurs
      */
     @Override
     public List<List<StatementResult>> apply(List<CommittedEntry> batch) {
-        List<List<StatementResult>> results = new ArrayList<>(batch.size());
         gate.enterToApply();
         try {
-            applier.applyAll(batch, results);
-            return results;
-        } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            RuntimeException failure = rollBackAfter(ApplyFailures.of(e, applier.applying(), file()));
-            if (failure instanceof FailedEntryException && !results.isEmpty()) {
-                return results;
-            }
-            throw failure;
+            return applier.apply(batch);
         } finally {
-            applier.running.clear();
             gate.leave();
             onApplied.run();
         }
@@ -304,11 +298,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     public List<StatementResult> applyAsFailed(CommittedEntry entry) {
         gate.enterToApply();
         try {
-            return applier.fail(entry);
-        } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            throw rollBackAfter(ApplyFailures.of(e, entry.index(), file()));
+            return applier.applyAsFailed(entry);
         } finally {
-            applier.running.clear();
             gate.leave();
         }
     }
@@ -328,17 +319,17 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     /** Sets how long a write may run as an entry before this node proposes to give it up. There is no limit by default. */
     public void limitEntries(Duration work) {
-        applier.running.limit(work);
+        running.limit(work);
     }
 
     @Override
     public @Nullable ApplyActivity activity() {
-        return applier.running.activity();
+        return running.activity();
     }
 
     @Override
     public void cancel(long index) {
-        applier.running.cancel(index);
+        running.cancel(index);
     }
 
     @Override
@@ -369,7 +360,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     @Override
     public AppliedPosition inspect(Path copy) throws IOException {
-        return DatabaseCopies.read(copy, true);
+        return DatabaseCopies.inspect(copy);
     }
 
     @Override
@@ -397,28 +388,6 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
                 return false; // the data stays in the write-ahead log, so the Raft log must keep its entries
             }
             throw new NodeFault("can't sync " + file() + " to disk", e);
-        }
-    }
-
-    /**
-     * Rolls back the failed transaction, discards the connection's state if needed, and returns the exception to throw.
-     */
-    private RuntimeException rollBackAfter(RuntimeException failure) {
-        try {
-            database.writer().rollback();
-            if (failure instanceof FailedEntryException) {
-                database.reopen();
-                WriteAheadLog.discardRolledBack(database.writer());
-            }
-            return failure;
-        } catch (SQLException | RuntimeException e) {
-            failure.addSuppressed(e);
-            return failure instanceof FailedEntryException failed
-                    ? new NodeFault(
-                            "can't reopen " + file() + " after the entry at index " + failed.index() + " failed: "
-                                    + NodeFault.reason(e) + ". Restart this node.",
-                            failure)
-                    : failure;
         }
     }
 
