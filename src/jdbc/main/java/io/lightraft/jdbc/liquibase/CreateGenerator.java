@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import liquibase.database.Database;
 import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.DateTimeType;
@@ -75,36 +76,54 @@ public final class CreateGenerator extends LightraftGenerator {
     /** Corrects what SQLite would refuse in Liquibase's statement. */
     private static List<String> createTable(CreateTableStatement create, String standard, Database database) {
         TableDefinition table = new TableDefinition(standard);
-        List<String> after = new ArrayList<>();
         for (int i = 0; i < create.getColumns().size(); i++) {
-            Column column = table.columns.get(i);
             String name = create.getColumns().get(i);
-            LiquibaseDataType type = create.getColumnTypes().get(name);
-            // A type may end in constraints, which the column has taken apart already.
-            boolean hasOwnName = type instanceof DateTimeType || type instanceof UUIDType;
-            if (type != null && (hasOwnName || column.type.startsWith("${"))) {
-                column.type = ColumnSql.type(type, database);
-            }
+            Column column = table.columns.get(i);
+            correctType(column, create.getColumnTypes().get(name), database);
             if (create.getDefaultValue(name) instanceof DatabaseFunction function) {
-                column.constraints.removeIf(constraint -> !constraint.kind().matches("NOT|PRIMARY"));
-                column.add(ColumnSql.defaultClause(function, column.type, database));
+                setComputedDefault(column, function, database);
             }
         }
+        List<String> counters = new ArrayList<>();
         for (AutoIncrementConstraint generated : create.getAutoIncrementConstraints()) {
-            Column column = table.column(generated.getColumnName());
-            if (!table.primaryKey().equals(List.of(column))) {
-                throw new UnexpectedLiquibaseException(
-                        "SQLite generates values only for a primary key of one column." + " Make " + column.name
-                                + " the key of " + create.getTableName() + ", or remove autoIncrement.");
-            }
-            ColumnSql.autoincrement(table, column);
-            after.addAll(ColumnSql.startWith(create.getTableName(), generated.getStartWith()));
+            makeGeneratedKey(table, create.getTableName(), table.column(generated.getColumnName()));
+            counters.addAll(ColumnSql.startWith(create.getTableName(), generated.getStartWith()));
         }
-        table.constraints.replaceAll(key -> Constraint.of(ColumnSql.withoutReferencedSchema(key.sql())
+        table.constraints.replaceAll(CreateGenerator::correctForeignKey);
+        return Stream.concat(Stream.of(table.toString()), counters.stream()).toList();
+    }
+
+    /** Other types are left alone: they may end in constraints, which the column has taken apart already. */
+    private static void correctType(Column column, @Nullable LiquibaseDataType type, Database database) {
+        if (type == null) {
+            return;
+        }
+        boolean hasOwnName = type instanceof DateTimeType || type instanceof UUIDType;
+        boolean isUndefinedProperty = column.type.startsWith("${");
+        if (hasOwnName || isUndefinedProperty) {
+            column.type = ColumnSql.type(type, database);
+        }
+    }
+
+    /** Liquibase's text for the default may read as several constraints, so only NOT NULL and PRIMARY KEY are kept. */
+    private static void setComputedDefault(Column column, DatabaseFunction function, Database database) {
+        column.constraints.removeIf(constraint -> !constraint.kind().matches("NOT|PRIMARY"));
+        column.add(ColumnSql.defaultClause(function, column.type, database));
+    }
+
+    private static void makeGeneratedKey(TableDefinition table, String tableName, Column column) {
+        if (!table.primaryKey().equals(List.of(column))) {
+            throw new UnexpectedLiquibaseException("SQLite generates values only for a primary key of one column. Make "
+                    + column.name + " the key of " + tableName + ", or remove autoIncrement.");
+        }
+        ColumnSql.autoincrement(table, column);
+    }
+
+    /** Liquibase calls a key without a name "null", and puts DEFERRABLE last or omits it. SQLite needs it first. */
+    private static Constraint correctForeignKey(Constraint key) {
+        return Constraint.of(ColumnSql.withoutReferencedSchema(key.sql())
                 .replaceFirst("^CONSTRAINT null ", "")
-                .replaceFirst(" INITIALLY DEFERRED( DEFERRABLE)?$", " DEFERRABLE INITIALLY DEFERRED")));
-        after.add(0, table.toString());
-        return after;
+                .replaceFirst(" INITIALLY DEFERRED( DEFERRABLE)?$", " DEFERRABLE INITIALLY DEFERRED"));
     }
 
     static String uniqueIndex(@Nullable String name, String table, String columns, Database database) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import liquibase.database.Database;
 import liquibase.database.DatabaseConnection;
@@ -29,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 public class LightraftDatabase extends SQLiteDatabase {
 
     static final ColumnDefaults FUNCTIONS = new ColumnDefaults("CURRENT_TIMESTAMP", "uuid4()");
-    private static final Pattern TIME = Pattern.compile("(:\\d\\d:\\d\\d)(?:\\.(\\d{1,2}))?'$");
+
+    /** The end of a literal whose time has fewer than three digits after the seconds. */
+    private static final Pattern SHORT_TIME = Pattern.compile("(?<time>:\\d\\d:\\d\\d)(?:\\.(?<fraction>\\d{1,2}))?'$");
 
     /** Words that SQLite refuses as names. Liquibase quotes them for other databases, but knows none of SQLite's. */
     private static final Set<String> RESERVED = Set.of(("ADD ALL ALTER AND AS AUTOINCREMENT BETWEEN CASE CHECK COLLATE"
@@ -118,8 +121,14 @@ public class LightraftDatabase extends SQLiteDatabase {
     /** Adds the fraction that the driver writes, because texts are equal only if all characters are. */
     @Override
     public String getDateLiteral(String isoDate) {
-        return TIME.matcher(super.getDateLiteral(isoDate))
-                .replaceFirst(time -> "$1." + (Objects.toString(time.group(2), "") + "000").substring(0, 3) + "'");
+        String literal = super.getDateLiteral(isoDate);
+        Matcher end = SHORT_TIME.matcher(literal);
+        if (!end.find()) {
+            return literal;
+        }
+        String fraction = Objects.toString(end.group("fraction"), "");
+        String millis = fraction + "000".substring(fraction.length());
+        return literal.substring(0, end.end("time")) + "." + millis + "'";
     }
 
     boolean writesDatesAsText() {
@@ -132,6 +141,7 @@ public class LightraftDatabase extends SQLiteDatabase {
         super.rollback();
         if (getConnection().getAutoCommit()) {
             try (Statement statement = jdbc().createStatement()) {
+                // ROLLBACK alone would fail if no transaction is open.
                 statement.execute("SAVEPOINT any_transaction; ROLLBACK");
             } catch (SQLException e) {
                 throw new DatabaseException(e);

@@ -14,6 +14,9 @@ import liquibase.exception.UnexpectedLiquibaseException;
 /** Reads the schema for Liquibase's generators, which may throw no SQLException. Nothing is cached: changes alter it. */
 final class SchemaQueries {
 
+    /** How many values of a column without an index are read to learn how it stores UUIDs. */
+    private static final int UUID_SAMPLE_SIZE = 1;
+
     private final ConnectionQuery query;
 
     SchemaQueries(Connection connection) {
@@ -66,7 +69,7 @@ final class SchemaQueries {
 
     Optional<UuidColumn> uuidColumn(String table, String column) {
         try {
-            return UuidColumn.read(query, table, column, 1);
+            return UuidColumn.read(query, table, column, UUID_SAMPLE_SIZE);
         } catch (SQLException e) {
             throw failure(e);
         }
