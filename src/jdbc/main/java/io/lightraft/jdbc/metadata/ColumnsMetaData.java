@@ -39,20 +39,24 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
     private final List<Column> columns;
     private final Origin origin;
     private final Sample sample;
-    private final DateTimes moments;
+    private final DateTimes dateTimes;
 
-    public ColumnsMetaData(List<Column> columns, Origin origin, Sample sample, DateTimes moments) {
+    public ColumnsMetaData(List<Column> columns, Origin origin, Sample sample, DateTimes dateTimes) {
         this.columns = columns;
         this.origin = origin;
         this.sample = sample;
-        this.moments = moments;
+        this.dateTimes = dateTimes;
     }
 
-    private Column column(int column) throws SQLException {
+    private void checkIndex(int column) throws SQLException {
         if (column < 1 || column > columns.size()) {
             throw new SQLException(
                     "Column index " + column + " is out of range (1 to " + columns.size() + ").", "07009");
         }
+    }
+
+    private Column column(int column) throws SQLException {
+        checkIndex(column);
         return columns.get(column - 1);
     }
 
@@ -78,19 +82,19 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
     /** Returns the name of the column's table, or "" for an expression. */
     @Override
     public String getTableName(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return origin.table(column);
     }
 
     @Override
     public String getSchemaName(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return "";
     }
 
     @Override
     public String getCatalogName(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return "";
     }
 
@@ -127,7 +131,7 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
     @Override
     public String getColumnClassName(int column) throws SQLException {
         DeclaredType type = declared(column);
-        Object value = Conversions.byType(type, sample.value(column), moments);
+        Object value = Conversions.byType(type, sample.value(column), dateTimes);
         if (value != null) {
             return value.getClass().getName();
         } else if (type.name().isEmpty()) {
@@ -159,7 +163,7 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
 
     @Override
     public int getColumnDisplaySize(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return Integer.MAX_VALUE;
     }
 
@@ -174,7 +178,7 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
 
     @Override
     public int isNullable(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return columnNullableUnknown;
     }
 
@@ -185,26 +189,26 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
 
     @Override
     public boolean isCaseSensitive(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return true;
     }
 
     @Override
     public boolean isSearchable(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return true;
     }
 
     @Override
     public boolean isCurrency(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return false;
     }
 
     /** Returns false, since an UPDATE can change the column. That is what tools for editing rows want to know. */
     @Override
     public boolean isReadOnly(int column) throws SQLException {
-        column(column);
+        checkIndex(column);
         return false;
     }
 

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +16,47 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
 
     private static final long UNLIMITED = 2_000_000_000;
+    private static final long DECIMAL_RADIX = 10;
 
-    private static final String KEYS = "PKTABLE_CAT PKTABLE_SCHEM PKTABLE_NAME PKCOLUMN_NAME FKTABLE_CAT FKTABLE_SCHEM"
-            + " FKTABLE_NAME FKCOLUMN_NAME KEY_SEQ UPDATE_RULE DELETE_RULE FK_NAME PK_NAME DEFERRABILITY";
+    /** Returns all columns of the tables, not only those that match, so that their positions can be counted. */
+    private static final String COLUMNS = """
+            SELECT t.name, t.sql, c.name, c.type, c."notnull", c.dflt_value, c.pk, c.hidden, c.name LIKE ?2 ESCAPE '\\'
+            FROM (SELECT name, type, sql FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table', NULL) t
+            JOIN pragma_table_xinfo(t.name) c
+            WHERE t.type IN ('table', 'view') AND t.name LIKE ?1 ESCAPE '\\' AND c.hidden <> 1 ORDER BY t.name, c.cid
+            """;
 
+    /** A row of {@link #COLUMNS}. The only hidden columns that it includes are the generated ones. */
+    private record TableColumn(
+            String table,
+            @Nullable String createTable,
+            String name,
+            @Nullable String type,
+            boolean notNull,
+            @Nullable Object defaultValue,
+            boolean inPrimaryKey,
+            boolean generated,
+            boolean matchesPattern) {
+
+        static TableColumn of(@Nullable Object[] row) {
+            return new TableColumn(
+                    String.valueOf(row[0]),
+                    (String) row[1],
+                    String.valueOf(row[2]),
+                    (String) row[3],
+                    isTrue(row[4]),
+                    row[5],
+                    isTrue(row[6]),
+                    isTrue(row[7]),
+                    isTrue(row[8]));
+        }
+
+        private static boolean isTrue(@Nullable Object flag) {
+            return flag instanceof Long number && number != 0;
+        }
+    }
+
+    private final KeyMetaData keys;
     private final Connection connection;
     private final String url;
     private final @Nullable String user;
@@ -35,6 +71,7 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     public SchemaMetaData(
             Schema schema, Connection connection, String url, @Nullable String user, String driverVersion) {
         super(schema);
+        this.keys = new KeyMetaData(schema);
         this.connection = connection;
         this.url = url;
         this.user = user;
@@ -133,8 +170,10 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
                 FROM (SELECT name, type FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table')
                 WHERE type IN ('table', 'view') AND name LIKE ? ESCAPE '\\' ORDER BY kind, name
                 """, pattern(tablePattern))) {
-            if (types == null || wanted.contains(String.valueOf(table[1]))) {
-                rows.add(new @Nullable Object[] {null, null, table[0], table[1], null, null, null, null, null, null});
+            Object name = table[0];
+            String type = String.valueOf(table[1]);
+            if (types == null || wanted.contains(type)) {
+                rows.add(new @Nullable Object[] {null, null, name, type, null, null, null, null, null, null});
             }
         }
         return schema.result(
@@ -153,16 +192,12 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
         List<@Nullable Object[]> rows = new ArrayList<>();
         String table = "";
         long position = 0;
-        for (@Nullable Object[] column : schema.query("""
-                SELECT t.name, c.name, c.type, c."notnull", c.dflt_value, c.pk, c.hidden, t.sql, c.name LIKE ?2 ESCAPE '\\'
-                FROM (SELECT name, type, sql FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table', NULL) t
-                JOIN pragma_table_xinfo(t.name) c
-                WHERE t.type IN ('table', 'view') AND t.name LIKE ?1 ESCAPE '\\' AND c.hidden <> 1 ORDER BY t.name, c.cid
-                """, pattern(tablePattern), pattern(columnPattern))) {
-            position = table.equals(column[0]) ? position + 1 : 1;
-            table = String.valueOf(column[0]);
-            if (is(column[8])) {
-                rows.add(column(column, position));
+        for (@Nullable Object[] row : schema.query(COLUMNS, pattern(tablePattern), pattern(columnPattern))) {
+            TableColumn column = TableColumn.of(row);
+            position = table.equals(column.table()) ? position + 1 : 1;
+            table = column.table();
+            if (column.matchesPattern()) {
+                rows.add(describe(column, position));
             }
         }
         return schema.result(
@@ -173,41 +208,49 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
                 rows);
     }
 
-    private static boolean is(@Nullable Object flag) {
-        return flag instanceof Long number && number != 0;
+    private static @Nullable Object[] describe(TableColumn column, long position) {
+        DeclaredType type = DeclaredType.of(column.type());
+        boolean autoIncrement = column.inPrimaryKey() && new KeyNames(column.createTable()).hasAutoIncrement();
+        long nullable = column.notNull() ? columnNoNulls : columnNullable;
+        return new @Nullable Object[] {
+            null, // TABLE_CAT
+            null, // TABLE_SCHEM
+            column.table(),
+            column.name(),
+            (long) reported(type),
+            typeName(type),
+            size(type),
+            null, // BUFFER_LENGTH
+            (long) type.scale(),
+            DECIMAL_RADIX,
+            nullable,
+            null, // REMARKS
+            column.defaultValue(),
+            0L, // SQL_DATA_TYPE
+            0L, // SQL_DATETIME_SUB
+            size(type), // CHAR_OCTET_LENGTH
+            position,
+            yesOrNo(!column.notNull()),
+            null, // SCOPE_CATALOG
+            null, // SCOPE_SCHEMA
+            null, // SCOPE_TABLE
+            null, // SOURCE_DATA_TYPE
+            yesOrNo(autoIncrement),
+            yesOrNo(column.generated())
+        };
     }
 
-    private static @Nullable Object[] column(@Nullable Object[] column, long position) {
-        DeclaredType type = DeclaredType.of((String) column[2]);
-        boolean notNull = is(column[3]);
-        boolean autoIncrement = is(column[5]) && new KeyNames((String) column[7]).hasAutoIncrement();
-        return new @Nullable Object[] {
-            null,
-            null,
-            column[0],
-            column[1],
-            (long) reported(type),
-            // A column without a type behaves like a BLOB, and Hibernate's validation fails on an empty name.
-            type.name().isEmpty() ? "BLOB" : type.name(),
-            type.precision() == 0 ? UNLIMITED : type.precision(),
-            null,
-            (long) type.scale(),
-            10L,
-            (long) (notNull ? columnNoNulls : columnNullable),
-            null,
-            column[4],
-            0L,
-            0L,
-            type.precision() == 0 ? UNLIMITED : type.precision(),
-            position,
-            notNull ? "NO" : "YES",
-            null,
-            null,
-            null,
-            null,
-            autoIncrement ? "YES" : "NO",
-            is(column[6]) ? "YES" : "NO"
-        };
+    private static String yesOrNo(boolean yes) {
+        return yes ? "YES" : "NO";
+    }
+
+    /** A column without a type behaves like a BLOB, and Hibernate's validation fails on an empty name. */
+    private static String typeName(DeclaredType type) {
+        return type.name().isEmpty() ? "BLOB" : type.name();
+    }
+
+    private static long size(DeclaredType type) {
+        return type.precision() == 0 ? UNLIMITED : type.precision();
     }
 
     /**
@@ -223,35 +266,19 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     @Override
     public ResultSet getPrimaryKeys(@Nullable String catalog, @Nullable String schemaName, @Nullable String table)
             throws SQLException {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        for (@Nullable Object[] column : primaryKeys(table)) {
-            String name = new KeyNames((String) column[3]).primaryKey();
-            rows.add(new @Nullable Object[] {null, null, column[0], column[1], column[2], name});
-        }
-        rows.sort(Comparator.comparing(row -> String.valueOf(row[3])));
-        return schema.result("TABLE_CAT TABLE_SCHEM TABLE_NAME COLUMN_NAME KEY_SEQ PK_NAME", rows);
-    }
-
-    /**
-     * Returns a row for each primary key column: the table, the column, its position in the key, and the CREATE TABLE.
-     */
-    private List<@Nullable Object[]> primaryKeys(@Nullable String table) throws SQLException {
-        return schema.query("""
-                SELECT t.name, c.name, c.pk, t.sql FROM sqlite_schema t JOIN pragma_table_info(t.name) c
-                WHERE t.type = 'table' AND c.pk > 0 AND (?1 IS NULL OR t.name = ?1 COLLATE NOCASE) ORDER BY t.name, c.pk
-                """, table);
+        return keys.primaryKeys(table);
     }
 
     @Override
     public ResultSet getImportedKeys(@Nullable String catalog, @Nullable String schemaName, @Nullable String table)
             throws SQLException {
-        return keys(catalog, schemaName, null, table, 2);
+        return keys.importedKeys(catalog, schemaName, table);
     }
 
     @Override
     public ResultSet getExportedKeys(@Nullable String catalog, @Nullable String schemaName, @Nullable String table)
             throws SQLException {
-        return keys(catalog, schemaName, table, null, 6);
+        return keys.exportedKeys(catalog, schemaName, table, null);
     }
 
     @Override
@@ -263,73 +290,7 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
             @Nullable String foreignSchema,
             @Nullable String foreignTable)
             throws SQLException {
-        return keys(parentCatalog, parentSchema, parentTable, foreignTable, 6);
-    }
-
-    /**
-     * Returns the foreign keys from a child table to a parent table. Null stands for any table.
-     *
-     * @param sortedBy the index of the result column to sort by, which has the name of the other table
-     */
-    private ResultSet keys(
-            @Nullable String catalog,
-            @Nullable String schemaName,
-            @Nullable String parent,
-            @Nullable String child,
-            int sortedBy)
-            throws SQLException {
-        List<@Nullable Object[]> primaryKeys = primaryKeys(parent);
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        for (@Nullable Object[] key : schema.query("""
-                SELECT t.name, t.sql, k.id, k.seq, coalesce(p.name, k."table"), k."from", k."to", k.on_update, k.on_delete
-                FROM sqlite_schema t JOIN pragma_foreign_key_list(t.name) k
-                LEFT JOIN sqlite_schema p ON p.type = 'table' AND p.name = k."table" COLLATE NOCASE AND ?1 IS NOT NULL
-                WHERE t.type = 'table' AND (?1 IS NULL OR k."table" = ?1 COLLATE NOCASE)
-                AND (?2 IS NULL OR t.name = ?2 COLLATE NOCASE) ORDER BY t.name, k.id, k.seq
-                """, parent, child)) {
-            KeyNames.ForeignKey names = new KeyNames((String) key[1]).foreignKey((Long) key[2]);
-            String parentName = String.valueOf(key[4]);
-            long place = (Long) key[3] + 1;
-            String column = (String) key[6];
-            String keyName = null;
-            for (@Nullable Object[] primary : primaryKeys) {
-                boolean same = parentName.equalsIgnoreCase(String.valueOf(primary[0]));
-                if (same && column == null && primary[2] instanceof Long of && of == place) {
-                    column = (String) primary[1];
-                }
-                if (same && String.valueOf(primary[1]).equalsIgnoreCase(column)) {
-                    keyName = new KeyNames((String) primary[3]).primaryKey();
-                }
-            }
-            rows.add(new @Nullable Object[] {
-                catalog,
-                schemaName,
-                parentName,
-                column == null ? "" : column,
-                catalog,
-                schemaName,
-                key[0],
-                key[5],
-                place,
-                rule(key[7]),
-                rule(key[8]),
-                names.name() == null ? "" : names.name(),
-                keyName == null ? "" : keyName,
-                (long) (names.deferred() ? importedKeyInitiallyDeferred : importedKeyNotDeferrable)
-            });
-        }
-        rows.sort(Comparator.comparing(row -> String.valueOf(row[sortedBy])));
-        return schema.result(KEYS, rows);
-    }
-
-    private static long rule(@Nullable Object action) {
-        return switch (String.valueOf(action)) {
-            case "CASCADE" -> importedKeyCascade;
-            case "SET NULL" -> importedKeySetNull;
-            case "SET DEFAULT" -> importedKeySetDefault;
-            case "RESTRICT" -> importedKeyRestrict;
-            default -> importedKeyNoAction;
-        };
+        return keys.exportedKeys(parentCatalog, parentSchema, parentTable, foreignTable);
     }
 
     @Override
@@ -340,29 +301,14 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
             boolean unique,
             boolean approximate)
             throws SQLException {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        for (@Nullable Object[] part : schema.query("""
-                SELECT t.name, 1 - i."unique", i.name, c.seqno + 1, c.name, CASE c."desc" WHEN 1 THEN 'D' ELSE 'A' END
+        List<@Nullable Object[]> rows = schema.query("""
+                SELECT NULL AS table_cat, NULL AS table_schem, t.name, 1 - i."unique" AS non_unique,
+                    NULL AS index_qualifier, i.name, ?3 AS index_type, c.seqno + 1, c.name,
+                    CASE c."desc" WHEN 1 THEN 'D' ELSE 'A' END, 0 AS cardinality, 0 AS pages, NULL AS filter_condition
                 FROM sqlite_schema t JOIN pragma_index_list(t.name) i JOIN pragma_index_xinfo(i.name) c
                 WHERE t.type = 'table' AND t.name = ?1 COLLATE NOCASE AND c.key = 1 AND i."unique" >= ?2
-                ORDER BY 2, i.name, c.seqno
-                """, table, unique ? 1L : 0L)) {
-            rows.add(new @Nullable Object[] {
-                null,
-                null,
-                part[0],
-                part[1],
-                null,
-                part[2],
-                (long) tableIndexOther,
-                part[3],
-                part[4],
-                part[5],
-                0L,
-                0L,
-                null
-            });
-        }
+                ORDER BY non_unique, i.name, c.seqno
+                """, table, unique ? 1L : 0L, (long) tableIndexOther);
         return schema.result(
                 "TABLE_CAT TABLE_SCHEM TABLE_NAME NON_UNIQUE INDEX_QUALIFIER INDEX_NAME TYPE ORDINAL_POSITION COLUMN_NAME"
                         + " ASC_OR_DESC CARDINALITY PAGES FILTER_CONDITION",
@@ -375,16 +321,17 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
             @Nullable String catalog, @Nullable String schemaName, @Nullable String table, int scope, boolean nullable)
             throws SQLException {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (@Nullable
-        Object[] column : schema.query("SELECT name, type FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk", table)) {
+        String keyColumns = "SELECT name, type FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk";
+        for (@Nullable Object[] column : schema.query(keyColumns, table)) {
+            Object name = column[0];
             DeclaredType type = DeclaredType.of((String) column[1]);
             rows.add(new @Nullable Object[] {
                 (long) bestRowSession,
-                column[0],
+                name,
                 (long) reported(type),
-                type.name().isEmpty() ? "BLOB" : type.name(),
-                type.precision() == 0 ? UNLIMITED : type.precision(),
-                null,
+                typeName(type),
+                size(type),
+                null, // BUFFER_LENGTH
                 (long) type.scale(),
                 (long) bestRowNotPseudo
             });
@@ -396,11 +343,11 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     @Override
     public ResultSet getTypeInfo() {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        rows.add(type("NULL", Types.NULL, 0, 1, 0));
-        rows.add(type("INTEGER", Types.INTEGER, 0, 0, 1));
-        rows.add(type("REAL", Types.REAL, 0, 0, 0));
-        rows.add(type("TEXT", Types.VARCHAR, 1, 1, 0));
-        rows.add(type("BLOB", Types.BLOB, 0, 1, 0));
+        rows.add(type("NULL", Types.NULL));
+        rows.add(type("INTEGER", Types.INTEGER));
+        rows.add(type("REAL", Types.REAL));
+        rows.add(type("TEXT", Types.VARCHAR));
+        rows.add(type("BLOB", Types.BLOB));
         return schema.result(
                 "TYPE_NAME DATA_TYPE PRECISION LITERAL_PREFIX LITERAL_SUFFIX CREATE_PARAMS NULLABLE CASE_SENSITIVE SEARCHABLE"
                         + " UNSIGNED_ATTRIBUTE FIXED_PREC_SCALE AUTO_INCREMENT LOCAL_TYPE_NAME MINIMUM_SCALE MAXIMUM_SCALE"
@@ -408,27 +355,29 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
                 rows);
     }
 
-    private static @Nullable Object[] type(
-            String name, int jdbcType, long caseSensitive, long unsigned, long autoIncrement) {
+    private static @Nullable Object[] type(String name, int jdbcType) {
+        long caseSensitive = jdbcType == Types.VARCHAR ? 1 : 0;
+        long unsigned = jdbcType == Types.INTEGER || jdbcType == Types.REAL ? 0 : 1;
+        long autoIncrement = jdbcType == Types.INTEGER ? 1 : 0;
         return new @Nullable Object[] {
             name,
             (long) jdbcType,
-            0L,
-            null,
-            null,
-            null,
+            0L, // PRECISION
+            null, // LITERAL_PREFIX
+            null, // LITERAL_SUFFIX
+            null, // CREATE_PARAMS
             (long) typeNullable,
             caseSensitive,
             (long) typeSearchable,
             unsigned,
-            0L,
+            0L, // FIXED_PREC_SCALE
             autoIncrement,
-            null,
-            0L,
-            0L,
-            0L,
-            0L,
-            10L
+            null, // LOCAL_TYPE_NAME
+            0L, // MINIMUM_SCALE
+            0L, // MAXIMUM_SCALE
+            0L, // SQL_DATA_TYPE
+            0L, // SQL_DATETIME_SUB
+            DECIMAL_RADIX
         };
     }
 }
