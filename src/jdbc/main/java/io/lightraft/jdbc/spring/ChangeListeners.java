@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -30,6 +31,7 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
 
     private static final long RETRY_PAUSE_MILLIS = 200;
     private static final String NO_SUCH_TABLE = "42S02";
+    private static final String SPRING_JDBC_CLASS = "org.springframework.jdbc.datasource.DataSourceUtils";
 
     private final ConfigurableListableBeanFactory beans;
     private final List<ListenerLoop> loops = new CopyOnWriteArrayList<>();
@@ -71,7 +73,8 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
             } catch (SQLException e) {
                 String reason = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
                 boolean mayPass = e instanceof SQLTransientException || ErrorCause.UPGRADE_PENDING.explains(e);
-                if (!mayPass || System.nanoTime() - start > START_TIMEOUT.toNanos() || !pause()) {
+                boolean timedOut = System.nanoTime() - start > START_TIMEOUT.toNanos();
+                if (!mayPass || timedOut || !pause()) {
                     throw (IllegalStateException)
                             method.invalid(reason + advice(e)).initCause(e);
                 }
@@ -93,6 +96,7 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
                 : "";
     }
 
+    /** Returns false if the thread was interrupted. */
     private static boolean pause() {
         try {
             Thread.sleep(RETRY_PAUSE_MILLIS);
@@ -103,20 +107,23 @@ final class ChangeListeners implements SmartLifecycle, DisposableBean {
         }
     }
 
+    /** Only a consumer has a position to store in a transaction, and joining one takes spring-jdbc. */
     private Delivery.Target target(ListenerMethod method, DataSource source) {
         if (method.consumer == null
-                || !ClassUtils.isPresent(
-                        "org.springframework.jdbc.datasource.DataSourceUtils",
-                        getClass().getClassLoader())) {
+                || !ClassUtils.isPresent(SPRING_JDBC_CLASS, getClass().getClassLoader())) {
             return new Delivery.Target(method, source, null, null);
         }
-        ListenerTransaction ofResets = null;
-        for (ListenerMethod reset : method.resetMethods) {
-            if (method.tables.stream().anyMatch(reset::covers) && ofResets == null) {
-                ofResets = ListenerTransaction.of(reset, source, beans);
-            }
-        }
+        ListenerTransaction ofResets = resetTransaction(method, source);
         return new Delivery.Target(method, source, ListenerTransaction.of(method, source, beans), ofResets);
+    }
+
+    /** Returns the transaction of the first reset method for the listener's tables that has one, or null. */
+    private @Nullable ListenerTransaction resetTransaction(ListenerMethod method, DataSource source) {
+        return method.resetMethods.stream()
+                .filter(reset -> method.tables.stream().anyMatch(reset::covers))
+                .flatMap(reset -> Stream.ofNullable(ListenerTransaction.of(reset, source, beans)))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the primary DataSource if it is Lightraft's, and otherwise the only one that is. */

@@ -47,7 +47,10 @@ final class ListenerLoop {
 
     private volatile ChangeReader reader;
     private volatile @Nullable String problem;
-    private @Nullable Delivery delivery;
+
+    /** What to deliver before the feed is polled again: the first resets, or a batch to retry. */
+    private @Nullable Delivery pending;
+
     private int failures;
 
     /** Watches the tables and fixes the listener's position. */
@@ -71,7 +74,7 @@ final class ListenerLoop {
     /** Starts the thread. The first reset comes before that, so that a cache is filled before requests arrive. */
     void start() {
         if (method.consumer == null) {
-            delivery = resets(method.tables.stream()
+            pending = resets(method.tables.stream()
                     .filter(table -> !method.resetMethodsFor(table).isEmpty())
                     .toList());
             step();
@@ -102,43 +105,55 @@ final class ListenerLoop {
 
     /** Delivers one batch, and returns how many milliseconds to wait before the next attempt. */
     private long step() {
-        Delivery now = delivery;
+        Delivery delivery;
         try {
-            now = now != null ? now : poll();
+            delivery = pending != null ? pending : poll();
         } catch (SQLException | RuntimeException | Error e) {
             return isStopping() ? 0 : failed("can't read the change feed", e, MAX_READ_PAUSE_MILLIS);
         }
-        int before = now.handled();
+        int handledBefore = delivery.handled();
         working.lock();
         try {
-            delivery = null;
-            deliver(now);
-            if (problem != null) {
-                log.info(method + " has recovered");
-            }
-            failures = 0;
-            problem = null;
+            pending = null;
+            deliver(delivery);
+            succeeded();
             return 0;
         } catch (Exception | Error e) {
             if (e instanceof PositionMovedException && method.consumer != null) {
                 return FIRST_PAUSE_MILLIS; // another instance has taken over
             }
-            failures = now.handled() > before ? 0 : failures;
-            // A consumer reads again: a transaction that seemed to fail may have committed, or another instance's has.
-            delivery = method.consumer == null || now.hasUnstored() ? now : null;
-            return failed("failed at " + now.next(), e, MAX_PAUSE_MILLIS);
+            prepareRetry(delivery, handledBefore);
+            return failed("failed at " + delivery.next(), e, MAX_PAUSE_MILLIS);
         } finally {
             working.unlock();
         }
     }
 
-    private void deliver(Delivery now) throws Exception {
+    private void succeeded() {
+        if (problem != null) {
+            log.info(method + " has recovered");
+        }
+        failures = 0;
+        problem = null;
+    }
+
+    private void prepareRetry(Delivery delivery, int handledBefore) {
+        if (delivery.handled() > handledBefore) {
+            failures = 0; // this is the first failure at a later change
+        }
+        // A consumer reads again: a transaction that seemed to fail may have committed, or another instance's has.
+        boolean readsAgain = method.consumer != null && !delivery.hasUnstored();
+        pending = readsAgain ? null : delivery;
+    }
+
+    /** Runs a delivery, and stores the position that it has reached even if it fails. */
+    private void deliver(Delivery delivery) throws Exception {
         try {
-            now.store();
-            now.run(this::isStopping);
+            delivery.store();
+            delivery.run(this::isStopping);
         } catch (Exception | Error e) {
             try {
-                now.store();
+                delivery.store();
             } catch (SQLException notStored) {
                 e.addSuppressed(notStored);
             }
@@ -161,13 +176,15 @@ final class ListenerLoop {
         }
     }
 
+    /** Counts a failure, and returns the pause in milliseconds. Logs ever fewer while the pauses are short. */
     private long failed(String what, Throwable cause, long maxPauseMillis) {
         failures++;
         long pause = Backoff.ofMillis(FIRST_PAUSE_MILLIS, maxPauseMillis)
                 .pauseAfter(failures)
                 .toMillis();
         problem = failures < FAILURES_UNTIL_DOWN ? null : what + ", " + failures + " times: " + cause;
-        if (Integer.bitCount(failures) == 1 || pause == MAX_PAUSE_MILLIS) {
+        boolean isPowerOfTwo = Integer.bitCount(failures) == 1;
+        if (isPowerOfTwo || pause == MAX_PAUSE_MILLIS) {
             log.warn(method + " " + what + " (attempt " + failures + "); retrying in " + pause + " ms", cause);
         }
         return pause;
