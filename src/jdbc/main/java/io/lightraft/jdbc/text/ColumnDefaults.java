@@ -52,12 +52,14 @@ public final class ColumnDefaults {
                 || function(expression).equals(Optional.of(now));
     }
 
+    /** Looks back for the start of the column: a comma, ADD COLUMN, or the parenthesis around all columns. */
     private static boolean isInDateColumn(Tokens tokens, int token) {
         int level = tokens.parent(token);
         for (int i = token; i >= 0; i--) {
             boolean separates = tokens.is(i, ",", "COLUMN") && tokens.parent(i) == level;
             if (separates || i == level) {
-                return tokens.is(i + 2, "DATE");
+                int name = i + 1;
+                return tokens.is(name + 1, "DATE");
             }
         }
         return false;

@@ -16,7 +16,13 @@ final class ParameterTargets {
     private static final String[] AFTER_FROM = {"WHERE", "GROUP", "ORDER", "LIMIT", "RETURNING", "SELECT", "SET"};
 
     /** @param level the parenthesis around the query that names the table, or -1 */
-    private record Table(String name, String alias, int level) {}
+    private record Table(String name, String alias, int level) {
+
+        /** @param qualifier what precedes a column's name, or "" */
+        boolean fits(String qualifier) {
+            return qualifier.isEmpty() || qualifier.equalsIgnoreCase(alias) || qualifier.equalsIgnoreCase(name);
+        }
+    }
 
     private final Tokens tokens;
     private final List<Table> tables = new ArrayList<>();
@@ -45,6 +51,7 @@ final class ParameterTargets {
         return Map.copyOf(targets);
     }
 
+    /** Collects the tables after FROM, UPDATE, JOIN, a comma in FROM, and INTO. Subqueries and WITH names are none. */
     private void findTables() {
         Set<Integer> levelsInFrom = new HashSet<>();
         Set<String> withNames = new HashSet<>();
@@ -97,21 +104,23 @@ final class ParameterTargets {
         return tokens.is(first + 1, ".") ? lastName(first + 2) : first;
     }
 
+    /** Returns null if the text doesn't show the column of the parameter at this token. */
     private @Nullable ParameterTarget target(int parameter) {
         int before = tokens.is(parameter - 1, "NOT") ? parameter - 2 : parameter - 1;
         int open = tokens.parent(parameter);
         boolean isItem = tokens.is(parameter - 1, "(", ",", "SELECT") && !tokens.is(parameter + 1, "||");
         if (tokens.is(before, COMPARISONS)) {
-            return column(before - 1);
+            return column(before - 1); // c = ?, c IS NOT ?
         } else if (tokens.is(parameter + 1, COMPARISONS)) {
-            return column(lastName(parameter + 2));
+            return column(lastName(parameter + 2)); // ? = t.c
         } else if (isItem && tokens.is(open - 1, "IN")) {
             int beforeIn = open - 2;
-            return column(tokens.is(beforeIn, "NOT") ? beforeIn - 1 : beforeIn);
+            return column(tokens.is(beforeIn, "NOT") ? beforeIn - 1 : beforeIn); // c [NOT] IN (?, ?)
         }
         return isItem && inserted >= 0 ? insertedColumn(parameter) : null;
     }
 
+    /** A name may belong to the tables of its own query, or else to those of the queries around it. */
     private @Nullable ParameterTarget column(int name) {
         if (name < 0 || name >= tokens.size()) {
             return null;
@@ -122,10 +131,7 @@ final class ParameterTargets {
         do {
             level = tokens.parent(level);
             for (Table table : tables) {
-                boolean matches = qualifier.isEmpty()
-                        || qualifier.equalsIgnoreCase(table.alias)
-                        || qualifier.equalsIgnoreCase(table.name);
-                if (table.level == level && matches) {
+                if (table.level == level && table.fits(qualifier)) {
                     candidates.add(table.name);
                 }
             }
@@ -136,13 +142,18 @@ final class ParameterTargets {
     private @Nullable ParameterTarget insertedColumn(int parameter) {
         int open = tokens.parent(parameter);
         boolean inRow = open >= 0 && tokens.parent(open) < 0 && tokens.is(open - 1, "VALUES", ",");
-        int start = inRow ? open : tokens.find(inserted, parameter, "SELECT");
-        if (start < 0 || (open >= 0 && !inRow)) {
-            return null;
+        if (inRow) {
+            return insertedColumnAt(commasBetween(open, parameter));
         }
-        int position = commasBetween(start, parameter);
+        int select = tokens.find(inserted, parameter, "SELECT");
+        boolean inSelectList = open < 0 && select >= 0;
+        return inSelectList ? insertedColumnAt(commasBetween(select, parameter)) : null;
+    }
+
+    private @Nullable ParameterTarget insertedColumnAt(int position) {
         List<String> table = List.of(tokens.name(inserted));
-        int list = tokens.is(inserted + 1, "AS") ? inserted + 3 : inserted + 1;
+        int tableOrAlias = tokens.is(inserted + 1, "AS") ? inserted + 2 : inserted;
+        int list = tableOrAlias + 1;
         if (!tokens.is(list, "(")) {
             return new ParameterTarget.Positional(table, position);
         }

@@ -1,12 +1,9 @@
 package io.lightraft.jdbc.text;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +16,11 @@ public final class ParsedSql {
     private static final int MAX_CACHED_CHARS = 16 << 10;
 
     private static final long MAX_CACHE_CHARS = 2 << 20;
+
+    /** What an entry counts for in the cache besides its text. */
     private static final int CHARS_PER_ENTRY = 200;
-    private static final Pattern NUMBERED = Pattern.compile("\\?[0-9]{1,6}");
+
+    private static final int NOT_COUNTED = -1;
 
     private static final Map<String, ParsedSql> CACHE = new ConcurrentHashMap<>();
     private static final AtomicLong CACHE_CHARS = new AtomicLong();
@@ -28,7 +28,7 @@ public final class ParsedSql {
     private final String text;
     private final String firstWord;
     private final SqlKind kind;
-    private volatile int parameterCount = -1;
+    private volatile int parameterCount = NOT_COUNTED;
     private volatile @Nullable List<String> statements;
     private volatile @Nullable InsertOrNot insert;
     private volatile @Nullable Map<Integer, ParameterTarget> targets;
@@ -36,6 +36,7 @@ public final class ParsedSql {
     /** Not volatile: a second check does no harm. */
     private boolean castsChecked;
 
+    /** Tells a text that is no INSERT from one that has not been examined yet. */
     private record InsertOrNot(@Nullable Insert insert) {}
 
     private ParsedSql(String text) {
@@ -88,7 +89,7 @@ public final class ParsedSql {
     /** How many values the text needs. {@code ?3} alone needs three, and a repeated name counts once. */
     public int parameterCount() {
         int count = parameterCount;
-        if (count < 0) {
+        if (count == NOT_COUNTED) {
             count = countParameters();
             parameterCount = count;
         }
@@ -96,19 +97,14 @@ public final class ParsedSql {
     }
 
     private int countParameters() {
-        Set<String> names = new HashSet<>();
-        int count = 0;
+        ParameterNumbers numbers = new ParameterNumbers();
         SqlScanner scanner = new SqlScanner(text);
         while (scanner.next()) {
-            String token = scanner.isParameter() ? scanner.text() : "";
-            boolean hasName = token.length() > 1;
-            if (hasName && NUMBERED.matcher(token).matches()) {
-                count = Math.max(count, Integer.parseInt(token.substring(1)));
-            } else if (token.equals("?") || (hasName && names.add(token))) {
-                count++;
+            if (scanner.isParameter()) {
+                numbers.add(scanner.text());
             }
         }
-        return count;
+        return numbers.highest();
     }
 
     /** The statements of the text; see {@link SqlScanner#statements}. */

@@ -1,7 +1,6 @@
 package io.lightraft.jdbc.text;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,25 +16,27 @@ final class Tokens {
     private static final Map<String, String> CLOSERS = Map.of("(", ")", "{", "}", "CASE", "END");
 
     private static final class Token {
+        // What was found. See the methods of the same names.
         String word = "";
         String name = "";
-        String spaceBefore = "";
-        String output = "";
-        String suffix = "";
-        boolean edited;
         int start;
         int end;
         int parameter;
         int parent;
         int partner = -1;
+
+        // What is written for it, in this order. Edits change these.
+        String spaceBefore = "";
+        String output = "";
+        String suffix = "";
+        boolean edited;
     }
 
     private static final Token NONE = new Token();
 
     private final List<Token> tokens = new ArrayList<>();
-    private final Map<String, Integer> namedParameters = new HashMap<>();
+    private final ParameterNumbers parameters = new ParameterNumbers();
     private final String sql;
-    private int parameters;
 
     Tokens(String sql) {
         this.sql = sql;
@@ -45,6 +46,7 @@ final class Tokens {
             Token last = get(size() - 1);
             String text = scanner.text();
             String space = sql.substring(last.end, scanner.end() - text.length());
+            // The scanner returns an operator one character at a time.
             if (space.isEmpty() && text.length() == 1 && LONG_OPERATORS.contains(last.word + text)) {
                 last.word += text;
                 last.output = last.word;
@@ -62,7 +64,7 @@ final class Tokens {
         token.spaceBefore = spaceBefore;
         token.start = scanner.end() - text.length();
         token.end = scanner.end();
-        token.parameter = scanner.isParameter() ? number(text) : 0;
+        token.parameter = scanner.isParameter() ? parameters.add(text) : 0;
         token.output = token.parameter == 0 ? text : "?" + token.parameter;
         return token;
     }
@@ -78,17 +80,6 @@ final class Tokens {
         }
         tokens.add(token);
         return CLOSERS.containsKey(token.word) ? index : token.parent;
-    }
-
-    private int number(String parameter) {
-        if (parameter.equals("?")) {
-            return ++parameters;
-        } else if (parameter.matches("\\?[0-9]{1,6}")) {
-            int number = Integer.parseInt(parameter.substring(1));
-            parameters = Math.max(parameters, number);
-            return number;
-        }
-        return parameter.length() == 1 ? 0 : namedParameters.computeIfAbsent(parameter, name -> ++parameters);
     }
 
     private Token get(int index) {
@@ -179,6 +170,7 @@ final class Tokens {
         replace(index, index, text);
     }
 
+    /** Puts a text in the place of some tokens, with spaces where it might otherwise run into its neighbors. */
     void replace(int first, int last, String text) {
         for (int i = first; i <= last; i++) {
             Token token = tokens.get(i);
@@ -189,7 +181,9 @@ final class Tokens {
             } else if (token.spaceBefore.isEmpty() && i > 0) {
                 token.spaceBefore = " ";
             }
-            token.suffix = i < last ? "" : token.suffix;
+            if (i < last) {
+                token.suffix = "";
+            }
         }
         if (last + 1 < size() && get(last + 1).spaceBefore.isEmpty() && !is(last + 1, ")", ",")) {
             tokens.get(last + 1).spaceBefore = " ";

@@ -1,0 +1,31 @@
+package io.lightraft.jdbc.text;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Numbers the parameters of one SQL text as SQLite does. They must be added in the order in which they are written. */
+final class ParameterNumbers {
+
+    private static final Pattern NUMBERED = Pattern.compile("\\?[0-9]{1,6}");
+
+    private final Map<String, Integer> named = new HashMap<>();
+    private int highest;
+
+    /** Returns the parameter's number, from 1, or 0 for a prefix such as {@code :} that lacks its name. */
+    int add(String parameter) {
+        if (parameter.equals("?")) {
+            return ++highest;
+        }
+        if (NUMBERED.matcher(parameter).matches()) {
+            int number = Integer.parseInt(parameter.substring(1));
+            highest = Math.max(highest, number);
+            return number;
+        }
+        return parameter.length() == 1 ? 0 : named.computeIfAbsent(parameter, name -> ++highest);
+    }
+
+    int highest() {
+        return highest;
+    }
+}
