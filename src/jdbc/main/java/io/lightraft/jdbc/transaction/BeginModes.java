@@ -71,7 +71,7 @@ public final class BeginModes {
     public Choice choose(String firstSql, boolean concurrent) {
         int key = Pragmas.withoutPositions(firstSql).hashCode();
         TransactionKind kind = kind(key);
-        boolean probe = kind.isContended();
+        boolean probe = kind.isContended(); // a contended kind only gets past the next test as a probe
         if (isRetry(key) || (probe && !kind.claimProbe())) {
             return new Choice(key, kind, BeginMode.IMMEDIATE, false);
         }
@@ -79,11 +79,15 @@ public final class BeginModes {
         if (supported && (concurrent || nestsWithoutConflicts(kind))) {
             return new Choice(key, kind, BeginMode.CONCURRENT, probe);
         }
+        return new Choice(key, kind, locksAtBegin(firstSql, kind) ? BeginMode.IMMEDIATE : BeginMode.DEFERRED, probe);
+    }
+
+    private static boolean locksAtBegin(String firstSql, TransactionKind kind) {
         SqlKind first = ParsedSql.of(firstSql).kind();
-        boolean locks = first == SqlKind.LOCKING_READ
-                ? !LockingClause.isNoWait(firstSql)
-                : first == SqlKind.WRITE || kind.writesSoon();
-        return new Choice(key, kind, locks ? BeginMode.IMMEDIATE : BeginMode.DEFERRED, probe);
+        if (first == SqlKind.LOCKING_READ) {
+            return !LockingClause.isNoWait(firstSql);
+        }
+        return first == SqlKind.WRITE || kind.writesSoon();
     }
 
     private boolean isRetry(int key) {
@@ -99,14 +103,19 @@ public final class BeginModes {
         TransactionKind kind = kinds.get(key);
         if (kind == null) {
             if (kinds.size() >= MAX_KINDS) {
-                kinds.values().removeIf(other -> !other.used);
-                kinds.values().forEach(other -> other.used = false);
+                forgetUnusedKinds();
             }
             return kinds.computeIfAbsent(key, absent -> new TransactionKind(clock));
         } else if (!kind.used) {
             kind.used = true;
         }
         return kind;
+    }
+
+    /** Keeps only the kinds that were used since the last call. */
+    private void forgetUnusedKinds() {
+        kinds.values().removeIf(kind -> !kind.used);
+        kinds.values().forEach(kind -> kind.used = false);
     }
 
     /** Records that a node has refused BEGIN CONCURRENT. For a while, modes are chosen as for {@code begin=auto}. */
@@ -132,9 +141,13 @@ public final class BeginModes {
 
         /** Waits for others of its kind, if the transaction relies on a lock that it will probably have to release. */
         public void awaitTurn(Deadline deadline) {
-            if (kind.nests() && (mode == BeginMode.IMMEDIATE || kind.releasesForUpdate())) {
+            if (kind.nests() && reliesOnLock()) {
                 endTurn = kind.turns.await(deadline);
             }
+        }
+
+        private boolean reliesOnLock() {
+            return mode == BeginMode.IMMEDIATE || kind.releasesForUpdate();
         }
 
         /** Records that the transaction has ended or failed, or did not begin. May be called repeatedly. */

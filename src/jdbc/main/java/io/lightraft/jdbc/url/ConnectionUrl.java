@@ -3,6 +3,7 @@ package io.lightraft.jdbc.url;
 import io.lightraft.jdbc.hrana.ClusterAddress;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.LocalNode;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -25,6 +26,7 @@ public final class ConnectionUrl {
 
     public static final String PREFIX = "jdbc:lightraft:";
 
+    private static final String SLASHES = "//";
     private static final String LOCAL = "embedded";
     private static final String DEFAULT_HOST = "localhost";
     private static final int DEFAULT_PORT = 4001;
@@ -32,6 +34,9 @@ public final class ConnectionUrl {
 
     /** A secret that follows a wrong separator, and so has become a part of something else. */
     private static final Pattern MISPLACED_SECRET = Pattern.compile("(?i).(password|pass|pwd|token)\\s*=");
+
+    /** As in {@code ann:why?not@host}: the {@code @} comes before any {@code =}, so the {@code ?} begins no query. */
+    private static final Pattern LOGIN_WITH_QUESTION_MARK = Pattern.compile("[^=]*\\?[^=]*@.*");
 
     private static final Pattern SECRET_WITHOUT_EQUALS = Pattern.compile("(?i)(password|token)\\W");
 
@@ -57,30 +62,36 @@ public final class ConnectionUrl {
 
     private ConnectionUrl(String text, Properties info, @Nullable LocalNode local) throws SQLException {
         this.text = text;
-        String rest = text.substring(PREFIX.length());
-        if (local == null && !rest.startsWith("//")) {
-            throw invalid("Invalid JDBC URL. Expected jdbc:lightraft://host:port,host:port/?name=value");
-        }
-        int query = rest.indexOf('?');
-        String place = rest.substring(2, query < 0 ? rest.length() : query);
-        // A password before the host may itself contain a question mark.
-        if (place.contains("@") || rest.matches("[^=]*\\?[^=]*@.*")) {
-            throw invalid(
-                    "Credentials before the host are not supported in the JDBC URL. Use ?user=NAME&password=PASSWORD");
-        }
-        refuseMisplacedSecret(place);
+        String address = local == null ? address(text) : LOCAL;
+        int query = text.indexOf('?');
         if (query >= 0) {
-            readQuery(rest.substring(query + 1));
+            readQuery(text.substring(query + 1));
         }
         readProperties(info);
         for (Map.Entry<Property, String> value : values.entrySet()) {
             value.setValue(value.getKey().normalize(value.getValue()));
         }
         this.zone = zone(get(Property.ZONE));
-        List<Host> hosts = local == null ? hosts(place) : List.of(new Host(LOCAL, System.identityHashCode(local)));
+        List<Host> hosts = local == null ? hosts(address) : List.of(new Host(LOCAL, System.identityHashCode(local)));
         boolean upgrades = get(Property.PROTOCOL).equals("auto");
         this.cluster = new ClusterAddress(
                 hosts, tls(), authorization(), (int) number(Property.CONNECT_TIMEOUT), local, upgrades);
+    }
+
+    /** Returns what is between the two slashes and the query. Refuses credentials there. */
+    private static String address(String url) throws SQLException {
+        if (!url.startsWith(SLASHES, PREFIX.length())) {
+            throw invalid("Invalid JDBC URL. Expected jdbc:lightraft://host:port,host:port/?name=value");
+        }
+        String rest = url.substring(PREFIX.length() + SLASHES.length());
+        int query = rest.indexOf('?');
+        String address = query < 0 ? rest : rest.substring(0, query);
+        if (address.contains("@") || LOGIN_WITH_QUESTION_MARK.matcher(rest).matches()) {
+            throw invalid(
+                    "Credentials before the host are not supported in the JDBC URL. Use ?user=NAME&password=PASSWORD");
+        }
+        refuseMisplacedSecret(address);
+        return address;
     }
 
     private void readQuery(String query) throws SQLException {
@@ -129,20 +140,20 @@ public final class ConnectionUrl {
     /** Decodes percent escapes. A plus stays a plus, because people write passwords without escaping them. */
     private static String decoded(String value) throws SQLException {
         try {
-            return java.net.URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
+            return URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw invalid("Invalid percent-encoding in the JDBC URL. Write %25 for a percent sign");
         }
     }
 
-    private static List<Host> hosts(String place) throws SQLException {
-        int slash = place.indexOf('/');
-        if (slash >= 0 && slash < place.length() - 1) {
+    private static List<Host> hosts(String address) throws SQLException {
+        int slash = address.indexOf('/');
+        if (slash >= 0 && slash < address.length() - 1) {
             throw invalid("Database names are not supported: a cluster has one database. Remove '"
-                    + place.substring(slash + 1) + "' from the JDBC URL");
+                    + address.substring(slash + 1) + "' from the JDBC URL");
         }
         List<Host> hosts = new ArrayList<>();
-        for (String host : (slash < 0 ? place : place.substring(0, slash)).split(",")) {
+        for (String host : (slash < 0 ? address : address.substring(0, slash)).split(",")) {
             hosts.add(host(host.strip()));
         }
         return hosts;
@@ -169,9 +180,8 @@ public final class ConnectionUrl {
             return "Bearer " + token;
         }
         String login = get(Property.USER) + ":" + get(Property.PASSWORD);
-        return login.startsWith(":")
-                ? null
-                : "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+        boolean hasUser = !login.startsWith(":");
+        return hasUser ? "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)) : null;
     }
 
     private static ZoneId zone(String name) throws SQLException {

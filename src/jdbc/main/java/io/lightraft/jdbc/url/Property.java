@@ -60,9 +60,11 @@ public enum Property {
             return name().toLowerCase(Locale.ROOT);
         }
         String[] words = name().toLowerCase(Locale.ROOT).split("_");
-        return words.length == 1
-                ? words[0]
-                : words[0] + Character.toUpperCase(words[1].charAt(0)) + words[1].substring(1);
+        StringBuilder key = new StringBuilder(words[0]);
+        for (int i = 1; i < words.length; i++) {
+            key.append(Character.toUpperCase(words[i].charAt(0))).append(words[i].substring(1));
+        }
+        return key.toString();
     }
 
     boolean isPragma() {
@@ -93,12 +95,7 @@ public enum Property {
     /** Checks a value, and returns it in one spelling: a choice in lower case, a timeout in milliseconds. */
     String normalize(String value) throws SQLException {
         if (this == CONNECT_TIMEOUT || this == SOCKET_TIMEOUT) {
-            Integer millis = TimeoutText.millis(value);
-            int least = this == CONNECT_TIMEOUT ? 1 : 0;
-            if (millis == null || millis < least) {
-                throw invalid(value, "a duration such as 5s, or a number of milliseconds, from " + least + "ms to 24d");
-            }
-            return millis.toString();
+            return normalizeTimeout(value);
         } else if (choices.isEmpty()) {
             return value;
         }
@@ -107,6 +104,15 @@ public enum Property {
             throw invalid(value, choices.replace("|", " or "));
         }
         return choice;
+    }
+
+    private String normalizeTimeout(String value) throws SQLException {
+        Integer millis = TimeoutText.millis(value);
+        int least = this == CONNECT_TIMEOUT ? 1 : 0;
+        if (millis == null || millis < least) {
+            throw invalid(value, "a duration such as 5s, or a number of milliseconds, from " + least + "ms to 24d");
+        }
+        return millis.toString();
     }
 
     private SQLException invalid(String value, String expected) {

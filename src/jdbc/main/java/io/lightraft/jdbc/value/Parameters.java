@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Converts a program's parameters to SQLite's types: Long, Double, String, byte[] or null. */
 public final class Parameters {
 
+    private static final int BUFFER_CHARS = 8192;
+
     private Parameters() {}
 
     /**
@@ -24,7 +26,7 @@ public final class Parameters {
      *
      * @param calendar gives the time zone of dates and times, or null for the default zone
      */
-    public static @Nullable Object toSqlite(@Nullable Object value, DateTimes moments, @Nullable Calendar calendar)
+    public static @Nullable Object toSqlite(@Nullable Object value, DateTimes dateTimes, @Nullable Calendar calendar)
             throws SQLException {
         if (value == null || value instanceof Long || value instanceof String) {
             return value;
@@ -48,11 +50,11 @@ public final class Parameters {
         } else if (value instanceof Enum<?> one) {
             return one.name();
         }
-        Object moment = moments.write(value, calendar);
-        return moment == null ? other(value) : moment;
+        Object dateOrTime = dateTimes.write(value, calendar);
+        return dateOrTime == null ? asText(value) : dateOrTime;
     }
 
-    private static String other(Object value) throws SQLException {
+    private static String asText(Object value) throws SQLException {
         if (value.getClass().isArray() || value instanceof Collection || value instanceof Map) {
             throw new SQLDataException(
                     "Unsupported parameter type: " + value.getClass().getSimpleName()
@@ -75,11 +77,10 @@ public final class Parameters {
     public static String text(Reader reader, long length) throws SQLException {
         try {
             StringWriter text = new StringWriter();
-            char[] buffer = new char[8192];
+            char[] buffer = new char[BUFFER_CHARS];
             long left = length;
-            for (int count = reader.read(buffer, 0, (int) Math.min(left, buffer.length));
-                    count > 0;
-                    count = reader.read(buffer, 0, (int) Math.min(left, buffer.length))) {
+            int count;
+            while ((count = reader.read(buffer, 0, (int) Math.min(left, buffer.length))) > 0) {
                 text.write(buffer, 0, count);
                 left -= count;
             }

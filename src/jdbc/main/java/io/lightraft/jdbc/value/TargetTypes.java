@@ -25,12 +25,9 @@ public final class TargetTypes {
             case Types.BIT, Types.BOOLEAN -> value instanceof String text ? truth(text) : value;
             case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT -> integer(value);
             case Types.REAL, Types.FLOAT, Types.DOUBLE -> real(value);
-            case Types.DECIMAL, Types.NUMERIC -> {
-                BigDecimal number = value instanceof String ? number(value) : null;
-                yield number != null && number.toString().equals(value) ? number : value;
-            }
+            case Types.DECIMAL, Types.NUMERIC -> decimal(value);
             case Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.NCHAR, Types.NVARCHAR, Types.LONGNVARCHAR ->
-                value instanceof Number || value instanceof Boolean || value instanceof UUID ? value.toString() : value;
+                text(value);
             default -> value;
         };
     }
@@ -43,18 +40,32 @@ public final class TargetTypes {
         };
     }
 
+    private static Object text(Object value) {
+        boolean converts = value instanceof Number || value instanceof Boolean || value instanceof UUID;
+        return converts ? value.toString() : value;
+    }
+
+    /** Converts only a text that its number would be written as again, so not "007". */
+    private static Object decimal(Object value) {
+        BigDecimal number = value instanceof String ? number(value) : null;
+        return number != null && number.toString().equals(value) ? number : value;
+    }
+
+    /** Converts a whole number, and refuses any number beyond the range of a long. */
     private static Object integer(Object value) throws SQLException {
-        Object stored = value instanceof Double || value instanceof Float
-                ? (Object) ((Number) value).doubleValue()
-                : value.toString();
         BigDecimal number = number(value);
+        // A text may be a number although its exponent is too large for BigDecimal.
         if (number == null && !Values.isNumber(value.toString())) {
             return value;
         }
-        long whole = Values.integer(stored, Long.MIN_VALUE, Long.MAX_VALUE);
-        return number != null && number.compareTo(BigDecimal.valueOf(whole)) == 0 ? (Object) whole : value;
+        boolean isFloatingPoint = value instanceof Double || value instanceof Float;
+        Object sqliteValue = isFloatingPoint ? (Object) ((Number) value).doubleValue() : value.toString();
+        long whole = Values.integer(sqliteValue, Long.MIN_VALUE, Long.MAX_VALUE);
+        boolean exact = number != null && number.compareTo(BigDecimal.valueOf(whole)) == 0;
+        return exact ? (Object) whole : value;
     }
 
+    /** Converts a number that keeps its digits as a double, and refuses a text that is no number. */
     private static Object real(Object value) throws SQLException {
         BigDecimal number = value instanceof String text ? Values.decimal(text.strip()) : number(value);
         if (number == null || value instanceof Double) {
