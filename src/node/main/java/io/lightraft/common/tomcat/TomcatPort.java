@@ -35,6 +35,11 @@ public final class TomcatPort implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TomcatPort.class);
     private static final int KEEP_ALIVE_MILLIS = 60_000;
     private static final int MAX_CONNECTIONS = 8192;
+
+    /** Connections get a quarter of the file limit, as the log and the database must always be able to open a file. */
+    private static final int OPEN_FILES_PER_CONNECTION = 4;
+
+    private static final int UNLIMITED_REQUESTS = -1;
     private static final int BACKLOG = 1024;
     private static final Pattern OPEN_FILES = Pattern.compile("Max open files +(\\d+)");
     private static final int POLL_MILLIS = 50;
@@ -58,41 +63,54 @@ public final class TomcatPort implements AutoCloseable {
         Registry.disableRegistry(); // without MBeans Tomcat starts in half the time
         // Nothing is written there, but Tomcat requires a directory.
         String directory = System.getProperty("java.io.tmpdir");
+        configureServer(directory);
+        protocol.setAddress(InetAddress.getByName(host));
+        configureConnections(heapBytesPerConnection);
+        settings.accept(protocol);
+        connector.setPort(port);
+        connector.setThrowOnFailure(true);
+        connector.setProperty("bindOnInit", "false"); // so that the port is free once the connector has stopped
+        tomcat.setConnector(connector);
+        context = addContext(directory);
+    }
+
+    private void configureServer(String directory) {
         tomcat.setBaseDir(directory);
         // Tomcat logs under this name, which distinguishes it from other instances in the process.
         String name = "lightraft-" + NUMBER.incrementAndGet();
         tomcat.getService().setName(name);
         tomcat.getEngine().setName(name);
         ((StandardServer) tomcat.getServer()).setUtilityThreadsAsDaemon(true); // or a batch job would never exit
-        protocol.setAddress(InetAddress.getByName(host));
+    }
+
+    private void configureConnections(int heapBytesPerConnection) {
         long fitInHeap = Runtime.getRuntime().maxMemory() / heapBytesPerConnection;
-        // The log and the database must always be able to open a file.
-        protocol.setMaxConnections((int) Math.min(MAX_CONNECTIONS, Math.min(fitInHeap, maxOpenFiles() / 4)));
+        long fitInFileLimit = maxOpenFiles() / OPEN_FILES_PER_CONNECTION;
+        protocol.setMaxConnections((int) Math.min(MAX_CONNECTIONS, Math.min(fitInHeap, fitInFileLimit)));
         protocol.setAcceptCount(BACKLOG);
         // A client may keep its connection for as long as it likes; the default hangs up after 100 requests.
-        protocol.setMaxKeepAliveRequests(-1);
+        protocol.setMaxKeepAliveRequests(UNLIMITED_REQUESTS);
         protocol.setKeepAliveTimeout(KEEP_ALIVE_MILLIS);
         // Otherwise a client gets "100 Continue" before anything has checked its request.
         protocol.setContinueResponseTiming("onRead");
-        settings.accept(protocol);
-        connector.setPort(port);
-        connector.setThrowOnFailure(true);
-        connector.setProperty("bindOnInit", "false"); // so that the port is free once the connector has stopped
-        tomcat.setConnector(connector);
-        context = (StandardContext) tomcat.addContext("", null);
-        context.setWorkDir(directory);
-        context.addServletContainerInitializer(
+    }
+
+    private StandardContext addContext(String directory) {
+        StandardContext root = (StandardContext) tomcat.addContext("", null);
+        root.setWorkDir(directory);
+        root.addServletContainerInitializer(
                 (types, starting) -> starting.setAttribute(UpgradedConnections.ATTRIBUTE, protocol.upgraded()),
                 Set.of());
-        context.setParentClassLoader(TomcatPort.class.getClassLoader());
-        context.setDelegate(true);
+        root.setParentClassLoader(TomcatPort.class.getClassLoader());
+        root.setDelegate(true);
         // These checks look for leaks of applications that are redeployed, which never happens here.
-        context.setClearReferencesRmiTargets(false);
-        context.setClearReferencesThreadLocals(false);
+        root.setClearReferencesRmiTargets(false);
+        root.setClearReferencesThreadLocals(false);
         StandardManager sessions = new StandardManager();
         sessions.setPathname(null);
         sessions.setSessionIdGenerator(new NoSessions());
-        context.setManager(sessions);
+        root.setManager(sessions);
+        return root;
     }
 
     /** Returns how many files this process may open, where the system tells. */
