@@ -15,6 +15,19 @@ final class FrameQueue {
     /** How long a frame that can wait is held back. Usually the next entries come sooner. */
     private static final int GATHER_MILLIS = 2;
 
+    /** About how much a frame's line takes besides its payload, and each entry or command in it. */
+    private static final long BYTES_PER_FRAME = 100;
+
+    private static final long BYTES_PER_ITEM = 20;
+
+    /** What became of an offered frame. */
+    enum Outcome {
+        QUEUED,
+        /** Dropped, as the first one since the queue was last empty. */
+        FIRST_DROPPED,
+        DROPPED
+    }
+
     private final int maxFrames;
     private final long maxBytes;
     private final ArrayDeque<Frame> frames = new ArrayDeque<>();
@@ -40,15 +53,15 @@ final class FrameQueue {
      *
      * @param canWait whether the frame may wait a moment to go with the next one, which saves waking the sender and the
      *     peer
-     * @return false only for the first frame that is dropped since the queue was last empty
      */
-    synchronized boolean offer(Frame frame, boolean canWait) {
+    synchronized Outcome offer(Frame frame, boolean canWait) {
         long size = approximateBytes(frame);
         // A frame that is larger than the bound must still get through, alone.
-        if (frames.size() >= maxFrames || (!frames.isEmpty() && bytes + size > maxBytes)) {
-            boolean first = !overflowing;
+        boolean exceedsBytes = !frames.isEmpty() && bytes + size > maxBytes;
+        if (frames.size() >= maxFrames || exceedsBytes) {
+            Outcome outcome = overflowing ? Outcome.DROPPED : Outcome.FIRST_DROPPED;
             overflowing = true;
-            return !first;
+            return outcome;
         }
         frames.add(frame);
         bytes += size;
@@ -57,7 +70,7 @@ final class FrameQueue {
         if (urgent || !patient) {
             notifyAll();
         }
-        return true;
+        return Outcome.QUEUED;
     }
 
     /** The next frame, or null at once when there is none. */
@@ -137,6 +150,7 @@ final class FrameQueue {
                 payload += entry.data().length;
             }
         }
-        return 100 + items * 20L + payload * 4 / 3;
+        long base64Bytes = payload * 4 / 3;
+        return BYTES_PER_FRAME + items * BYTES_PER_ITEM + base64Bytes;
     }
 }

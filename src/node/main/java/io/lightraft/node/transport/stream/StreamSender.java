@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import okhttp3.Call;
 import okhttp3.OkHttpClient;
@@ -35,6 +36,8 @@ final class StreamSender {
     private static final int REFUSED_BACKOFF_MILLIS = 1000;
     /** How many different reasons are logged: another program at the peer's port may give a new one each time. */
     private static final int MAX_REPORTED = 20;
+
+    private static final int MAX_REASON_BYTES = 500;
 
     private static final StreamFailure FAILED = StreamFailure.of("failed unexpectedly");
 
@@ -88,7 +91,7 @@ final class StreamSender {
      */
     void send(Frame frame, boolean canWait) {
         // Without a stream the loss is reported before the first line of the next one.
-        if (!queue.offer(frame, canWait) && up) {
+        if (queue.offer(frame, canWait) == FrameQueue.Outcome.FIRST_DROPPED && up) {
             log.warn(
                     "The send queue for node {} ({}) is full; dropping messages",
                     link.peer().nodeId(),
@@ -103,7 +106,7 @@ final class StreamSender {
      * it has just been opened and so already reaches the peer as it is now.
      */
     void peerOpened() {
-        if (up && (System.nanoTime() - upSinceNanos) / 1_000_000 > config.electionTimeoutMillis()) {
+        if (up && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - upSinceNanos) > config.electionTimeoutMillis()) {
             cancelReason = "the peer has reconnected";
             cancelStream();
         } else {
@@ -178,16 +181,7 @@ final class StreamSender {
     private StreamFailure stream() {
         cancelReason = null;
         Peer peer = link.peer();
-        StreamHead head = new StreamHead(
-                config.clusterName(),
-                config.selfId(),
-                peer.id(),
-                lane,
-                epochs.getAsLong(),
-                config.incarnation(),
-                config.softwareVersion(),
-                handler.newestRules(),
-                handler.mathFingerprint());
+        StreamHead head = head(peer);
         try {
             Request.Builder request = new Request.Builder()
                     .url(peer.url(StreamHead.PATH))
@@ -207,7 +201,7 @@ final class StreamSender {
                     reportNotAMember(response.header(StreamHead.APPLIED));
                 }
                 return StreamFailure.answered(
-                        response.code(), response.peekBody(500).string());
+                        response.code(), response.peekBody(MAX_REASON_BYTES).string());
             }
         } catch (IOException e) {
             String cancelled = cancelReason;
@@ -219,6 +213,19 @@ final class StreamSender {
             }
             return StreamFailure.of(e.toString());
         }
+    }
+
+    private StreamHead head(Peer peer) {
+        return new StreamHead(
+                config.clusterName(),
+                config.selfId(),
+                peer.id(),
+                lane,
+                epochs.getAsLong(),
+                config.incarnation(),
+                config.softwareVersion(),
+                handler.newestRules(),
+                handler.mathFingerprint());
     }
 
     private void reportNotAMember(@Nullable String appliedIndex) {
