@@ -17,7 +17,7 @@ public final class DiskFullException extends IOException {
 
     private static final String IN_ENGLISH = "no space left";
     private static final String ON_WINDOWS = "not enough space on the disk";
-    private static final String IN_THIS_LANGUAGE = wordsOfThisLanguage();
+    private static final String LOCALIZED = localizedMessage();
 
     private DiskFullException(IOException cause) {
         super(cause.getMessage(), cause);
@@ -35,19 +35,20 @@ public final class DiskFullException extends IOException {
     static boolean meansFull(@Nullable String message) {
         String words = message == null ? "" : message.toLowerCase(Locale.ROOT);
         return words.contains(IN_ENGLISH)
-                || words.contains(IN_THIS_LANGUAGE)
+                || words.contains(LOCALIZED)
                 || words.contains("quota")
                 || words.contains(ON_WINDOWS);
     }
 
     /** Returns the "disk full" message in the language of the process, by writing to {@code /dev/full}. */
-    private static String wordsOfThisLanguage() {
+    private static String localizedMessage() {
         try (FileChannel full = FileChannel.open(Path.of("/dev/full"), StandardOpenOption.WRITE)) {
             full.write(ByteBuffer.allocate(1));
-        } catch (IOException e) {
-            // only if the write failed, not the open
-            String words = e instanceof FileSystemException ? null : e.getMessage();
-            return words == null ? IN_ENGLISH : words.toLowerCase(Locale.ROOT);
+        } catch (FileSystemException notOpened) {
+            return IN_ENGLISH;
+        } catch (IOException notWritten) {
+            String message = notWritten.getMessage();
+            return message == null ? IN_ENGLISH : message.toLowerCase(Locale.ROOT);
         }
         return IN_ENGLISH;
     }
