@@ -6,6 +6,7 @@ import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.RaftTimings;
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.node.Replica;
+import io.lightraft.node.ReplicaParts;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.health.DiskSpaceMonitor;
@@ -56,11 +57,7 @@ class ReplicaConfiguration {
         return new Replica<>(
                 config.with(options.mayUpgrade(), timings.verifyIntervalMs(), options.howTo()),
                 incarnation,
-                stateMachine,
-                quarantine,
-                log,
-                transport,
-                snapshots,
+                new ReplicaParts<>(stateMachine, quarantine, log, transport, snapshots),
                 options.onFailure());
     }
 

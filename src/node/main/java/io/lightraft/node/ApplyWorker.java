@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -70,15 +71,25 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     /** The membership after a change, and where the members can be reached. */
     record MembershipAfterChange(ConfState confState, List<Member> members) {}
 
+    /**
+     * How the worker reaches the raft loop.
+     *
+     * @param membershipAfter has the core apply a membership change
+     * @param applied reports results, and the responses that were waiting for them
+     * @param onStuck called when an entry can't be applied here, after all earlier results are reported
+     */
+    record Callbacks<R>(
+            Function<ConfChange, MembershipAfterChange> membershipAfter,
+            BiConsumer<List<AppliedEntry<R>>, List<Message>> applied,
+            Consumer<StuckEntry> onStuck) {}
+
     /** How long each batch took. */
     final DurationStats applies = new DurationStats();
 
     final StateMachine<R> stateMachine;
-    private final Function<ConfChange, MembershipAfterChange> membershipAfter;
-    private final BiConsumer<List<AppliedEntry<R>>, List<Message>> applied;
     private final LogCompaction compaction;
     private final EntryAttempts attempts;
-    private final Consumer<StuckEntry> onStuck;
+    private final Callbacks<R> callbacks;
     private long appliedIndex;
 
     /**
@@ -86,38 +97,30 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
      */
     private boolean stuck;
 
+    /** That of the last {@link Resume}. Reports of a stuck entry carry it. */
     private int round;
 
     /** The index of the entry to apply as a failed write; 0 for none. */
-    private long failed;
+    private long indexToFail;
 
     /** The last entry that was cancelled while it ran. It is given up instead of being tried again. */
     private volatile @Nullable GiveUp cancelled;
 
     private final List<AppliedEntry<R>> unreported = new ArrayList<>();
 
-    /**
-     * Creates a worker that continues after {@code appliedIndex}.
-     *
-     * @param membershipAfter has the core apply a membership change, on the raft loop
-     * @param onStuck called when an entry can't be applied here, after all earlier results are reported
-     */
+    /** Creates a worker that continues after {@code appliedIndex}. */
     ApplyWorker(
             StateMachine<R> stateMachine,
             long appliedIndex,
-            Function<ConfChange, MembershipAfterChange> membershipAfter,
-            BiConsumer<List<AppliedEntry<R>>, List<Message>> applied,
             LogCompaction compaction,
             EntryAttempts attempts,
-            Consumer<StuckEntry> onStuck) {
+            Callbacks<R> callbacks) {
         super(MAX_APPLIES_AT_ONCE);
-        this.attempts = attempts;
-        this.onStuck = onStuck;
-        this.compaction = compaction;
         this.stateMachine = stateMachine;
         this.appliedIndex = appliedIndex;
-        this.membershipAfter = membershipAfter;
-        this.applied = applied;
+        this.compaction = compaction;
+        this.attempts = attempts;
+        this.callbacks = callbacks;
     }
 
     /** Runs an action between two batches, and waits for it. May be called on any thread except the worker's own. */
@@ -143,13 +146,13 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         stateMachine.cancel(order.index());
     }
 
-    /** Gives an entry up if it was cancelled and has not been applied. Returns null otherwise. */
-    private @Nullable StuckEntry giveUpIfCancelled(long index) {
+    /** Gives an entry up if it was cancelled and has not been applied. */
+    private Optional<StuckEntry> giveUpIfCancelled(long index) {
         GiveUp order = cancelled;
         if (order == null || order.index() != index || stateMachine.applied().index() >= index) {
-            return null;
+            return Optional.empty();
         }
-        return attempts.exhausted(index, order.reason(), order.ordered());
+        return Optional.of(attempts.exhausted(index, order.reason(), order.ordered()));
     }
 
     /** Continues after a snapshot that has replaced the state. Called on the worker's thread. */
@@ -167,21 +170,21 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 handedOut.add(apply.message());
                 continue;
             }
-            apply(handedOut);
+            applyInBatches(handedOut);
             handedOut.clear();
             if (task instanceof BetweenBatches between) {
                 between.action().run();
-            } else if (task instanceof Resume goOn) {
+            } else if (task instanceof Resume resume) {
                 stuck = false;
-                failed = goOn.failed();
-                round = goOn.round();
+                indexToFail = resume.failed();
+                round = resume.round();
             } else if (task instanceof GiveUp giveUp) {
                 giveUp(giveUp);
             } else {
                 throw new IllegalStateException("unknown task: " + task);
             }
         }
-        apply(handedOut);
+        applyInBatches(handedOut);
         stateMachine.afterResults();
         compaction.compactIfDue();
     }
@@ -191,11 +194,11 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 ? attempts.exhausted(order.index(), order.reason(), order.ordered())
                 : attempts.giveUpAhead(order.index(), appliedIndex, order.ordered());
         if (promised != null) {
-            onStuck.accept(promised.in(round));
+            callbacks.onStuck().accept(promised.in(round));
         }
     }
 
-    private void apply(List<Message.StorageApply> handedOut) {
+    private void applyInBatches(List<Message.StorageApply> handedOut) {
         List<CommittedEntry> batch = new ArrayList<>();
         for (Message.StorageApply apply : handedOut) {
             for (Entry entry : apply.entries()) {
@@ -210,12 +213,14 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                         " does not follow the last applied index ",
                         appliedIndex);
                 boolean alone = attempts.isAlone(entry.index());
-                if ((alone || entry.type() != EntryType.NORMAL) && !flush(batch, handedOut, List.of())) {
+                boolean startsBatch = alone || entry.type() != EntryType.NORMAL;
+                if (startsBatch && !flush(batch, handedOut, List.of())) {
                     return;
                 }
                 appliedIndex = entry.index();
                 batch.add(committed(entry));
-                if ((alone || batch.size() == MAX_ENTRIES_PER_BATCH) && !flush(batch, handedOut, List.of())) {
+                boolean endsBatch = alone || batch.size() == MAX_ENTRIES_PER_BATCH;
+                if (endsBatch && !flush(batch, handedOut, List.of())) {
                     return;
                 }
             }
@@ -232,7 +237,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
     private CommittedEntry committed(Entry entry) {
         if (entry.type() != EntryType.NORMAL) {
-            MembershipAfterChange after = membershipAfter.apply(change(entry));
+            MembershipAfterChange after = callbacks.membershipAfter().apply(change(entry));
             return new CommittedEntry(
                     entry.index(), entry.term(), null, ByteBuffer.allocate(0), after.confState(), after.members());
         }
@@ -261,29 +266,17 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     private boolean flush(List<CommittedEntry> batch, List<Message.StorageApply> handedOut, List<Message> responses) {
         List<CommittedEntry> entries = List.copyOf(batch);
         batch.clear();
-        int done = 0;
         long last = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).index();
-        if (!attempts.isAlone(last)) {
-            try {
-                done = apply(entries, stateMachine::apply);
-            } catch (FailedEntryException e) {
-                if (!isStopping()) { // stopping interrupts long statements
-                    log.warn(
-                            "A batch of log entries up to index {} failed; retrying them one by one: {}",
-                            last,
-                            e.getMessage());
-                }
-            }
-        }
+        int done = attempts.isAlone(last) ? 0 : applyTogether(entries, last);
         for (CommittedEntry entry : entries.subList(done, entries.size())) {
             attempts.aloneUpTo(last);
-            StuckEntry end = isStopping() ? null : applyAlone(entry);
-            if (end != null) {
-                reportStuck(end, handedOut);
-            } else if (isStopping()) {
-                report(List.of());
+            Optional<StuckEntry> stuckEntry = isStopping() ? Optional.empty() : applyAlone(entry);
+            if (stuckEntry.isPresent()) {
+                reportStuck(stuckEntry.get(), handedOut);
+                return false;
             }
-            if (end != null || isStopping()) {
+            if (isStopping()) {
+                report(List.of());
                 return false;
             }
         }
@@ -291,40 +284,54 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
         return true;
     }
 
-    /**
-     * Applies one entry in a transaction of its own. Returns why it is stuck, or null if it was applied or the node is
-     * stopping.
-     */
-    private @Nullable StuckEntry applyAlone(CommittedEntry entry) {
+    /** Applies entries as one batch, and returns how many of them were applied. */
+    private int applyTogether(List<CommittedEntry> entries, long lastIndex) {
+        try {
+            return applyAndRecord(entries, stateMachine::apply);
+        } catch (FailedEntryException e) {
+            if (!isStopping()) { // stopping interrupts long statements
+                log.warn(
+                        "A batch of log entries up to index {} failed; retrying them one by one: {}",
+                        lastIndex,
+                        e.getMessage());
+            }
+            return 0;
+        }
+    }
+
+    /** Applies one entry in its own transaction. Returns why it is stuck, unless it was applied or the node stops. */
+    private Optional<StuckEntry> applyAlone(CommittedEntry entry) {
         long index = entry.index();
-        if (index == failed) {
-            apply(List.of(entry), one -> List.of(stateMachine.applyAsFailed(entry)));
-            failed = 0;
+        if (index == indexToFail) {
+            applyAndRecord(List.of(entry), one -> List.of(stateMachine.applyAsFailed(entry)));
+            indexToFail = 0;
             compaction.drop(index);
-            return null;
+            return Optional.empty();
         }
-        StuckEntry givenUp = giveUpIfCancelled(index);
-        if (givenUp != null) {
-            return givenUp;
-        }
-        boolean tried = entry.header() != null;
-        StuckEntry exhausted = tried ? attempts.begin(index) : null;
-        if (exhausted != null && stateMachine.applied().index() < index) {
-            return exhausted;
+        return giveUpIfCancelled(index).or(() -> attempt(entry));
+    }
+
+    /** Only the attempts at a command are counted. If an entry without one fails, the node stops. */
+    private Optional<StuckEntry> attempt(CommittedEntry entry) {
+        long index = entry.index();
+        boolean hasCommand = entry.header() != null;
+        StuckEntry refused = hasCommand ? attempts.begin(index) : null;
+        if (refused != null && stateMachine.applied().index() < index) {
+            return Optional.of(refused);
         }
         try {
-            apply(List.of(entry), stateMachine::apply);
-            return null;
+            applyAndRecord(List.of(entry), stateMachine::apply);
+            return Optional.empty();
         } catch (FailedEntryException e) {
-            if (!tried) {
+            if (!hasCommand) {
                 throw e;
             }
             if (isStopping()) {
                 attempts.forget(index);
-                return null;
+                return Optional.empty();
             }
-            givenUp = giveUpIfCancelled(index);
-            return givenUp != null ? givenUp : attempts.failed(index, String.valueOf(e.getMessage()));
+            String reason = String.valueOf(e.getMessage());
+            return giveUpIfCancelled(index).or(() -> Optional.of(attempts.failed(index, reason)));
         } catch (UnappliableEntryException e) {
             attempts.forget(index);
             throw e;
@@ -332,9 +339,9 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     }
 
     /** Reports the entries that were applied before the stuck one, and then the stuck entry. */
-    private void reportStuck(StuckEntry end, List<Message.StorageApply> handedOut) {
+    private void reportStuck(StuckEntry stuckEntry, List<Message.StorageApply> handedOut) {
         stuck = true;
-        appliedIndex = end.index() - 1;
+        appliedIndex = stuckEntry.index() - 1;
         List<Entry> done = handedOut.stream()
                 .flatMap(apply -> apply.entries().stream())
                 .filter(entry -> entry.index() <= appliedIndex)
@@ -344,11 +351,11 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                         ? List.of()
                         : List.of(new Message.StorageApplyResponse(
                                 Message.APPLY_THREAD, handedOut.get(0).from(), 0, done)));
-        onStuck.accept(end.in(round));
+        callbacks.onStuck().accept(stuckEntry.in(round));
     }
 
     /** Applies entries and records their results. Returns how many were applied. */
-    private int apply(List<CommittedEntry> entries, Function<List<CommittedEntry>, List<R>> how) {
+    private int applyAndRecord(List<CommittedEntry> entries, Function<List<CommittedEntry>, List<R>> how) {
         long start = System.nanoTime();
         List<R> results = how.apply(entries);
         long nanos = System.nanoTime() - start;
@@ -364,7 +371,7 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
 
     private void report(List<Message> responses) {
         if (!unreported.isEmpty() || !responses.isEmpty()) {
-            applied.accept(List.copyOf(unreported), responses);
+            callbacks.applied().accept(List.copyOf(unreported), responses);
             unreported.clear();
         }
     }

@@ -17,6 +17,7 @@ import io.lightraft.node.membership.MembershipChanges;
 import io.lightraft.node.poison.AttemptFiles;
 import io.lightraft.node.poison.EntryAttempts;
 import io.lightraft.node.poison.PoisonEntry;
+import io.lightraft.node.poison.StuckEntry;
 import io.lightraft.node.proposal.AppliedEntry;
 import io.lightraft.node.snapshot.LogCompaction;
 import io.lightraft.node.snapshot.LogRetention;
@@ -52,6 +53,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Replica.class);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(1);
+    private static final int MAX_INTERRUPTS = 3;
+    private static final long BEST_VOTER = 0;
 
     private final ReplicaConfig config;
     private final DurableLog durableLog;
@@ -79,32 +82,21 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
      * Creates a replica, which runs after {@link #start}.
      *
      * @param incarnation identifies this run of the process; must be random, as it also seeds all randomness here
-     * @param durableLog closed with this replica
-     * @param transport not started yet, or started with this replica afterwards; closed with it
-     * @param snapshots closed with this replica
      * @param onFailure called once, on the failing thread, when the replica stops by itself
      * @throws StateLogMismatchException when the log does not reach up to what the state machine holds
      */
-    public Replica(
-            ReplicaConfig config,
-            UUID incarnation,
-            StateMachine<R> stateMachine,
-            Quarantine quarantine,
-            DurableLog durableLog,
-            Transport transport,
-            Snapshots snapshots,
-            Consumer<Throwable> onFailure) {
+    public Replica(ReplicaConfig config, UUID incarnation, ReplicaParts<R> parts, Consumer<Throwable> onFailure) {
         this.config = config;
-        this.transport = transport;
+        this.stateMachine = parts.stateMachine();
+        this.quarantine = parts.quarantine();
+        this.durableLog = parts.durableLog();
+        this.transport = parts.transport();
+        this.snapshots = parts.snapshots();
         this.onFailure = onFailure;
-        this.stateMachine = stateMachine;
-        this.quarantine = quarantine;
         this.loop = new EventLoop(config.tickMillis(), this::stopReason);
         this.threads = new ReplicaThreads(config.nodeId(), this::fail);
-        this.durableLog = durableLog;
         this.space = new DiskSpace(this::shortageChanged);
         stateMachine.onFullDisk(space);
-        this.snapshots = snapshots;
         SnapshotInstaller installer = new SnapshotInstaller(
                 snapshots.files(), durableLog, snapshots.state(), stateMachine, config.members(), this::replaceState);
         installer.recover();
@@ -131,28 +123,16 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 durableLog.firstIndex() - 1,
                 effects::keptLogIndex,
                 this::compactLog);
-        this.apply = new ApplyWorker<>(
-                stateMachine,
-                applied.index(),
-                this::membershipAfter,
-                this::applied,
-                compaction,
-                new EntryAttempts(new AttemptFiles(snapshots.files(), durableLog.lastIndex()), durableLog.lastIndex()),
-                stuck -> loop.post(stuck, () -> core.poison.onStuck(stuck)));
+        EntryAttempts attempts =
+                new EntryAttempts(new AttemptFiles(snapshots.files(), durableLog.lastIndex()), durableLog.lastIndex());
+        ApplyWorker.Callbacks<R> callbacks =
+                new ApplyWorker.Callbacks<>(this::membershipAfter, this::applied, this::stuck);
+        this.apply = new ApplyWorker<>(stateMachine, applied.index(), compaction, attempts, callbacks);
         this.storage = new StorageWorker(durableLog, this::release, installer);
         effects.drive(storage, apply);
         this.maintenance = new Maintenance(snapshots, compaction, apply, this::fail);
         this.lastStatus = core.status();
-        this.events = new ReplicaEvents(
-                loop,
-                core,
-                stateMachine.rules().newest(),
-                stateMachine.mathFingerprint(),
-                quarantine,
-                this::appliedIndex,
-                snapshots,
-                space,
-                this::fail);
+        this.events = new ReplicaEvents(loop, core, parts, this::appliedIndex, space, this::fail);
         durableLog.listen(events);
         stateMachine
                 .hashes()
@@ -169,8 +149,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public @Nullable String quarantine() {
-        String wrong = quarantine.reason();
-        return wrong != null ? wrong : core.poison.standstill();
+        String reason = quarantine.reason();
+        return reason != null ? reason : core.poison.standstill();
     }
 
     /**
@@ -232,7 +212,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
      */
     public void handOver() {
         long timeoutMillis = (long) config.electionTimeoutTicks() * config.tickMillis();
-        transfer(0, Duration.ofMillis(timeoutMillis))
+        transfer(BEST_VOTER, Duration.ofMillis(timeoutMillis))
                 .handle((done, refusal) -> null)
                 .completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS)
                 .join();
@@ -315,6 +295,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         loop.runOrPost(new ReplicaEvents.Report("applied", entries.size()), () -> core.applied(entries, responses));
     }
 
+    private void stuck(StuckEntry entry) {
+        loop.post(entry, () -> core.poison.onStuck(entry));
+    }
+
     /** Returns the operations that an operator can run on this node's own files. */
     public Maintenance maintenance() {
         return maintenance;
@@ -378,7 +362,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     /** Ends the apply worker. Short work gets time to finish; a statement that takes minutes is interrupted. */
     private void endApply() {
-        for (int i = 0; i < 3 && !threads.join("apply", APPLY_TIMEOUT); i++) {
+        for (int i = 0; i < MAX_INTERRUPTS && !threads.join("apply", APPLY_TIMEOUT); i++) {
             stateMachine.interrupt();
         }
     }

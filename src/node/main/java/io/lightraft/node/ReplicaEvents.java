@@ -2,7 +2,6 @@ package io.lightraft.node;
 
 import io.lightraft.node.health.DiskSpace;
 import io.lightraft.node.health.MathFingerprints;
-import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.LogListener;
 import io.lightraft.node.storage.segment.StorageException;
@@ -35,20 +34,17 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     ReplicaEvents(
             EventLoop loop,
             ReplicaCore<?> core,
-            int newestRules,
-            String mathFingerprint,
-            Quarantine alarms,
+            ReplicaParts<?> parts,
             LongSupplier appliedIndex,
-            Snapshots snapshots,
             DiskSpace space,
             Consumer<Throwable> fail) {
         this.loop = loop;
         this.core = core;
-        this.newestRules = newestRules;
-        this.mathFingerprint = mathFingerprint;
-        peerFingerprints = new MathFingerprints(mathFingerprint, alarms, core.health.howTo());
+        this.newestRules = parts.stateMachine().rules().newest();
+        this.mathFingerprint = parts.stateMachine().mathFingerprint();
+        peerFingerprints = new MathFingerprints(mathFingerprint, parts.quarantine(), core.health.howTo());
         this.appliedIndex = appliedIndex;
-        this.snapshots = snapshots;
+        this.snapshots = parts.snapshots();
         this.space = space;
         this.fail = fail;
     }
@@ -139,7 +135,7 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
 
     @Override
     public void snapshotMade() {
-        entriesLoaded();
+        entriesLoaded(); // Raft retries what was unavailable, be it entries or a snapshot
     }
 
     @Override

@@ -212,11 +212,7 @@ class DiskFullTests {
         Replica<Long> replica = new Replica<>(
                 config,
                 UUID.randomUUID(),
-                new Indexes(),
-                new Quarantine(null, reason -> {}),
-                log,
-                new NoNetwork(),
-                snapshots,
+                new ReplicaParts<>(new Indexes(), new Quarantine(null, reason -> {}), log, new NoNetwork(), snapshots),
                 failures::add);
         replica.start();
         return replica;

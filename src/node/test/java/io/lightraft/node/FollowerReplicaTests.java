@@ -111,11 +111,12 @@ class FollowerReplicaTests {
         Replica<Long> replica = new Replica<>(
                 ReplicaConfig.of(NodeId.of(0), members, 50, 60_000, 20_000),
                 UUID.randomUUID(),
-                state,
-                new Quarantine(null, reason -> {}),
-                log,
-                new Nowhere(),
-                new Snapshots(files, state, log, (to, message, file) -> {}, NodeId.of(0)),
+                new ReplicaParts<>(
+                        state,
+                        new Quarantine(null, reason -> {}),
+                        log,
+                        new Nowhere(),
+                        new Snapshots(files, state, log, (to, message, file) -> {}, NodeId.of(0))),
                 failures::add);
         replica.start();
         replica.frames().connected(2);

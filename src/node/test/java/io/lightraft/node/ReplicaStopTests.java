@@ -119,11 +119,12 @@ class ReplicaStopTests {
         Replica<Long> replica = new Replica<>(
                 config,
                 UUID.randomUUID(),
-                new SlowStateMachine(),
-                new Quarantine(null, reason -> {}),
-                log,
-                new NoNetwork(),
-                NoSnapshots.with(log, 0),
+                new ReplicaParts<>(
+                        new SlowStateMachine(),
+                        new Quarantine(null, reason -> {}),
+                        log,
+                        new NoNetwork(),
+                        NoSnapshots.with(log, 0)),
                 failures::add);
         replica.start();
         return replica;

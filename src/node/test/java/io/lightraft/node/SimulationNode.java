@@ -132,13 +132,14 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         apply = new ApplyWorker<>(
                 state,
                 applied.index(),
-                change -> core().applyConfChange(change),
-                (done, answers) -> core().applied(done, answers),
                 compaction(opened),
                 new EntryAttempts(
                         world.poison.isThere() ? attempts : AttemptStore.NONE,
                         world.poison.isThere() ? opened.lastIndex() : 0),
-                standing -> core().poison.onStuck(standing));
+                new ApplyWorker.Callbacks<>(
+                        change -> core().applyConfChange(change),
+                        (done, answers) -> core().applied(done, answers),
+                        standing -> core().poison.onStuck(standing)));
         core.now(clock());
     }
 

@@ -76,11 +76,8 @@ final class ThreadedCluster implements AutoCloseable {
             replica = new Replica<>(
                     config,
                     UUID.randomUUID(),
-                    this,
-                    new Quarantine(null, reason -> {}),
-                    log,
-                    this,
-                    NoSnapshots.with(log, index),
+                    new ReplicaParts<>(
+                            this, new Quarantine(null, reason -> {}), log, this, NoSnapshots.with(log, index)),
                     failures::add);
         }
 
