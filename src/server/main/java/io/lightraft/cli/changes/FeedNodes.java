@@ -105,7 +105,7 @@ final class FeedNodes implements AutoCloseable {
 
     private static NodeResponse checked(NodeResponse response) throws IOException {
         try {
-            Transfers.body(response);
+            Transfers.requireSuccess(response);
             return response;
         } catch (NodeClient.ErrorResponse e) {
             throw explain(e);

@@ -130,7 +130,7 @@ final class DatabaseImport {
     private static void send(Transfers node, Path file, Report report, PrintStream out, PrintStream errors)
             throws IOException {
         JsonNode result =
-                ImportCommand.upload(node, "/db/import?progress", Files.newInputStream(file), Files.size(file), errors);
+                ImportUpload.send(node, "/db/import?progress", Files.newInputStream(file), Files.size(file), errors);
         Map<String, Long> imported = new HashMap<>();
         for (JsonNode table : result.path("tables")) {
             imported.put(table.path("name").asString(), table.path("rows").asLong());

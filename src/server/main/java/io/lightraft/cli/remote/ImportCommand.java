@@ -1,17 +1,8 @@
 package io.lightraft.cli.remote;
 
-import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
-
 import io.lightraft.backup.dump.DatabaseSnapshot;
 import io.lightraft.cli.command.StandardStreams;
-import io.lightraft.jdbc.hrana.ErrorCause;
-import io.lightraft.jdbc.hrana.NodeResponse;
-import io.lightraft.jdbc.hrana.ServerError;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +12,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The command {@code import [URL] FILE}: creates or fills a table from a file. */
 @Command(
@@ -43,6 +32,7 @@ public final class ImportCommand extends FileCommand {
 
     private final Map<String, String> parameters = new LinkedHashMap<>();
 
+    /** Every {@code --table}. A database takes them all, a file only the last. */
     private final List<String> tables = new ArrayList<>();
 
     @Mixin
@@ -205,88 +195,23 @@ public final class ImportCommand extends FileCommand {
         url.append("?progress");
         options.forEach((name, value) -> url.append(parameter(name, value)));
         if (file.toString().equals(STANDARD_INPUT)) {
-            return upload(node, url, StandardStreams.input(), -1, progress);
+            return ImportUpload.send(node, url.toString(), StandardStreams.input(), Transfers.UNKNOWN_LENGTH, progress);
         } else if (Files.isDirectory(file)) {
             throw new IOException(file + " is a directory");
         } else if (!Files.isRegularFile(file)) {
-            return upload(node, url, Files.newInputStream(file), -1, progress); // a pipe's name says nothing
+            // A pipe's name says nothing.
+            return ImportUpload.send(
+                    node, url.toString(), Files.newInputStream(file), Transfers.UNKNOWN_LENGTH, progress);
         }
         url.append(parameter("name", String.valueOf(file.getFileName())));
         try (DatabaseSnapshot snapshot = DatabaseSnapshot.isDatabase(file) ? DatabaseSnapshot.take(file) : null) {
             Path content = snapshot == null ? file : snapshot.file();
-            return upload(node, url, Files.newInputStream(content), Files.size(content), progress);
+            return ImportUpload.send(
+                    node, url.toString(), Files.newInputStream(content), Files.size(content), progress);
         }
     }
 
     private static String parameter(String name, String value) {
         return "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
-    }
-
-    static JsonNode upload(Transfers node, CharSequence url, InputStream in, long bytes, PrintStream progress)
-            throws IOException {
-        TransferProgress content = new TransferProgress(in, bytes, progress);
-        JsonNode answer;
-        try (content;
-                NodeResponse response = node.upload(url.toString(), content, bytes)) {
-            answer = response.isOk() ? lastLine(response, progress) : refusal(response);
-        } catch (IOException e) {
-            if (!content.isComplete()) {
-                throw e; // a node never imports an incomplete upload
-            }
-            throw new OutcomeUnknownException(
-                    "outcome unknown: the connection was lost before the node responded. All rows were imported or"
-                            + " none; check which before retrying.",
-                    e);
-        }
-        if (answer.has("error")) {
-            ServerError error = new ServerError(
-                    answer.path("error").asString(), answer.path("code").asString(""), null);
-            throw error.cause() == ErrorCause.OUTCOME_UNKNOWN
-                    ? new OutcomeUnknownException(error.message(), null)
-                    : new IOException(error.message());
-        }
-        return answer;
-    }
-
-    /** Gives an HTTP error the form of a failed import. Thrown, it would be taken for a lost connection. */
-    private static JsonNode refusal(NodeResponse response) {
-        return JsonMapper.shared().createObjectNode().put("error", reason(response));
-    }
-
-    private static @Nullable String reason(NodeResponse refusal) {
-        if (refusal.status() == HTTP_NOT_FOUND) {
-            return "the node runs an older release that does not support this import. Upgrade all nodes, then retry.";
-        }
-        try {
-            byte[] body = refusal.body().readAllBytes();
-            return NodeClient.errorResponse(refusal.status(), body).getMessage();
-        } catch (IOException e) {
-            return e.getMessage();
-        }
-    }
-
-    private static JsonNode readLine(InputStream lines) throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        for (int next = lines.read(); next != '\n'; next = lines.read()) {
-            if (next < 0) {
-                throw new EOFException("the response is incomplete");
-            }
-            line.write(next);
-        }
-        return JsonMapper.shared().readTree(line.toByteArray());
-    }
-
-    /** Shows the lines of progress, each over the one before, and returns the line after them. */
-    private static JsonNode lastLine(NodeResponse response, PrintStream progress) throws IOException {
-        InputStream lines = new BufferedInputStream(response.body());
-        try (ProgressLine shown = new ProgressLine(progress)) {
-            while (true) {
-                JsonNode line = readLine(lines);
-                if (!line.has("progress")) {
-                    return line;
-                }
-                shown.show(line.path("progress").asString());
-            }
-        }
     }
 }

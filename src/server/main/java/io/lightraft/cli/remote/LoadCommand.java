@@ -65,7 +65,7 @@ public final class LoadCommand extends FileCommand {
         long bytes = Files.size(file);
         TransferProgress content = new TransferProgress(Files.newInputStream(file), bytes, errors);
         try (content) {
-            long length = bytes == 0 ? -1 : bytes; // a pipe has the size 0
+            long length = bytes == 0 ? Transfers.UNKNOWN_LENGTH : bytes; // a pipe has the size 0
             return node.upload(replace ? "/db/load?replace" : "/db/load", content, length);
         } catch (IOException e) {
             if (!content.isComplete()) {

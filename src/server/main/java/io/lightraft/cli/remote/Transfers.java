@@ -16,6 +16,8 @@ import java.util.function.Supplier;
  */
 public final class Transfers implements Closeable {
 
+    public static final long UNKNOWN_LENGTH = -1;
+
     private final SingleNodeStream node;
     private final Supplier<Call> calls;
 
@@ -33,7 +35,7 @@ public final class Transfers implements Closeable {
     /**
      * Sends a POST.
      *
-     * @param length the length of the content, or -1 if it is not known
+     * @param length the length of the content, or {@link #UNKNOWN_LENGTH}
      */
     public NodeResponse upload(String path, InputStream content, long length) throws IOException {
         return node.upload(path, content, length, connect());
@@ -55,10 +57,15 @@ public final class Transfers implements Closeable {
 
     /** Returns the body of a successful response. Otherwise throws the node's error message. */
     public static InputStream body(NodeResponse response) throws IOException {
+        requireSuccess(response);
+        return response.body();
+    }
+
+    /** Throws the node's error message unless the response is a success. */
+    public static void requireSuccess(NodeResponse response) throws IOException {
         if (!response.isOk()) {
             throw NodeClient.errorResponse(response.status(), response.body().readAllBytes());
         }
-        return response.body();
     }
 
     @Override
