@@ -17,6 +17,7 @@ abstract class ArchiveCommand extends Subcommand {
             "LOCATION is a folder or s3://BUCKET/PREFIX. Default: the one in [backup] of lightraft.toml.";
 
     private static final long BETWEEN_LINES_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MEBIBYTE = 1 << 20;
 
     @Option(
             names = "--endpoint",
@@ -79,10 +80,10 @@ abstract class ArchiveCommand extends Subcommand {
 
     /** Returns a listener that prints the progress once a second, overwriting the same line. */
     RestoreProgress progress() {
-        return (what, done, of) -> {
+        return (what, done, total) -> {
             if (System.nanoTime() - shownNanos > BETWEEN_LINES_NANOS) {
                 shownNanos = System.nanoTime();
-                errors.print("\r" + text(what, done, of) + "   ");
+                errors.print("\r" + text(what, done, total) + "   "); // the spaces cover a longer line
                 isLineOpen = true;
             }
         };
@@ -96,11 +97,11 @@ abstract class ArchiveCommand extends Subcommand {
         }
     }
 
-    private static String text(String what, long done, long of) {
+    private static String text(String what, long done, long total) {
         return switch (what) {
-            case RestoreProgress.COPY -> "copy: " + (done >> 20) + " of " + (of >> 20) + " MiB";
-            case RestoreProgress.LOG -> "log: " + done + " of " + of + " entries";
-            default -> what + ": " + done + " of " + of;
+            case RestoreProgress.COPY -> "copy: " + done / MEBIBYTE + " of " + total / MEBIBYTE + " MiB";
+            case RestoreProgress.LOG -> "log: " + done + " of " + total + " entries";
+            default -> what + ": " + done + " of " + total;
         };
     }
 }

@@ -23,6 +23,7 @@ final class Follower {
 
     static final String SNAPSHOT = "snapshot";
 
+    private static final String SNAPSHOT_ROW = "r";
     private static final Backoff BACKOFF = Backoff.ofMillis(100, 2_000);
 
     /** What the user was last told. */
@@ -47,6 +48,10 @@ final class Follower {
 
     private boolean needsSnapshot;
     private String position;
+
+    /** Whether the current response has reported a position, and no standby since. */
+    private boolean hasBegun;
+
     private volatile @Nullable Call running;
     private State state = State.DISCONNECTED;
     private int failures;
@@ -129,30 +134,32 @@ final class Follower {
     private void readChanges(BufferedReader lines) throws IOException {
         Batch batch = new Batch(consumer == null ? "" : consumer.name, batchSize);
         String lastRead = position;
-        boolean begun = false;
+        hasBegun = false;
         for (String line = lines.readLine(); line != null && !delivery.isStopped(); line = lines.readLine()) {
             JsonNode event = FeedNodes.parse(line);
-            boolean isChange = event.has("table");
-            if (isChange) {
+            if (event.has("table")) {
                 lastRead = event.path("position").asString();
                 batch.add(line, lastRead);
-            }
-            boolean hasCaughtUp = !isChange || isLastAvailable(event, lines);
-            if (!batch.isEmpty() && (hasCaughtUp || batch.isFull())) {
-                delivery.deliver(batch);
-                position = lastRead;
-            }
-            if (isChange || delivery.isStopped()) {
-                continue;
-            }
-            begun = handleNotice(event, begun);
-            if (needsSnapshot) {
-                return;
+                if (isLastAvailable(event, lines) || batch.isFull()) {
+                    deliverChanges(batch, lastRead);
+                }
+            } else {
+                deliverChanges(batch, lastRead);
+                if (!delivery.isStopped()) {
+                    handleNotice(event);
+                }
+                if (needsSnapshot) {
+                    return;
+                }
             }
         }
+        deliverChanges(batch, lastRead);
+    }
+
+    private void deliverChanges(Batch batch, String lastPosition) throws IOException {
         if (!batch.isEmpty()) {
             delivery.deliver(batch);
-            position = lastRead;
+            position = lastPosition;
         }
     }
 
@@ -161,32 +168,30 @@ final class Follower {
         return change.path("last").asBoolean(false) && !lines.ready();
     }
 
-    /** Handles a line that is not a change, and returns whether the stream has begun to report positions. */
-    private boolean handleNotice(JsonNode event, boolean begun) throws IOException {
+    /** Handles a line that is not a change. */
+    private void handleNotice(JsonNode event) throws IOException {
         switch (event.path("op").asString("")) {
             case "position" -> {
-                progress(event, begun);
-                return true;
+                progress(event);
+                hasBegun = true;
             }
             case "standby" -> {
                 report(State.STANDING_BY);
-                return false;
+                hasBegun = false;
             }
             case "error" -> throw failure(event);
-            default -> {
-                return begun;
-            }
+            default -> {}
         }
     }
 
-    private void progress(JsonNode event, boolean begun) throws IOException {
+    private void progress(JsonNode event) throws IOException {
         String stored = event.path("stored").asString("");
         if (consumerTakesSnapshots && stored.equals(Consumer.NONE)) {
             needsSnapshot = true;
             return;
         }
         position = event.path("position").asString("");
-        if (consumer != null && !begun) {
+        if (consumer != null && !hasBegun) {
             consumer.begin(stored, position);
         } else if (consumer != null) {
             consumer.passed(position);
@@ -199,7 +204,7 @@ final class Follower {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 JsonNode event = FeedNodes.parse(line);
                 switch (event.path("op").asString("")) {
-                    case "r" -> rows.add(line);
+                    case SNAPSHOT_ROW -> rows.add(line);
                     case "position" -> {
                         deliverSnapshot(rows.lines(), event);
                         return;
@@ -222,20 +227,14 @@ final class Follower {
         if (consumer != null) {
             consumer.beginSnapshot(end.path("stored").asString(""));
             for (String table : nodes.watchedTables()) {
-                add(batch, reset(table));
+                add(batch, resetLine(table));
             }
         }
         for (String row = rows.readLine(); row != null && !delivery.isStopped(); row = rows.readLine()) {
             add(batch, row);
         }
         position = end.path("position").asString("");
-        batch.add(
-                JsonMapper.shared()
-                        .createObjectNode()
-                        .put("position", position)
-                        .put("op", "position")
-                        .toString(),
-                position);
+        batch.add(positionLine(position), position);
         needsSnapshot = false; // a consumer's next read tells whether it has to start again
         delivery.deliver(batch);
     }
@@ -247,7 +246,15 @@ final class Follower {
         }
     }
 
-    private static String reset(String table) {
+    private static String positionLine(String position) {
+        return JsonMapper.shared()
+                .createObjectNode()
+                .put("position", position)
+                .put("op", "position")
+                .toString();
+    }
+
+    private static String resetLine(String table) {
         return JsonMapper.shared()
                 .createObjectNode()
                 .putNull("position")
