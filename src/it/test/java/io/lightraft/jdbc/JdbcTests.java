@@ -300,6 +300,15 @@ class JdbcTests {
     }
 
     @Test
+    void aPreparedQueryTellsItsColumnsAfterItsResultIsClosed() throws Exception {
+        try (PreparedStatement query = connection.prepareStatement("SELECT v AS name FROM t")) {
+            query.executeQuery().close();
+
+            assertThat(query.getMetaData().getColumnName(1)).isEqualTo("name");
+        }
+    }
+
+    @Test
     void namedKeysComeBackForEachRow() throws Exception {
         try (PreparedStatement insert =
                 connection.prepareStatement("INSERT INTO t(v) VALUES('a'), ('b'); -- two", new String[] {"ID", "v"})) {

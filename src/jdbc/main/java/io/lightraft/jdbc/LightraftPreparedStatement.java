@@ -127,13 +127,13 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     }
 
     /**
-     * Describes the result's columns, or returns null if the statement has no result. Asks a node, unless there is a
-     * result set already.
+     * Describes the result's columns, or returns null if the statement has no result. Asks a node, unless a result
+     * set is open.
      */
     @Override
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         ResultSet result = getResultSet();
-        if (result != null) {
+        if (result != null && !result.isClosed()) {
             return result.getMetaData();
         }
         List<Column> columns = connection.session().describe(sql.text());
