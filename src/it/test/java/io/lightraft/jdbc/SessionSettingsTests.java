@@ -85,6 +85,18 @@ class SessionSettingsTests {
     }
 
     @Test
+    void aSettingLeavesAReadOnlyConnectionUsableWhenAutoCommitIsOff() throws SQLException {
+        connection.setReadOnly(true);
+        connection.setAutoCommit(false);
+        statement.execute("PRAGMA case_sensitive_like = ON");
+
+        try (ResultSet row = statement.executeQuery("SELECT 'a' LIKE 'A'")) {
+            assertThat(row.next()).isTrue();
+            assertThat(row.getBoolean(1)).isFalse();
+        }
+    }
+
+    @Test
     void allThatBelongToTheSessionAreKept() throws Exception {
         assertThat(Arrays.stream(Setting.values())
                         .filter(setting -> setting != Setting.DEFER_FOREIGN_KEYS) // ends with its transaction

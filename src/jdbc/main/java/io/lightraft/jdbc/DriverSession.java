@@ -161,7 +161,8 @@ final class DriverSession {
                 transaction.willControl(statement.sql());
             }
             Risk risk = risk(statement.parsed(), kind);
-            boolean isWrapped = readOnly && autoCommit && kind != SqlKind.READ && !transaction.isOpen();
+            boolean standsAlone = !transaction.isOpen() && !(begins && statement.needsTransaction());
+            boolean isWrapped = readOnly && kind != SqlKind.READ && standsAlone;
             boolean mayChange = transaction.isChangedBy(kind) || isWrapped;
             try {
                 ReplyReader reply = reply(statement, kind, risk, call, begins);
