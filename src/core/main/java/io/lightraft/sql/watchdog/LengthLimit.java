@@ -18,6 +18,10 @@ import org.sqlite.SQLiteLimits;
 public final class LengthLimit implements AutoCloseable {
 
     private static final int ID = SQLiteLimits.SQLITE_LIMIT_LENGTH.getId();
+
+    /** Given a negative value, SQLite only returns the current limit. */
+    private static final int UNCHANGED = -1;
+
     private static final int MIN_VALUE_BYTES = 256 << 10;
     private static final int MAX_SNIPPET_BYTES = 100_000;
 
@@ -28,7 +32,7 @@ public final class LengthLimit implements AutoCloseable {
 
     private LengthLimit(SQLiteConnection connection, long maxBytes, String reason) throws SQLException {
         this.connection = connection;
-        usual = connection.getDatabase().limit(ID, -1);
+        usual = connection.getDatabase().limit(ID, UNCHANGED);
         isLowered = maxBytes < usual;
         message = "string or blob too big: " + reason;
         connection.getDatabase().limit(ID, (int) Math.min(usual, maxBytes));
@@ -62,9 +66,10 @@ public final class LengthLimit implements AutoCloseable {
 
     /** Returns the failure to report instead of a result, if the statement has exceeded this limit. */
     public Optional<StatementResult.Failed> violation(StatementResult result) {
-        return isLowered && result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.TOO_BIG
-                ? Optional.of(new StatementResult.Failed(failed.code(), message))
-                : Optional.empty();
+        if (isLowered && result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.TOO_BIG) {
+            return Optional.of(new StatementResult.Failed(failed.code(), message));
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -43,20 +43,33 @@ public final class MemoryBudget {
 
     /** Stops one statement during which the process has grown too much: the newest one, if there are several. */
     void enforce(List<StatementWatch> running) {
-        if (isReleasing(running) || running.isEmpty()) {
+        StatementWatch last = stopped;
+        if (last != null) {
+            if (isStillEnding(last, running)) {
+                return;
+            }
+            stopped = null;
+            NativeMemory.OF_PROCESS.trim(); // returns the stopped statement's memory to the system
+        }
+        if (running.isEmpty()) {
             return;
         }
         long now = nativeBytes.getAsLong();
-        if (isHeapShrinking()) {
-            return;
+        trackHeap();
+        if (checksToSkip == 0) {
+            stopNewestOverBudget(running, now);
         }
+    }
+
+    private void stopNewestOverBudget(List<StatementWatch> running, long nativeBytesNow) {
         long budget = bytes(limits.get());
         StatementWatch newest = null;
         long leastGrowth = Long.MAX_VALUE;
         for (StatementWatch watch : running) {
-            long growth = watch.memoryGrowth(now);
+            long growth = watch.memoryGrowth(nativeBytesNow);
             boolean exceeds = growth > (watch.holdsWriteLock() ? budget + WRITE_BYTES : budget);
-            if (exceeds && growth < leastGrowth && watch.isWorking() && watch.stopReason() == null) {
+            boolean isNewer = growth < leastGrowth; // it began when the process had grown more
+            if (exceeds && isNewer && watch.isWorking() && watch.stopReason() == null) {
                 newest = watch;
                 leastGrowth = growth;
             }
@@ -68,24 +81,13 @@ public final class MemoryBudget {
     }
 
     /** A collector may unmap the heap's pages a little later. Until then they would count as native memory. */
-    private boolean isHeapShrinking() {
+    private void trackHeap() {
         long before = heapBytes;
         heapBytes = Runtime.getRuntime().totalMemory();
         checksToSkip = heapBytes < before ? CHECKS_AFTER_SHRINKING : Math.max(0, checksToSkip - 1);
-        return checksToSkip > 0;
     }
 
-    /** Whether the statement that was stopped last is still ending. Afterwards its memory goes back to the system. */
-    private boolean isReleasing(List<StatementWatch> running) {
-        StatementWatch last = stopped;
-        if (last == null) {
-            return false;
-        }
-        if (running.contains(last) && last.stopReason() != null && last.stoppedMillis() < MAX_RELEASE_MILLIS) {
-            return true;
-        }
-        stopped = null;
-        NativeMemory.OF_PROCESS.trim();
-        return false;
+    private static boolean isStillEnding(StatementWatch watch, List<StatementWatch> running) {
+        return running.contains(watch) && watch.stopReason() != null && watch.stoppedMillis() < MAX_RELEASE_MILLIS;
     }
 }

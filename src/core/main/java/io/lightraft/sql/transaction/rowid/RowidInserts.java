@@ -9,6 +9,7 @@ import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,6 @@ public final class RowidInserts {
 
     /** Returns the rowid after which SQLite would continue, in a table that takes a given rowid. */
     long lastRowid(RowidTable table) throws SQLException {
-        return writer.number(table.lastRowidQuery());
+        return writer.number(Objects.requireNonNull(table.lastRowidQuery()));
     }
 }

@@ -41,10 +41,11 @@ public final class RowidReservations {
 
         void reserve(String table, long rowid) {
             synchronized (tables) {
-                if (!released
-                        && tables.computeIfAbsent(table, name -> new TreeMap<>())
-                                        .putIfAbsent(rowid, this)
-                                == null) {
+                if (released) {
+                    return;
+                }
+                NavigableMap<Long, Owner> rowids = tables.computeIfAbsent(table, name -> new TreeMap<>());
+                if (rowids.putIfAbsent(rowid, this) == null) {
                     reserved.add(Map.entry(table, rowid));
                 }
             }
@@ -83,14 +84,15 @@ public final class RowidReservations {
      * Notes that a row is about to be committed. If its rowid is reserved for another transaction, that one has to
      * conflict, even if the row is deleted again: AUTOINCREMENT must not hand out a key twice.
      *
-     * @param writer whose row it is; null if it is an entry's
+     * @param writer the transaction that wrote the row, or null if a log entry did
      */
     public void written(String table, long rowid, @Nullable TransactionRowids writer) {
         NavigableMap<Long, Owner> rowids = tables.get(table);
         if (rowids != null) {
             synchronized (tables) {
                 Owner owner = rowids.get(rowid);
-                if (owner != null && (writer == null || owner != writer.owner)) {
+                boolean isOwnRow = writer != null && owner == writer.owner;
+                if (owner != null && !isOwnRow) {
                     owner.lostIn = table;
                 }
             }

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param name as the schema spells it
  * @param columns the columns that an INSERT without a column list fills, in lower case
  * @param rowidNames the names that mean the rowid, in lower case
- * @param lastRowidQuery finds the rowid after which SQLite continues
- * @param takesGivenRowid whether an INSERT does the same if it is given the rowid that SQLite would choose
+ * @param lastRowidQuery finds the rowid after which SQLite continues; null unless the table {@link #takesGivenRowid}
  */
 record RowidTable(
-        String name, List<String> columns, List<String> rowidNames, String lastRowidQuery, boolean takesGivenRowid) {
+        String name,
+        List<String> columns,
+        List<String> rowidNames,
+        @Nullable String lastRowidQuery) {
 
     /** Reads a table's definition. Returns null if there is no such table, or it has no rowids. */
     static @Nullable RowidTable read(SchemaReader schema, String name) throws SQLException {
@@ -29,7 +31,7 @@ record RowidTable(
             return null;
         }
         if (found.isVirtualTable()) {
-            return new RowidTable(found.name(), List.of(), TableDefinition.ROWID_ALIASES, "", false);
+            return new RowidTable(found.name(), List.of(), TableDefinition.ROWID_ALIASES, null);
         }
         TableDefinition table = schema.table(found);
         if (!table.hasRowid()) {
@@ -41,25 +43,40 @@ record RowidTable(
                 .toList();
         List<String> rowidNames =
                 table.rowidNames().stream().map(AsciiCase::lower).toList();
-        boolean takesGivenRowid = !rowidNames.isEmpty()
-                // REPLACE would delete another transaction's row, and still give the same answer.
-                && !found.resolvesConflictsBy("REPLACE")
-                && !found.resolvesConflictsBy("IGNORE")
-                // The update hook garbles such names, so a lost reservation would go unnoticed.
-                && table.name().chars().noneMatch(letter -> Character.isSurrogate((char) letter))
-                && schema.triggersOn(name).stream().map(SchemaObject::sql).noneMatch(RowidTable::runsBeforeInsert);
-        String query = takesGivenRowid ? lastRowidQuery(table.name(), rowidNames.get(0), table.hasAutoincrement()) : "";
-        return new RowidTable(table.name(), columns, rowidNames, query, takesGivenRowid);
+        // REPLACE would delete another transaction's row, and still give the same answer.
+        boolean hidesConflicts = found.resolvesConflictsBy("REPLACE") || found.resolvesConflictsBy("IGNORE");
+        if (rowidNames.isEmpty() || hidesConflicts || isGarbledByHook(table.name()) || hasBeforeTrigger(schema, name)) {
+            return new RowidTable(table.name(), columns, rowidNames, null);
+        }
+        String query = lastRowidQuery(table.name(), rowidNames.get(0), table.hasAutoincrement());
+        return new RowidTable(table.name(), columns, rowidNames, query);
     }
 
-    /** Such a trigger sees -1 for a rowid that SQLite has yet to choose. BEFORE is the default. */
+    /** Whether an INSERT does the same if it is given the rowid that SQLite would choose. */
+    boolean takesGivenRowid() {
+        return lastRowidQuery != null;
+    }
+
+    /** The update hook garbles names with surrogate pairs, so a lost reservation would go unnoticed. */
+    private static boolean isGarbledByHook(String table) {
+        return table.chars().anyMatch(letter -> Character.isSurrogate((char) letter));
+    }
+
+    /** A BEFORE INSERT trigger sees -1 for a rowid that SQLite has yet to choose. */
+    private static boolean hasBeforeTrigger(SchemaReader schema, String table) throws SQLException {
+        return schema.triggersOn(table).stream().map(SchemaObject::sql).anyMatch(RowidTable::runsBeforeInsert);
+    }
+
+    /** Reads {@code CREATE TRIGGER name [timing] event ON} backwards from ON. The default timing is BEFORE. */
     private static boolean runsBeforeInsert(String trigger) {
         List<Token> tokens = SqlLexer.tokens(trigger);
-        for (int i = 2; i < tokens.size(); i++) {
-            if (tokens.get(i).isWord("ON")) {
-                boolean after = tokens.get(i - 2).isWord("AFTER")
-                        && !tokens.get(i - 3).isWord("TRIGGER"); // otherwise that is its name
-                return tokens.get(i - 1).isWord("INSERT") && !after;
+        for (int on = 2; on < tokens.size(); on++) {
+            if (tokens.get(on).isWord("ON")) {
+                int event = on - 1;
+                int timing = event - 1;
+                boolean after = tokens.get(timing).isWord("AFTER")
+                        && !tokens.get(timing - 1).isWord("TRIGGER"); // otherwise AFTER is the trigger's name
+                return tokens.get(event).isWord("INSERT") && !after;
             }
         }
         return false;

@@ -39,18 +39,23 @@ public final class TransactionRowids {
         if (hasLock && head.inserts() && head.table() != null) {
             insertedInto.add(head.table());
         }
-        RowidInsert insert = hasLock && reservations.isEmpty() ? null : inserts.of(statement, head);
+        if (hasLock && reservations.isEmpty()) {
+            return null; // SQLite can't take a reserved rowid
+        }
+        RowidInsert insert = inserts.of(statement, head);
         if (insert == null || !insert.acceptsRowid()) {
             return null;
         }
         long last = inserts.lastRowid(insert.table());
         Long reserved = owner.highestOfOthers(insert.table().name());
-        long after = reserved == null ? last : Math.max(last, reserved);
-        boolean sqliteMayChoose = hasLock && after == last;
-        if (sqliteMayChoose || after >= Long.MAX_VALUE - 1) {
+        long highestTaken = reserved == null ? last : Math.max(last, reserved);
+        boolean sqliteMayChoose = hasLock && highestTaken == last;
+        boolean rowidsAreExhausted = highestTaken >= Long.MAX_VALUE - 1;
+        if (sqliteMayChoose || rowidsAreExhausted) {
             return null;
         }
-        return new Choice(insert.with(statement, after + 1), insert.table().name(), after + 1);
+        long rowid = highestTaken + 1;
+        return new Choice(insert.with(statement, rowid), insert.table().name(), rowid);
     }
 
     /** Reserves the chosen rowid, unless the statement turned out to have its own. */
