@@ -8,7 +8,6 @@ import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.logging.Logger;
@@ -89,9 +88,9 @@ public final class Driver implements java.sql.Driver {
         Properties overrides = info == null ? new Properties() : info;
         ConnectionUrl given = acceptsURL(url) ? new ConnectionUrl(url, overrides) : null;
         List<DriverPropertyInfo> all = new ArrayList<>();
-        Arrays.stream(Property.values())
-                .forEach(property ->
-                        all.add(property.info(given == null ? property.defaultValue() : given.get(property))));
+        for (Property property : Property.values()) {
+            all.add(property.info(given == null ? property.defaultValue() : given.get(property)));
+        }
         return all.toArray(new DriverPropertyInfo[0]);
     }
 

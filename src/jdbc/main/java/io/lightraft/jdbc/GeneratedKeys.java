@@ -10,22 +10,27 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The generated keys that a program asked for. Each answer has the last rowid, which costs nothing, and is the key if
  * a plain INSERT went into a table that is keyed by its rowid. In other cases a RETURNING clause is added.
- *
- * @param names the key columns, if the program named them
- * @param indexes the key columns, if the program gave their positions in the table
- * @param wanted whether the program asked for keys at all. If not, it gets the last rowid where that is the key.
  */
-record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) {
+final class GeneratedKeys {
 
     static final GeneratedKeys NONE = new GeneratedKeys(List.of(), List.of(), false);
     private static final GeneratedKeys PRIMARY = new GeneratedKeys(List.of(), List.of(), true);
     private static final List<Column> ROWID = List.of(new Column("last_insert_rowid()", "INTEGER"));
+
+    /** The key columns, if the program named them. */
+    private final List<String> names;
+
+    /** The key columns, if the program gave their positions in the table. */
+    private final List<Integer> indexes;
+
+    /** Whether the program asked for keys at all. If not, it gets the last rowid where that is the key. */
+    private final boolean wanted;
 
     interface Tables {
         TableKey keyOf(String table) throws SQLException;
@@ -37,6 +42,12 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
      * @param returnedKeys whether its rows come from a RETURNING clause that {@link #addTo} has added
      */
     record Executed(ParsedSql sql, boolean returnedKeys, Outcome outcome) {}
+
+    private GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) {
+        this.names = names;
+        this.indexes = indexes;
+        this.wanted = wanted;
+    }
 
     static GeneratedKeys of(int generatedKeys) throws SQLException {
         if (generatedKeys != Statement.RETURN_GENERATED_KEYS && generatedKeys != Statement.NO_GENERATED_KEYS) {
@@ -66,29 +77,40 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
         return scanner.next() && scanner.text().equals(name) ? scanner.name() : name;
     }
 
-    /** Returns the SQL with a RETURNING clause for the keys, or the same string if it needs none. */
-    String addTo(ParsedSql parsed, Tables tables) throws SQLException {
-        String sql = parsed.text();
-        Insert insert = wanted ? parsed.insert() : null;
+    /** Returns the SQL with a RETURNING clause for the keys, or empty if it needs none. */
+    Optional<String> addTo(ParsedSql sql, Tables tables) throws SQLException {
+        Insert insert = wanted ? sql.insert() : null;
         if (insert == null || insert.returning()) {
-            return sql;
+            return Optional.empty();
         }
-        String keys = keysOf(insert, tables.keyOf(insert.table()));
-        return keys.isEmpty() ? sql : sql.substring(0, insert.end()) + " RETURNING " + keys;
+        List<String> keys = keysToReturn(insert, tables.keyOf(insert.table()));
+        if (keys.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(sql.text().substring(0, insert.end()) + " RETURNING " + String.join(", ", keys));
     }
 
-    private String keysOf(Insert insert, TableKey table) throws SQLException {
+    /** Returns the items of the RETURNING clause. */
+    private List<String> keysToReturn(Insert insert, TableKey table) throws SQLException {
         if (table.columns().isEmpty() || table.isVirtual()) {
-            return "";
-        } else if (!names.isEmpty() || !indexes.isEmpty()) {
-            return quoted(columnsOf(table));
+            return List.of();
+        } else if (hasChosenColumns()) {
+            return columnsOf(table).stream().map(GeneratedKeys::quoted).toList();
         } else if (insert.fromQuery()) {
-            return ""; // its keys could exceed the size that a write may return
+            return List.of(); // its keys could exceed the size that a write may return
         } else if (!table.isRowid()) {
-            return quoted(table.primaryKey());
+            return table.primaryKey().stream().map(GeneratedKeys::quoted).toList();
         }
-        String rowid = insert.severalRows() || insert.mayUpdate() ? table.rowidName() : null;
-        return rowid == null ? "" : quoted(List.of(rowid)) + " AS \"last_insert_rowid()\"";
+        boolean lastRowidSuffices = !insert.severalRows() && !insert.mayUpdate();
+        if (lastRowidSuffices) {
+            return List.of();
+        }
+        String rowid = table.rowidName();
+        return rowid == null ? List.of() : List.of(quoted(rowid) + " AS \"last_insert_rowid()\"");
+    }
+
+    private boolean hasChosenColumns() {
+        return !names.isEmpty() || !indexes.isEmpty();
     }
 
     private List<String> columnsOf(TableKey table) throws SQLException {
@@ -103,15 +125,15 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
     }
 
     /** Uses backticks: SQLite takes an unknown name in double quotes for a string. */
-    private static String quoted(List<String> columns) {
-        return columns.stream().map(name -> '`' + name.replace("`", "``") + '`').collect(Collectors.joining(", "));
+    private static String quoted(String column) {
+        return '`' + column.replace("`", "``") + '`';
     }
 
     /** Returns the keys of statements that have run. */
     Rows collect(List<Executed> statements, Tables tables) throws SQLException {
         List<Column> columns = ROWID;
         List<@Nullable Object[]> keys = new ArrayList<>();
-        ParsedSql checked = null;
+        ParsedSql checked = null; // a batch repeats its statement, so the last answer is kept
         boolean rowidIsKey = false;
         for (Executed statement : statements) {
             Outcome outcome = statement.outcome;
@@ -129,7 +151,7 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
                 }
             }
         }
-        if (names.isEmpty() && indexes.isEmpty()) {
+        if (!hasChosenColumns()) {
             keys.removeIf(GeneratedKeys::isNull); // getLong would make it 0
         }
         return new Rows(columns, keys);
@@ -151,8 +173,9 @@ record GeneratedKeys(List<String> names, List<Integer> indexes, boolean wanted) 
         }
         TableKey table = tables.keyOf(insert.table());
         List<String> columns = columnsOf(table);
-        return columns.isEmpty()
-                ? table.isRowid()
-                : table.isRowid() && columns.size() == 1 && table.isRowid(columns.get(0));
+        if (!table.isRowid()) {
+            return false;
+        }
+        return columns.isEmpty() || (columns.size() == 1 && table.isRowid(columns.get(0)));
     }
 }

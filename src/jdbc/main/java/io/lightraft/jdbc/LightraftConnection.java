@@ -41,7 +41,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     private final ConnectionUrl url;
     private final DriverSession session;
-    private final DateTimes moments;
+    private final DateTimes dateTimes;
     final SequenceTables sequences;
     final ColumnOrigins origins;
     final UuidParameters uuids;
@@ -54,7 +54,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.sequences = SequenceTables.of(url.cluster().hosts());
         this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)));
         this.uuids = new UuidParameters(session.tableKeys, this::query);
-        this.moments = new DateTimes(url.zone(), url.writesMillis());
+        this.dateTimes = new DateTimes(url.zone(), url.writesMillis());
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
@@ -72,8 +72,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return session;
     }
 
-    DateTimes moments() {
-        return moments;
+    DateTimes dateTimes() {
+        return dateTimes;
     }
 
     TableKey keyOf(String table, Call call) throws SQLException {
@@ -86,12 +86,12 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public String nativeSQL(String sql) throws SQLException {
         checkOpen();
-        return Escapes.translate(sql, moments);
+        return Escapes.translate(sql, dateTimes);
     }
 
     @Override
     public ZoneId zone() {
-        return moments.zone();
+        return dateTimes.zone();
     }
 
     private void checkOpen() throws SQLException {
@@ -337,7 +337,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public ResultSet result(List<Column> columns, List<@Nullable Object[]> rows) {
-        return new LightraftResultSet(null, new Rows(columns, rows), moments);
+        return new LightraftResultSet(null, new Rows(columns, rows), dateTimes);
     }
 
     @Override
@@ -368,7 +368,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         if (type == SchemaNames.class) {
             return type.cast(schemaNames());
         }
-        return type == Changes.class ? type.cast(new Changes(() -> open(url), moments)) : super.unwrap(type);
+        return type == Changes.class ? type.cast(new Changes(() -> open(url), dateTimes)) : super.unwrap(type);
     }
 
     @Override

@@ -46,6 +46,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     private static final Object UNSET = new Object();
     private static final int MAX_REWRITTEN = 64;
+    private static final String ZERO_MILLIS = ".000";
 
     private final ParsedSql sql;
     private final GeneratedKeys keys;
@@ -75,13 +76,14 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
             }
             plain &= kinds[i] == Kind.PLAIN;
         }
+        return new BoundStatement(plain ? sql : withRewrittenComparisons(), Arrays.asList(values.clone()));
+    }
+
+    private ParsedSql withRewrittenComparisons() {
         if (rewritten.size() > MAX_REWRITTEN) {
             rewritten.clear();
         }
-        ParsedSql text = plain
-                ? sql
-                : rewritten.computeIfAbsent(List.of(kinds), all -> ParsedSql.of(Comparisons.rewrite(sql.text(), all)));
-        return new BoundStatement(text, Arrays.asList(values.clone()));
+        return rewritten.computeIfAbsent(List.of(kinds), all -> ParsedSql.of(Comparisons.rewrite(sql.text(), all)));
     }
 
     @Override
@@ -139,7 +141,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         List<Column> columns = connection.session().describe(sql.text());
         return columns.isEmpty()
                 ? null
-                : new ColumnsMetaData(columns, connection.origins.of(sql.text()), column -> null, connection.moments());
+                : new ColumnsMetaData(columns, connection.origins.of(sql.text()), column -> null, connection.dateTimes());
     }
 
     private void set(int parameter, @Nullable Object value) throws SQLException {
@@ -148,18 +150,21 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     private void set(int parameter, @Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         checkOpen();
-        parameters.isNullable(parameter); // throws if there is no such parameter
+        parameters.checkIndex(parameter);
         Object sent = value instanceof UUID id
                 ? connection.uuids.form(sql, parameter).write(id)
-                : Parameters.toSqlite(value, connection.moments(), calendar);
+                : Parameters.toSqlite(value, connection.dateTimes(), calendar);
         values[parameter - 1] = sent;
-        if (value instanceof BigDecimal || value instanceof BigInteger) {
-            kinds[parameter - 1] = Kind.DECIMAL;
-        } else if (DateTimes.isDateOrTime(value) && sent instanceof String text && text.endsWith(".000")) {
-            kinds[parameter - 1] = Kind.WHOLE_SECOND;
-        } else {
-            kinds[parameter - 1] = Kind.PLAIN;
+        kinds[parameter - 1] = kindOf(value, sent);
+    }
+
+    private static Kind kindOf(@Nullable Object given, @Nullable Object sent) {
+        if (given instanceof BigDecimal || given instanceof BigInteger) {
+            return Kind.DECIMAL;
+        } else if (DateTimes.isDateOrTime(given) && sent instanceof String text && text.endsWith(ZERO_MILLIS)) {
+            return Kind.WHOLE_SECOND;
         }
+        return Kind.PLAIN;
     }
 
     @Override

@@ -4,20 +4,15 @@ import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
-import io.lightraft.jdbc.text.IdentityColumns;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
-import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A JDBC statement: runs SQL, and keeps the result of the last run. */
@@ -29,13 +24,18 @@ class LightraftStatement extends PlainStatement {
      */
     private static final int USUAL_ROWS = 1_000;
 
+    /** JDBC's update count for a result set, and for the end of the results. */
+    private static final long NO_UPDATE_COUNT = -1;
+
     final LightraftConnection connection;
     final List<BoundStatement> batch = new ArrayList<>();
     private final boolean scrolls;
     private boolean escapes = true;
     private volatile @Nullable Call running;
     private @Nullable ResultSet result;
-    private long updateCount = -1;
+    private long updateCount = NO_UPDATE_COUNT;
+
+    /** How many rows all statements of the last run have changed. */
     private long changedRows;
 
     /** The outcomes not yet handed to the program, when one SQL string had several statements. */
@@ -69,7 +69,7 @@ class LightraftStatement extends PlainStatement {
      * @return whether it produced a result set
      */
     final boolean run(BoundStatement statement, GeneratedKeys wanted) throws SQLException {
-        forget();
+        discardLastRun();
         more.clear();
         keysWanted = wanted;
         List<String> statements = split(statement);
@@ -78,91 +78,67 @@ class LightraftStatement extends PlainStatement {
             changedRows = 0;
             return false;
         }
-        Call call = connection.session().call(timeoutSeconds);
-        running = call;
         try {
-            return statements.size() > 1 ? runSeveral(statements, call) : runOne(statement, call);
+            return statements.size() > 1 ? runSeveral(statements) : runOne(statement);
         } finally {
             running = null;
         }
+    }
+
+    /** Starts the query timeout, and lets {@link #cancel} find the call. The caller clears {@link #running}. */
+    private Execution startExecution() {
+        Call call = connection.session().call(timeoutSeconds);
+        running = call;
+        return new Execution(connection, keysWanted, call);
     }
 
     private static List<String> split(BoundStatement statement) {
         return statement.values().isEmpty() ? statement.parsed().statements() : List.of(statement.sql());
     }
 
-    private boolean runOne(BoundStatement statement, Call call) throws SQLException {
-        BoundStatement translated = translate(statement);
-        String sql = translated.sql();
-        String withKeys = keysWanted.addTo(translated.parsed(), table -> connection.keyOf(table, call));
-        boolean returnsKeys = !withKeys.equals(sql);
-        DriverSession session = connection.session();
-        connection.sequences.lockFor(sql, session, call);
-        Outcome outcome;
-        try {
-            outcome = session.execute(translated.withSql(withKeys), fetchSize > 0 ? fetchSize : USUAL_ROWS, call);
-        } finally {
-            noteSchemaChange(translated);
-        }
-        executed = List.of(new Executed(translated.parsed(), returnsKeys, outcome));
-        changedRows = outcome.changedRows();
-        Rows rows = outcome.rows();
-        if (rows == null || returnsKeys) {
+    private boolean runOne(BoundStatement statement) throws SQLException {
+        Executed ran = startExecution().runOne(statement, fetchSize > 0 ? fetchSize : USUAL_ROWS);
+        executed = List.of(ran);
+        changedRows = ran.outcome().changedRows();
+        Rows rows = ran.outcome().rows();
+        if (rows == null || ran.returnedKeys()) {
             updateCount = changedRows;
             return false;
         }
-        result = result(rows, connection.origins.of(sql));
+        result = resultSet(rows, connection.origins.of(ran.sql().text()));
         return true;
     }
 
-    private static BoundStatement translate(BoundStatement statement) throws SQLException {
-        boolean creates = statement.parsed().firstWord().equals("CREATE");
-        return creates ? statement.withSql(IdentityColumns.translate(statement.sql())) : statement;
-    }
-
-    private boolean runSeveral(List<String> given, Call call) throws SQLException {
-        List<BoundStatement> statements = new ArrayList<>();
-        for (String statement : given) {
-            statements.add(translate(new BoundStatement(statement)));
-        }
-        List<Outcome> all;
-        try {
-            all = new Batch(connection.session(), statements, call).runScript();
-        } finally {
-            statements.forEach(this::noteSchemaChange);
-        }
-        changedRows = all.stream().mapToLong(Outcome::changedRows).sum();
-        executed = IntStream.range(0, all.size())
-                .mapToObj(i -> new Executed(statements.get(i).parsed(), false, all.get(i)))
-                .toList();
-        more.addAll(all);
+    private boolean runSeveral(List<String> statements) throws SQLException {
+        executed = startExecution().runScript(statements);
+        executed.forEach(ran -> more.add(ran.outcome()));
+        changedRows = more.stream().mapToLong(Outcome::changedRows).sum();
         return nextResult();
     }
 
-    private void noteSchemaChange(BoundStatement statement) {
-        DriverSession session = connection.session();
-        switch (statement.parsed().firstWord()) {
-            case "CREATE", "ALTER", "DROP" -> session.tableKeys.schemaChanged(session.transaction.isOpen());
-            case "ROLLBACK" -> session.tableKeys.partlyRolledBack();
-            default -> {}
-        }
-    }
-
-    private ResultSet result(Rows rows, Origin origin) {
-        return new LightraftResultSet(this, rows, origin, connection.moments(), maxRows, scrolls, this::resultClosed);
+    private ResultSet resultSet(Rows rows, Origin origin) {
+        return new LightraftResultSet(this, rows, origin, connection.dateTimes(), maxRows, scrolls, this::resultClosed);
     }
 
     /** Moves to the outcome of the next statement in the same SQL string, and returns whether it is a result set. */
     private boolean nextResult() {
+        result = null;
+        updateCount = NO_UPDATE_COUNT;
         Outcome next = more.poll();
-        Rows rows = next == null ? null : next.rows();
-        result = rows == null ? null : result(rows, Origin.UNKNOWN);
-        updateCount = next == null || rows != null ? -1 : next.changedRows();
-        return rows != null;
+        if (next == null) {
+            return false;
+        }
+        Rows rows = next.rows();
+        if (rows == null) {
+            updateCount = next.changedRows();
+            return false;
+        }
+        result = resultSet(rows, Origin.UNKNOWN);
+        return true;
     }
 
     /** Discards the result set and the generated keys of the previous execution. */
-    private void forget() throws SQLException {
+    private void discardLastRun() throws SQLException {
         closeResult();
         executed = List.of();
     }
@@ -171,7 +147,7 @@ class LightraftStatement extends PlainStatement {
         checkOpen();
         ResultSet last = result;
         result = null;
-        updateCount = -1;
+        updateCount = NO_UPDATE_COUNT;
         if (last != null) {
             last.close();
         }
@@ -179,7 +155,7 @@ class LightraftStatement extends PlainStatement {
 
     final ResultSet query(BoundStatement statement) throws SQLException {
         if (!statement.kind().isRead() && split(statement).stream().allMatch(SqlKind::givesNoRows)) {
-            forget();
+            discardLastRun();
             throw new SQLException(
                     "The statement was not run, because it returns no result set. Use execute() or executeUpdate().",
                     "02000");
@@ -203,7 +179,7 @@ class LightraftStatement extends PlainStatement {
         return changedRows;
     }
 
-    private BoundStatement plain(String sql) throws SQLException {
+    private BoundStatement withoutParameters(String sql) throws SQLException {
         checkOpen();
         return new BoundStatement(ParsedSql.ofProgram(escapes ? connection.nativeSQL(sql) : sql), List.of());
     }
@@ -221,52 +197,52 @@ class LightraftStatement extends PlainStatement {
 
     @Override
     public ResultSet executeQuery(String sql) throws SQLException {
-        return query(plain(sql));
+        return query(withoutParameters(sql));
     }
 
     @Override
     public boolean execute(String sql) throws SQLException {
-        return run(plain(sql), GeneratedKeys.NONE);
+        return run(withoutParameters(sql), GeneratedKeys.NONE);
     }
 
     @Override
     public boolean execute(String sql, int generatedKeys) throws SQLException {
-        return run(plain(sql), GeneratedKeys.of(generatedKeys));
+        return run(withoutParameters(sql), GeneratedKeys.of(generatedKeys));
     }
 
     @Override
     public boolean execute(String sql, int[] columns) throws SQLException {
-        return run(plain(sql), GeneratedKeys.of(columns));
+        return run(withoutParameters(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public boolean execute(String sql, String[] columns) throws SQLException {
-        return run(plain(sql), GeneratedKeys.of(columns));
+        return run(withoutParameters(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public long executeLargeUpdate(String sql) throws SQLException {
-        return update(plain(sql), GeneratedKeys.NONE);
+        return update(withoutParameters(sql), GeneratedKeys.NONE);
     }
 
     @Override
     public long executeLargeUpdate(String sql, int generatedKeys) throws SQLException {
-        return update(plain(sql), GeneratedKeys.of(generatedKeys));
+        return update(withoutParameters(sql), GeneratedKeys.of(generatedKeys));
     }
 
     @Override
     public long executeLargeUpdate(String sql, int[] columns) throws SQLException {
-        return update(plain(sql), GeneratedKeys.of(columns));
+        return update(withoutParameters(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public long executeLargeUpdate(String sql, String[] columns) throws SQLException {
-        return update(plain(sql), GeneratedKeys.of(columns));
+        return update(withoutParameters(sql), GeneratedKeys.of(columns));
     }
 
     @Override
     public void addBatch(String sql) throws SQLException {
-        batch.add(plain(sql));
+        batch.add(withoutParameters(sql));
     }
 
     @Override
@@ -281,44 +257,16 @@ class LightraftStatement extends PlainStatement {
     }
 
     final long[] runBatch(GeneratedKeys wanted) throws SQLException {
-        forget();
+        discardLastRun();
         keysWanted = wanted;
         List<BoundStatement> given = List.copyOf(batch);
         batch.clear();
-        Call call = connection.session().call(timeoutSeconds);
-        running = call;
         try {
-            List<BoundStatement> statements = translateBatch(given, call);
-            List<Outcome> outcomes = new Batch(connection.session(), statements, call).runBatch();
-            executed = new ArrayList<>();
-            for (int i = 0; i < outcomes.size(); i++) {
-                ParsedSql sql = given.get(i).parsed();
-                boolean returnsKeys = !sql.text().equals(statements.get(i).sql());
-                executed.add(new Executed(sql, returnsKeys, outcomes.get(i)));
-            }
-            return outcomes.stream().mapToLong(Outcome::changedRows).toArray();
-        } catch (BatchUpdateException e) {
-            throw e;
-        } catch (SQLException e) { // before anything was sent
-            throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), new long[0], e);
+            executed = startExecution().runBatch(given);
         } finally {
             running = null;
-            given.forEach(this::noteSchemaChange);
         }
-    }
-
-    private List<BoundStatement> translateBatch(List<BoundStatement> given, Call call) throws SQLException {
-        Map<String, String> toSend = new HashMap<>(); // a batch has few different statements
-        List<BoundStatement> statements = new ArrayList<>();
-        for (BoundStatement statement : given) {
-            String sql = toSend.get(statement.sql());
-            if (sql == null) {
-                sql = keysWanted.addTo(translate(statement).parsed(), table -> connection.keyOf(table, call));
-                toSend.put(statement.sql(), sql);
-            }
-            statements.add(statement.withSql(sql));
-        }
-        return statements;
+        return executed.stream().mapToLong(ran -> ran.outcome().changedRows()).toArray();
     }
 
     /** Returns the keys that the last INSERT generated, whether or not they were asked for. */
@@ -328,7 +276,7 @@ class LightraftStatement extends PlainStatement {
         Rows keys = keysWanted.collect(
                 executed, table -> connection.keyOf(table, connection.session().call(timeoutSeconds)));
         executed = List.of();
-        return new LightraftResultSet(this, keys, connection.moments());
+        return new LightraftResultSet(this, keys, connection.dateTimes());
     }
 
     @Override
@@ -365,7 +313,7 @@ class LightraftStatement extends PlainStatement {
     @Override
     public void close() throws SQLException {
         if (!isClosed()) {
-            forget();
+            discardLastRun();
         }
         closed = true;
     }

@@ -17,7 +17,8 @@ public final class ParametersMetaData implements ParameterMetaData, SelfWrapper 
         this.count = count;
     }
 
-    private void check(int parameter) throws SQLException {
+    /** Throws if the statement has no such parameter. */
+    public void checkIndex(int parameter) throws SQLException {
         if (parameter < 1 || parameter > count) {
             throw new SQLException(
                     count == 0
@@ -34,49 +35,49 @@ public final class ParametersMetaData implements ParameterMetaData, SelfWrapper 
 
     @Override
     public int isNullable(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return parameterNullable;
     }
 
     @Override
     public boolean isSigned(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return true;
     }
 
     @Override
     public int getPrecision(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return 0;
     }
 
     @Override
     public int getScale(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return 0;
     }
 
     @Override
     public int getParameterType(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return Types.VARCHAR;
     }
 
     @Override
     public String getParameterTypeName(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return "VARCHAR";
     }
 
     @Override
     public String getParameterClassName(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return "java.lang.String";
     }
 
     @Override
     public int getParameterMode(int parameter) throws SQLException {
-        check(parameter);
+        checkIndex(parameter);
         return parameterModeIn;
     }
 }
