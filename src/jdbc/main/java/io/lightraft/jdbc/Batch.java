@@ -26,6 +26,12 @@ final class Batch {
     /** What a value takes in JSON, besides its text. */
     private static final int CHARS_PER_VALUE = 40;
 
+    /** BEGIN, COMMIT and ROLLBACK. */
+    private static final int TRANSACTION_STEPS = 3;
+
+    /** The index of the first statement in a request that starts with the driver's BEGIN. */
+    private static final int STEP_AFTER_BEGIN = 1;
+
     private final DriverSession session;
     private final Transaction transaction;
     private final List<BoundStatement> statements;
@@ -49,28 +55,34 @@ final class Batch {
     List<Outcome> runScript() throws SQLException {
         session.enter();
         try {
-            boolean reads = kinds.stream().allMatch(kind -> kind == SqlKind.READ);
-            SqlKind change = transactionControl();
-            boolean begins = !session.isAutoCommit() && !transaction.isOpen() && change != SqlKind.CONTROL;
-            if (session.isReadOnly() && session.isAutoCommit() && !reads) {
+            boolean onlyReads = kinds.stream().allMatch(kind -> kind == SqlKind.READ);
+            if (session.isReadOnly() && session.isAutoCommit() && !onlyReads) {
                 throw new SQLException(
                         "A read-only connection runs several statements in one string only if all are queries.",
                         "25006");
             }
-            SqlKind access = reads ? SqlKind.READ : SqlKind.WRITE;
-            session.beforeStatement(access);
-            List<String> texts = statements.stream().map(BoundStatement::sql).toList();
-            announceFirstBegin(texts);
-            boolean wasOpen = transaction.isOpen();
-            SqlKind strongest = kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access;
-            boolean isOpen = send(texts.size(), begins, strongest, riskOfScript(reads, change != null));
-            transaction.updateFromNode(isOpen, change, failure);
-            session.sender.settings.remember(texts.subList(0, outcomes.size()), begins || wasOpen);
+            sendScript(onlyReads);
             throwFailure();
             return outcomes;
         } finally {
             session.leave();
         }
+    }
+
+    private void sendScript(boolean onlyReads) throws SQLException {
+        SqlKind control = transactionControl();
+        boolean begins = !session.isAutoCommit() && !transaction.isOpen() && control != SqlKind.CONTROL;
+        SqlKind access = onlyReads ? SqlKind.READ : SqlKind.WRITE;
+        session.beforeStatement(access);
+        List<String> texts = statements.stream().map(BoundStatement::sql).toList();
+        announceFirstBegin(texts);
+        boolean startsInTransaction = begins || transaction.isOpen();
+
+        SqlKind strongest = kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access;
+        boolean isOpen = send(texts.size(), begins, strongest, riskOfScript(onlyReads, control != null));
+
+        transaction.updateFromNode(isOpen, control, failure);
+        session.sender.settings.remember(texts.subList(0, outcomes.size()), startsInTransaction);
     }
 
     /** Returns the kind of the script's statements that may begin or end a transaction, or null if it has none. */
@@ -102,17 +114,9 @@ final class Batch {
         boolean onlyWrites = kinds.stream().allMatch(kind -> kind == SqlKind.WRITE);
         try {
             if (!onlyWrites) {
-                oneByOne();
+                runOneByOne();
             } else if (!statements.isEmpty()) {
-                session.beforeStatement(SqlKind.WRITE);
-                if (autoCommits && fitsOneRequest() && !session.isReadOnly()) {
-                    asOneWrite();
-                } else {
-                    inTransaction();
-                }
-                if (autoCommits && transaction.isOpen()) {
-                    session.commit();
-                }
+                runWrites(autoCommits);
             }
             return outcomes;
         } catch (SQLException e) {
@@ -129,8 +133,20 @@ final class Batch {
         }
     }
 
+    private void runWrites(boolean autoCommits) throws SQLException {
+        session.beforeStatement(SqlKind.WRITE);
+        if (autoCommits && fitsOneRequest() && !session.isReadOnly()) {
+            runAsOneWrite();
+        } else {
+            runInTransaction();
+        }
+        if (autoCommits && transaction.isOpen()) {
+            session.commit();
+        }
+    }
+
     /** Runs each statement on its own. For a batch with a PRAGMA or VACUUM, which may not work inside a transaction. */
-    private void oneByOne() throws SQLException {
+    private void runOneByOne() throws SQLException {
         for (BoundStatement statement : statements) {
             if (statement.kind().isRead()) {
                 throw new SQLException("A batch cannot contain a query: " + statement.sql(), "07005");
@@ -156,26 +172,35 @@ final class Batch {
         return chars;
     }
 
-    private void asOneWrite() throws SQLException {
-        List<Step> steps = new ArrayList<>(statements.size() + 3);
+    private void runAsOneWrite() throws SQLException {
+        List<Step> steps = new ArrayList<>(statements.size() + TRANSACTION_STEPS);
         steps.add(new Step(When.ALWAYS, "BEGIN IMMEDIATE"));
         statements.forEach(statement -> steps.add(statement.step(When.AFTER_SUCCESS)));
         steps.add(new Step(When.AFTER_SUCCESS, "COMMIT"));
         steps.add(new Step(When.AFTER_FAILURE, "ROLLBACK"));
-        read(session.sender.send(steps, Risk.ATOMIC_WRITE, call), 1, statements.size());
+        read(session.sender.send(steps, Risk.ATOMIC_WRITE, call), STEP_AFTER_BEGIN, statements.size());
         throwFailure();
     }
 
-    private void inTransaction() throws SQLException {
-        for (int end = 0; end < statements.size(); ) {
-
-            for (long size = 0; end < statements.size() && size < MAX_CHARS; end++) {
-                size += chars(statements.get(end));
-            }
+    private void runInTransaction() throws SQLException {
+        int end = 0;
+        while (end < statements.size()) {
+            end = endOfRequest(end);
             boolean isOpen = send(end, !transaction.isOpen(), SqlKind.WRITE, Risk.IN_TRANSACTION);
             transaction.updateFromNode(isOpen, null, failure);
             throwFailure();
         }
+    }
+
+    /** Returns the index after the last statement of a request that starts at the given one. */
+    private int endOfRequest(int start) {
+        int end = start;
+        long size = 0;
+        while (end < statements.size() && size < MAX_CHARS) {
+            size += chars(statements.get(end));
+            end++;
+        }
+        return end;
     }
 
     /**
@@ -195,7 +220,7 @@ final class Batch {
             ReplyReader reply =
                     begins ? session.begin(steps, part.get(0).parsed(), call) : session.sender.send(steps, risk, call);
             transaction.willRun(access);
-            return read(reply, begins ? 1 : 0, part.size());
+            return read(reply, begins ? STEP_AFTER_BEGIN : 0, part.size());
         } catch (SQLException e) {
             session.endTransactionIfStreamBroke(risk, e);
             throw e;
@@ -212,25 +237,29 @@ final class Batch {
         try {
             do {
                 int index = reply.step() - firstStep;
-                List<Column> columns = reply.columns();
-                List<@Nullable Object[]> rows = new ArrayList<>();
-                for (@Nullable Object[] row = reply.nextRow(); row != null; row = reply.nextRow()) {
-                    rows.add(row);
-                }
+                Outcome outcome = readStep(reply);
                 ServerError error = reply.error();
-                if (error != null && failure == null) {
+                boolean isStatement = index >= 0 && index < count;
+                if (error == null && isStatement) {
+                    outcomes.add(outcome);
+                } else if (error != null && failure == null) {
                     failure = error;
-                } else if (error == null && index >= 0 && index < count) {
-                    outcomes.add(new Outcome(
-                            columns.isEmpty() ? null : new Rows(columns, rows),
-                            reply.changedRows(),
-                            reply.insertedRowid()));
                 }
             } while (reply.nextStep());
             return reply.isInTransaction();
         } catch (IOException e) { // in a transaction or for reads; the answer to other writes is received in full first
             throw transaction.isOpen() ? Errors.lost(e) : Errors.notDone(e);
         }
+    }
+
+    private static Outcome readStep(ReplyReader reply) throws IOException {
+        List<Column> columns = reply.columns();
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (@Nullable Object[] row = reply.nextRow(); row != null; row = reply.nextRow()) {
+            rows.add(row);
+        }
+        Rows result = columns.isEmpty() ? null : new Rows(columns, rows);
+        return new Outcome(result, reply.changedRows(), reply.insertedRowid());
     }
 
     private void throwFailure() throws SQLException {

@@ -20,10 +20,9 @@ import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the statements of a connection, one at a time. BEGIN travels with the first statement of a transaction, so that an
@@ -39,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DriverSession {
 
+    private static final Set<String> COMMITTING_WORDS = Set.of("COMMIT", "END", "RELEASE");
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
     private static final int RELEASE_TIMEOUT_SECONDS = 30;
 
@@ -51,19 +51,15 @@ final class DriverSession {
     private final DeadlockResolver deadlocks;
     private final TransactionStarter starter;
     private final DeferredCommit deferredCommit;
+    private final UnreadResults unread;
     private volatile boolean autoCommit = true;
     private boolean readOnly;
     private int timeoutMillis;
     private volatile boolean closed;
 
-    /** The result whose rows are still arriving on the current stream, or null. */
-    private @Nullable Rows unread;
-
-    /** Results whose rows are still arriving on old streams. Later statements have moved on to a new stream. */
-    private final List<Rows> leftBehind = new ArrayList<>();
-
     DriverSession(ConnectionUrl url) {
         sender = new Sender(url);
+        unread = new UnreadResults(sender);
         tableKeys = new TableKeys(url.cluster().hosts());
         transaction = new Transaction(tableKeys::transactionEnded);
         deferredCommit = new DeferredCommit(lock, sender);
@@ -103,7 +99,7 @@ final class DriverSession {
         }
         try {
             sender.willRun(call);
-            if (!isReading()) { // otherwise a node is answering right now
+            if (!unread.occupyStream()) { // otherwise a node is answering right now
                 sender.stream().check(transaction.isOpen(), call);
             }
         } catch (IOException e) {
@@ -113,10 +109,6 @@ final class DriverSession {
         }
     }
 
-    private boolean isReading() {
-        return unread != null && !unread.areComplete();
-    }
-
     /**
      * Runs one statement, or several whose results are not needed.
      *
@@ -124,14 +116,16 @@ final class DriverSession {
      */
     Outcome execute(BoundStatement statement, int rows, Call call) throws SQLException {
         SqlKind kind = statement.kind();
+        if (kind != SqlKind.LOCKING_READ) {
+            return execute(statement, kind, rows, call, !autoCommit);
+        }
         // A read-only connection has nothing to protect, and Spring Data makes one for a finder with @Lock.
-        boolean dropsLock = kind == SqlKind.LOCKING_READ && readOnly;
-        if (!dropsLock) {
+        if (!readOnly) {
             try {
                 return execute(statement, kind, rows, call, !autoCommit);
             } catch (SQLException e) {
                 // Nodes of an older release lack FOR UPDATE. The transaction is serializable without it.
-                if (kind != SqlKind.LOCKING_READ || !Errors.isSyntaxError(e)) {
+                if (!Errors.isSyntaxError(e)) {
                     throw e;
                 }
             }
@@ -139,11 +133,7 @@ final class DriverSession {
         return execute(statement.withoutLock(), SqlKind.READ, rows, call, !autoCommit);
     }
 
-    /**
-     * Runs a statement.
-     *
-     * @param begins whether to begin a transaction if none is open
-     */
+    /** @param begins whether to begin a transaction if none is open */
     private Outcome execute(BoundStatement statement, SqlKind kind, int rows, Call call, boolean begins)
             throws SQLException {
         enter();
@@ -151,29 +141,48 @@ final class DriverSession {
             noticeLoss();
             if (transaction.state() == State.LOST
                     && statement.parsed().firstWord().equals("ROLLBACK")) {
-                if (kind == SqlKind.CONTROL) {
-                    transaction.end();
-                } // otherwise it is ROLLBACK TO a savepoint, and the transaction stays lost
-                return new Outcome(null, 0, null);
+                return rollBackLostTransaction(kind);
             }
             beforeStatement(kind);
-            if (transaction.isChangedBy(kind)) {
-                transaction.willControl(statement.sql());
-            }
-            Risk risk = risk(statement.parsed(), kind);
-            boolean standsAlone = !transaction.isOpen() && !(begins && statement.needsTransaction());
-            boolean isWrapped = readOnly && kind != SqlKind.READ && standsAlone;
-            boolean mayChange = transaction.isChangedBy(kind) || isWrapped;
-            try {
-                ReplyReader reply = reply(statement, kind, risk, call, begins);
-                IncomingRows incoming = new IncomingRows(this, reply, mayChange ? kind : null, risk);
-                return outcome(reply, incoming, statement, kind, rows);
-            } catch (SQLException e) {
-                endTransactionIfStreamBroke(risk, e);
-                throw e;
-            }
+            return run(statement, kind, framing(statement, kind, begins), rows, call);
         } finally {
             leave();
+        }
+    }
+
+    /** The node has rolled back already. After ROLLBACK TO a savepoint, the transaction stays lost. */
+    private Outcome rollBackLostTransaction(SqlKind kind) {
+        if (kind == SqlKind.CONTROL) {
+            transaction.end();
+        }
+        return new Outcome(null, 0, null);
+    }
+
+    private Framing framing(BoundStatement statement, SqlKind kind, boolean begins) {
+        boolean beginsItself = kind == SqlKind.SAVEPOINT && !begins;
+        if (transaction.isOpen() || kind == SqlKind.CONTROL || beginsItself) {
+            return Framing.NONE;
+        } else if (begins && statement.needsTransaction()) {
+            return Framing.BEGIN;
+        }
+        return readOnly && kind != SqlKind.READ ? Framing.READ_ONLY_TRANSACTION : Framing.NONE;
+    }
+
+    private Outcome run(BoundStatement statement, SqlKind kind, Framing framing, int rows, Call call)
+            throws SQLException {
+        boolean controlsTransaction = transaction.isChangedBy(kind);
+        if (controlsTransaction) {
+            transaction.willControl(statement.sql());
+        }
+        boolean mayBeginOrEnd = controlsTransaction || framing == Framing.READ_ONLY_TRANSACTION;
+        Risk risk = risk(statement.parsed(), kind);
+        try {
+            ReplyReader reply = send(statement, kind, framing, risk, call);
+            IncomingRows incoming = new IncomingRows(this, reply, mayBeginOrEnd ? kind : null, risk);
+            return outcome(reply, incoming, statement, kind, rows);
+        } catch (SQLException e) {
+            endTransactionIfStreamBroke(risk, e);
+            throw e;
         }
     }
 
@@ -183,7 +192,7 @@ final class DriverSession {
             BoundStatement release = new BoundStatement("SET TRANSACTION CONCURRENT");
             // Not execute(), which would record this thread as the connection's user.
             beforeStatement(SqlKind.READ);
-            ReplyReader reply = reply(release, SqlKind.READ, Risk.IN_TRANSACTION, call(RELEASE_TIMEOUT_SECONDS), false);
+            ReplyReader reply = send(release, SqlKind.READ, Framing.NONE, Risk.IN_TRANSACTION, call(RELEASE_TIMEOUT_SECONDS));
             outcome(reply, new IncomingRows(this, reply, null, Risk.IN_TRANSACTION), release, SqlKind.READ, 0);
             transaction.becameConcurrent();
         } catch (SQLException e) {
@@ -200,31 +209,30 @@ final class DriverSession {
         return rows == null ? new Rows(List.of(), List.of()) : rows;
     }
 
-    private ReplyReader reply(BoundStatement statement, SqlKind kind, Risk risk, Call call, boolean begins)
+    private ReplyReader send(BoundStatement statement, SqlKind kind, Framing framing, Risk risk, Call call)
             throws SQLException {
-        boolean beginsItself = kind == SqlKind.SAVEPOINT && !begins;
-        if (transaction.isOpen() || kind == SqlKind.CONTROL || beginsItself) {
-            return sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
-        } else if (begins && statement.needsTransaction()) {
-            // BeginModes treats all savepoints as the same statement, whatever their names.
-            ParsedSql first = kind == SqlKind.SAVEPOINT ? ParsedSql.of("SAVEPOINT") : statement.parsed();
-            return begin(List.of(statement.step(When.AFTER_SUCCESS)), first, call);
-        } else if (readOnly && kind != SqlKind.READ) {
-            List<Step> refusingWrites = List.of(
-                    statement.step(When.AFTER_SUCCESS),
-                    new Step(When.AFTER_SUCCESS, "COMMIT"),
-                    new Step(When.AFTER_FAILURE, "ROLLBACK"));
-            return begin(refusingWrites, statement.parsed(), call);
-        }
-        return sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
+        return switch (framing) {
+            case NONE -> sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
+            case BEGIN -> {
+                // BeginModes treats all savepoints as the same statement, whatever their names.
+                ParsedSql first = kind == SqlKind.SAVEPOINT ? ParsedSql.of("SAVEPOINT") : statement.parsed();
+                yield begin(List.of(statement.step(When.AFTER_SUCCESS)), first, call);
+            }
+            case READ_ONLY_TRANSACTION -> {
+                List<Step> steps = List.of(
+                        statement.step(When.AFTER_SUCCESS),
+                        new Step(When.AFTER_SUCCESS, "COMMIT"),
+                        new Step(When.AFTER_FAILURE, "ROLLBACK"));
+                yield begin(steps, statement.parsed(), call);
+            }
+        };
     }
 
     private Risk risk(ParsedSql sql, SqlKind kind) {
         if (!transaction.isOpen()) {
             return kind == SqlKind.WRITE || kind == SqlKind.NO_TRANSACTION ? Risk.ATOMIC_WRITE : Risk.NONE;
         }
-        boolean commits = transaction.isChangedBy(kind)
-                && List.of("COMMIT", "END", "RELEASE").contains(sql.firstWord());
+        boolean commits = transaction.isChangedBy(kind) && COMMITTING_WORDS.contains(sql.firstWord());
         return commits && transaction.hasWritten() ? Risk.COMMITS : Risk.IN_TRANSACTION;
     }
 
@@ -242,16 +250,8 @@ final class DriverSession {
             throw new SQLNonTransientConnectionException("The connection is closed.", "08003");
         }
         throwIfTransactionLost();
-        Rows rows = unread;
-        if (rows != null && transaction.isOpen()) {
-            rows.takeRest();
-        } else if (rows != null && isReading()) {
-            leftBehind.removeIf(Rows::areComplete);
-            leftBehind.add(rows);
-            sender.renew();
-        }
-        unread = null;
-        throwIfTransactionLost();
+        unread.freeStream(transaction.isOpen());
+        throwIfTransactionLost(); // the stream may have broken meanwhile
         deferredCommit.statementFollows();
         transaction.willRun(kind);
         if (kind != SqlKind.READ && !readOnly) {
@@ -306,7 +306,7 @@ final class DriverSession {
         // Whether a write succeeded is known only after the last row that it returns.
         rows.read(kind.isRead() ? wanted : Rows.ALL);
         if (!incoming.isFinished()) {
-            unread = rows;
+            unread.add(rows);
             reply.deadline(Deadline.in(timeoutMillis));
         }
         return incoming.outcome(rows);
@@ -372,7 +372,7 @@ final class DriverSession {
     private boolean deferCommit() {
         enter();
         try {
-            boolean deferred = transaction.isOpen() && !closed && !isReading() && deferredCommit.tryDefer();
+            boolean deferred = transaction.isOpen() && !closed && !unread.occupyStream() && deferredCommit.tryDefer();
             if (deferred) {
                 transaction.end();
             }
@@ -403,10 +403,8 @@ final class DriverSession {
     void rollback() {
         enter();
         try {
-            Rows rows = unread;
-            if (transaction.isOpen() && rows != null && !rows.areComplete()) {
-                rows.cutOff();
-                sender.stream().close(); // this ends the transaction in the middle of an answer
+            if (transaction.isOpen() && unread.occupyStream()) {
+                unread.cutOff();
             } else if (transaction.isOpen()) {
                 execute(new BoundStatement("ROLLBACK"), 0, call(0));
             }
@@ -426,7 +424,7 @@ final class DriverSession {
         enter();
         try {
             deferredCommit.send();
-            if (transaction.isOpen() && !isReading()) {
+            if (transaction.isOpen() && !unread.occupyStream()) {
                 sender.stream().end(new Call(Deadline.in(CLOSE_TIMEOUT_MILLIS)));
             }
         } catch (IOException e) {
@@ -435,8 +433,7 @@ final class DriverSession {
             closed = true;
             transaction.end();
             sender.stream().close();
-            leftBehind.forEach(Rows::abandon);
-            leftBehind.clear();
+            unread.closeOldStreams();
             leave();
         }
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the rows of a statement as the node sends them, and then the state of the transaction. */
 final class IncomingRows implements Rows.Source {
 
+    /** A fetch ends early at this size, unless all rows are wanted. */
     private static final long MAX_BYTES = 1 << 20;
 
     private final DriverSession session;
@@ -41,8 +42,9 @@ final class IncomingRows implements Rows.Source {
     @Override
     public boolean fetch(Queue<@Nullable Object[]> rows, int wanted) throws SQLException {
         try {
+            long maxBytes = wanted == Rows.ALL ? Long.MAX_VALUE : MAX_BYTES;
             long bytes = 0;
-            for (int i = 0; i < wanted && (bytes < MAX_BYTES || wanted == Rows.ALL); i++) {
+            for (int i = 0; i < wanted && bytes < maxBytes; i++) {
                 @Nullable Object @Nullable [] row = reply.nextRow();
                 if (row == null) {
                     finish();
@@ -85,7 +87,6 @@ final class IncomingRows implements Rows.Source {
 
     /** Reads the answer to its end, which frees the stream, and records what it says about the transaction. */
     void finish() throws SQLException {
-
         try {
             while (reply.nextRow() != null) {
                 // Discard the row.

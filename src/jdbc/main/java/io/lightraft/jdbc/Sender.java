@@ -41,8 +41,12 @@ final class Sender {
 
     Sender(ConnectionUrl url) {
         this.url = url;
-        stream = HranaStream.to(url.cluster(), url.get(Property.LEVEL));
+        stream = newStream();
         settings.remember(url.pragmas(), false);
+    }
+
+    private HranaStream newStream() {
+        return HranaStream.to(url.cluster(), url.get(Property.LEVEL));
     }
 
     HranaStream stream() {
@@ -51,12 +55,12 @@ final class Sender {
 
     /** Starts a new stream, and leaves the old one to the result set that still reads from it. */
     void renew() {
-        stream = HranaStream.to(url.cluster(), url.get(Property.LEVEL));
+        stream = newStream();
     }
 
     /** Checks that a node is ready, without using the connection's stream. May be called from any thread. */
     void checkOnNewStream(Call call) throws SQLException {
-        try (HranaStream other = HranaStream.to(url.cluster(), url.get(Property.LEVEL))) {
+        try (HranaStream other = newStream()) {
             other.check(false, call);
         } catch (IOException e) {
             throw Errors.notDone(e);
@@ -190,13 +194,13 @@ final class Sender {
                 if (key == null) {
                     answer.nextStep();
                     error = answer.error();
-                } else {
+                    reply = answer;
+                } else { // whether to resend depends on the errors of all steps
                     RecordedReply recorded = RecordedReply.of(answer, stream, call);
                     recorded.nextStep();
                     error = recorded.firstError();
-                    answer = recorded;
+                    reply = recorded;
                 }
-                reply = answer;
                 return Result.of(error);
             } catch (IOException e) {
                 failure = e;
@@ -230,14 +234,15 @@ final class Sender {
                 Thread.sleep(Math.min(PAUSE_MILLIS, call.deadline().remainingMillis()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                if (risk != Risk.KEYED_COMMIT) {
-                    throw inDoubt
-                            ? Errors.unknown(
-                                    "Outcome unknown: the thread was interrupted while waiting for the response."
-                                            + " Check whether the write was applied before retrying.",
-                                    e)
-                            : Errors.interrupted(e);
+                if (risk == Risk.KEYED_COMMIT) {
+                    return; // its outcome has to be found out, so the next attempt saves the interrupt for later
+                } else if (inDoubt) {
+                    throw Errors.unknown(
+                            "Outcome unknown: the thread was interrupted while waiting for the response."
+                                    + " Check whether the write was applied before retrying.",
+                            e);
                 }
+                throw Errors.interrupted(e);
             }
         }
     }

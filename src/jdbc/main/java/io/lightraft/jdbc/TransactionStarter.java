@@ -85,16 +85,15 @@ final class TransactionStarter {
             }
             ReplyReader reply = sender.send(all, Risk.NONE, call);
             ServerError error = reply.error();
-            if (error == null) {
-                transaction.begin(firstSql.kind(), mode, choice);
-            }
-            while (reply.nextStep() && error != null) {
-                // The steps after a failed BEGIN didn't run.
-            }
             if (error != null) {
+                while (reply.nextStep()) {
+                    // The steps after a failed BEGIN didn't run.
+                }
                 rollBackFailedBegin();
                 throw Errors.of(error);
             }
+            transaction.begin(firstSql.kind(), mode, choice);
+            reply.nextStep(); // from BEGIN to the caller's first step
             return reply;
         } catch (IOException e) {
             throw Errors.lost(e);
