@@ -59,7 +59,7 @@ final class Batch {
             if (session.isReadOnly() && session.isAutoCommit() && !onlyReads) {
                 throw new SQLException(
                         "A read-only connection runs several statements in one string only if all are queries.",
-                        "25006");
+                        SqlStates.READ_ONLY_TRANSACTION);
             }
             sendScript(onlyReads);
             throwFailure();
@@ -149,7 +149,7 @@ final class Batch {
     private void runOneByOne() throws SQLException {
         for (BoundStatement statement : statements) {
             if (statement.kind().isRead()) {
-                throw new SQLException("A batch cannot contain a query: " + statement.sql(), "07005");
+                throw new SQLException("A batch cannot contain a query: " + statement.sql(), SqlStates.QUERY_IN_BATCH);
             }
             outcomes.add(session.execute(statement, Rows.ALL, call));
         }

@@ -19,7 +19,6 @@ import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
 import java.sql.SQLException;
-import java.sql.SQLNonTransientConnectionException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -192,7 +191,8 @@ final class DriverSession {
             BoundStatement release = new BoundStatement("SET TRANSACTION CONCURRENT");
             // Not execute(), which would record this thread as the connection's user.
             beforeStatement(SqlKind.READ);
-            ReplyReader reply = send(release, SqlKind.READ, Framing.NONE, Risk.IN_TRANSACTION, call(RELEASE_TIMEOUT_SECONDS));
+            ReplyReader reply =
+                    send(release, SqlKind.READ, Framing.NONE, Risk.IN_TRANSACTION, call(RELEASE_TIMEOUT_SECONDS));
             outcome(reply, new IncomingRows(this, reply, null, Risk.IN_TRANSACTION), release, SqlKind.READ, 0);
             transaction.becameConcurrent();
         } catch (SQLException e) {
@@ -247,7 +247,7 @@ final class DriverSession {
      */
     void beforeStatement(SqlKind kind) throws SQLException {
         if (closed) {
-            throw new SQLNonTransientConnectionException("The connection is closed.", "08003");
+            throw Errors.connectionClosed();
         }
         throwIfTransactionLost();
         unread.freeStream(transaction.isOpen());
@@ -345,7 +345,8 @@ final class DriverSession {
     void setReadOnly(boolean on) throws SQLException {
         if (on != readOnly && transaction.state() != State.NONE) {
             throw new SQLException(
-                    "Cannot change the read-only mode inside a transaction. Commit or roll back first.", "25001");
+                    "Cannot change the read-only mode inside a transaction. Commit or roll back first.",
+                    SqlStates.ACTIVE_TRANSACTION);
         }
         readOnly = on;
     }

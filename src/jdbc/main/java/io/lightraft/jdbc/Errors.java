@@ -50,12 +50,13 @@ final class Errors {
     static final class ConflictException extends SQLTransactionRollbackException {
 
         ConflictException(String message) {
-            super(message, "40001", BUSY);
+            super(message, SqlStates.SERIALIZATION_FAILURE, BUSY);
         }
     }
 
     private Errors() {}
 
+    /** Whether SQLite could not parse the statement. It has no code for that, so only its message tells. */
     static boolean isSyntaxError(SQLException e) {
         return e instanceof SQLSyntaxErrorException
                 && String.valueOf(e.getMessage()).contains("syntax error");
@@ -72,49 +73,63 @@ final class Errors {
 
     private static SQLException classify(ServerError error) {
         String name = error.code().replaceFirst("^SQLITE_", "");
-        int code = PRIMARY.indexOf(name) + 1; // NO_CODE for any other name
+        int code = codeOf(name, PRIMARY);
         String message = error.message();
-        if (error.isLockNotAvailable()) { // PostgreSQL's state. The class makes frameworks report a locking failure.
-            return new SQLTransactionRollbackException(message, "55P03", code);
+        if (error.isLockNotAvailable()) { // this class makes frameworks report a locking failure
+            return new SQLTransactionRollbackException(message, SqlStates.LOCK_NOT_AVAILABLE, code);
         }
         return switch (name) {
             case "CONSTRAINT" -> constraint(message, error.extendedCode());
-            case "NO_LEADER", "NODE_STOPPED" -> new SQLTransientConnectionException(message, "08001");
-            case "BUSY", "LOCKED", ServerError.STREAM_EXPIRED -> {
-                int busyCode = code == NO_CODE ? BUSY : code;
-                yield error.isConflict()
-                        ? new ConflictException(message)
-                        : new SQLTransactionRollbackException(message, "40001", busyCode);
-            }
+            case "NO_LEADER", "NODE_STOPPED" ->
+                new SQLTransientConnectionException(message, SqlStates.UNABLE_TO_CONNECT);
+            case "BUSY", "LOCKED" -> busy(error, code);
+            case ServerError.STREAM_EXPIRED -> busy(error, BUSY);
             case "OUTCOME_UNKNOWN" -> unknown(message, null);
-            case "INTERRUPT" -> new SQLTimeoutException(message, "57014", code);
-            case "READONLY", "AUTH" -> new SQLException(message, "25006", code);
+            case "INTERRUPT" -> new SQLTimeoutException(message, SqlStates.QUERY_CANCELLED, code);
+            case "READONLY", "AUTH" -> new SQLException(message, SqlStates.READ_ONLY_TRANSACTION, code);
             case "TOOBIG", "REQUEST_TOO_LONG", "HTTP_413" ->
-                new SQLException(message, "54000", code == NO_CODE ? TOO_BIG : code);
-            case "MISMATCH" -> new SQLDataException(message, "22000", code);
-            case "FULL" -> new SQLException(message, "53100", code);
-            case "NOMEM" -> new SQLException(message, "53200", code);
-            case "IOERR", "CANTOPEN" -> new SQLException(message, "58030", code);
-            case "CORRUPT", "NOTADB" -> new SQLException(message, "XX001", code);
-            case "ARGS_INVALID", "RANGE" -> new SQLException(message, "07001", code);
+                new SQLException(message, SqlStates.LIMIT_EXCEEDED, TOO_BIG);
+            case "MISMATCH" -> new SQLDataException(message, SqlStates.DATA_EXCEPTION, code);
+            case "FULL" -> new SQLException(message, SqlStates.DISK_FULL, code);
+            case "NOMEM" -> new SQLException(message, SqlStates.OUT_OF_MEMORY, code);
+            case "IOERR", "CANTOPEN" -> new SQLException(message, SqlStates.IO_ERROR, code);
+            case "CORRUPT", "NOTADB" -> new SQLException(message, SqlStates.DATA_CORRUPTED, code);
+            case "ARGS_INVALID", "RANGE" -> new SQLException(message, SqlStates.WRONG_PARAMETERS, code);
             case "UNAUTHORIZED", "HTTP_401", "TOO_MANY_GUESSES" ->
-                new SQLInvalidAuthorizationSpecException(message, "28000");
-            case "FORBIDDEN" -> new SQLException(message, "42501");
-            default ->
-                new SQLSyntaxErrorException(message, message.startsWith("no such table") ? "42S02" : "42000", code);
+                new SQLInvalidAuthorizationSpecException(message, SqlStates.INVALID_AUTHORIZATION);
+            case "FORBIDDEN" -> new SQLException(message, SqlStates.INSUFFICIENT_PRIVILEGE);
+            default -> invalidSql(message, code);
         };
+    }
+
+    /** Returns the position of a name among SQLite's, counted from 1, or {@link #NO_CODE}. */
+    private static int codeOf(String name, List<String> names) {
+        int index = names.indexOf(name);
+        return index < 0 ? NO_CODE : index + 1;
+    }
+
+    private static SQLException busy(ServerError error, int code) {
+        return error.isConflict()
+                ? new ConflictException(error.message())
+                : new SQLTransactionRollbackException(error.message(), SqlStates.SERIALIZATION_FAILURE, code);
+    }
+
+    /** SQLite has no code for a missing table, so only its message tells. */
+    private static SQLException invalidSql(String message, int code) {
+        String state = message.startsWith("no such table") ? SqlStates.TABLE_NOT_FOUND : SqlStates.SYNTAX_ERROR;
+        return new SQLSyntaxErrorException(message, state, code);
     }
 
     private static SQLException constraint(String message, @Nullable String extendedCode) {
         String kind = extendedCode == null ? "" : extendedCode.replaceFirst("^SQLITE_CONSTRAINT_", "");
         String state = switch (kind) {
-            case "UNIQUE", "PRIMARYKEY", "ROWID" -> "23505";
-            case "FOREIGNKEY" -> "23503";
-            case "NOTNULL" -> "23502";
-            case "CHECK" -> "23514";
-            default -> "23000";
+            case "UNIQUE", "PRIMARYKEY", "ROWID" -> SqlStates.UNIQUE_VIOLATION;
+            case "FOREIGNKEY" -> SqlStates.FOREIGN_KEY_VIOLATION;
+            case "NOTNULL" -> SqlStates.NOT_NULL_VIOLATION;
+            case "CHECK" -> SqlStates.CHECK_VIOLATION;
+            default -> SqlStates.CONSTRAINT_VIOLATION;
         };
-        int variant = CONSTRAINTS.indexOf(kind) + 1;
+        int variant = codeOf(kind, CONSTRAINTS);
         int code = CONSTRAINT | (variant << Byte.SIZE); // the primary code is the low byte of an extended one
         return new SQLIntegrityConstraintViolationException(message, state, code);
     }
@@ -129,7 +144,7 @@ final class Errors {
             return cancelled(e);
         }
         return new SQLTransientConnectionException(
-                "Connection failed. Nothing was done: " + e.getMessage(), "08001", e);
+                "Connection failed. Nothing was done: " + e.getMessage(), SqlStates.UNABLE_TO_CONNECT, e);
     }
 
     private static boolean hasReason(IOException e, NodeException.Reason reason) {
@@ -137,11 +152,12 @@ final class Errors {
     }
 
     static SQLException cancelled(IOException e) {
-        return new SQLTimeoutException(ServerError.CANCELLED.message(), "57014", INTERRUPT, e);
+        return new SQLTimeoutException(ServerError.CANCELLED.message(), SqlStates.QUERY_CANCELLED, INTERRUPT, e);
     }
 
     static SQLException timedOut(IOException e) {
-        return new SQLTimeoutException("The statement timed out before the node responded.", "57014", INTERRUPT, e);
+        return new SQLTimeoutException(
+                "The statement timed out before the node responded.", SqlStates.QUERY_CANCELLED, INTERRUPT, e);
     }
 
     /** Returns the exception for a query whose answer broke off. The program may already have some of its rows. */
@@ -149,18 +165,20 @@ final class Errors {
         return hasReason(e, NodeException.Reason.BROKEN)
                 ? new SQLTransientConnectionException(
                         "Connection lost while reading the result set: " + e.getMessage() + ". Run the query again.",
-                        "08001",
+                        SqlStates.UNABLE_TO_CONNECT,
                         e)
                 : notDone(e);
     }
 
     static SQLException interrupted(InterruptedException e) {
         return new SQLTransientConnectionException(
-                "The thread was interrupted before the statement ran. Nothing was done.", "08001", e);
+                "The thread was interrupted before the statement ran. Nothing was done.",
+                SqlStates.UNABLE_TO_CONNECT,
+                e);
     }
 
     static SQLException unknown(String message, @Nullable Throwable cause) {
-        return new SQLNonTransientConnectionException(message, "08007", cause);
+        return new SQLNonTransientConnectionException(message, SqlStates.OUTCOME_UNKNOWN, cause);
     }
 
     /** Returns the exception for a write whose answer was lost, so that its outcome is unknown. */
@@ -178,12 +196,16 @@ final class Errors {
     static SQLException lost(String why, @Nullable Throwable cause) {
         return new SQLTransactionRollbackException(
                 "The transaction was rolled back: " + why + ". Call rollback(), then retry the transaction.",
-                "40001",
+                SqlStates.SERIALIZATION_FAILURE,
                 BUSY,
                 cause);
     }
 
+    static SQLException connectionClosed() {
+        return new SQLNonTransientConnectionException("The connection is closed.", SqlStates.CONNECTION_CLOSED);
+    }
+
     static SQLException closed(String what) {
-        return new SQLException(what + " is closed.", "24000");
+        return new SQLException(what + " is closed.", SqlStates.INVALID_CURSOR_STATE);
     }
 }

@@ -22,7 +22,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLClientInfoException;
 import java.sql.SQLException;
-import java.sql.SQLNonTransientConnectionException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.ZoneId;
@@ -96,7 +95,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     private void checkOpen() throws SQLException {
         if (session.isClosed()) {
-            throw new SQLNonTransientConnectionException("The connection is closed.", "08003");
+            throw Errors.connectionClosed();
         }
     }
 
@@ -175,7 +174,9 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     private void checkTransaction() throws SQLException {
         checkOpen();
         if (session.isAutoCommit()) {
-            throw new SQLException("Not allowed in auto-commit mode. Call setAutoCommit(false) first.", "25000");
+            throw new SQLException(
+                    "Not allowed in auto-commit mode. Call setAutoCommit(false) first.",
+                    SqlStates.INVALID_TRANSACTION_STATE);
         }
     }
 
@@ -217,7 +218,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         if (savepoint instanceof NamedSavepoint ours) {
             return ours.sql();
         }
-        throw new SQLException("This savepoint does not belong to this connection.", "3B001");
+        throw new SQLException("This savepoint does not belong to this connection.", SqlStates.INVALID_SAVEPOINT);
     }
 
     @Override
@@ -245,7 +246,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public boolean isValid(int seconds) throws SQLException {
         if (seconds < 0) {
-            throw new SQLException("The timeout cannot be negative.", "22023");
+            throw new SQLException("The timeout cannot be negative.", SqlStates.INVALID_ARGUMENT);
         }
         try {
             checkOpen();
@@ -266,7 +267,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public void setNetworkTimeout(Executor executor, int millis) throws SQLException {
         checkOpen();
         if (millis < 0) {
-            throw new SQLException("The timeout cannot be negative.", "22023");
+            throw new SQLException("The timeout cannot be negative.", SqlStates.INVALID_ARGUMENT);
         }
         session.setTimeoutMillis(millis);
     }
@@ -297,7 +298,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 && level != TRANSACTION_READ_COMMITTED
                 && level != TRANSACTION_REPEATABLE_READ
                 && level != TRANSACTION_SERIALIZABLE) {
-            throw new SQLException("Invalid transaction isolation level: " + level + ".", "22023");
+            throw new SQLException("Invalid transaction isolation level: " + level + ".", SqlStates.INVALID_ARGUMENT);
         }
         isolation = level;
     }

@@ -72,7 +72,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         boolean plain = true;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == UNSET) {
-                throw new SQLException("Parameter " + (i + 1) + " is not set.", "07001");
+                throw new SQLException("Parameter " + (i + 1) + " is not set.", SqlStates.WRONG_PARAMETERS);
             }
             plain &= kinds[i] == Kind.PLAIN;
         }
@@ -141,7 +141,8 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         List<Column> columns = connection.session().describe(sql.text());
         return columns.isEmpty()
                 ? null
-                : new ColumnsMetaData(columns, connection.origins.of(sql.text()), column -> null, connection.dateTimes());
+                : new ColumnsMetaData(
+                        columns, connection.origins.of(sql.text()), column -> null, connection.dateTimes());
     }
 
     private void set(int parameter, @Nullable Object value) throws SQLException {

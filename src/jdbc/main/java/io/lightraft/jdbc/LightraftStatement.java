@@ -158,7 +158,7 @@ class LightraftStatement extends PlainStatement {
             discardLastRun();
             throw new SQLException(
                     "The statement was not run, because it returns no result set. Use execute() or executeUpdate().",
-                    "02000");
+                    SqlStates.NO_DATA);
         }
         run(statement, GeneratedKeys.NONE);
         while (result == null && !more.isEmpty()) {
@@ -167,7 +167,8 @@ class LightraftStatement extends PlainStatement {
         ResultSet rows = result;
         if (rows == null) {
             throw new SQLException(
-                    "The statement was run, but returned no result set. Use execute() or executeUpdate().", "02000");
+                    "The statement was run, but returned no result set. Use execute() or executeUpdate().",
+                    SqlStates.NO_DATA);
         }
         return rows;
     }
@@ -298,7 +299,8 @@ class LightraftStatement extends PlainStatement {
         if (current == KEEP_CURRENT_RESULT) {
             result = null;
         } else if (current != CLOSE_CURRENT_RESULT && current != CLOSE_ALL_RESULTS) {
-            throw new SQLException("Invalid argument for getMoreResults(): " + current + ".", "22023");
+            throw new SQLException(
+                    "Invalid argument for getMoreResults(): " + current + ".", SqlStates.INVALID_ARGUMENT);
         }
         closeResult();
         return nextResult();
@@ -353,7 +355,7 @@ class LightraftStatement extends PlainStatement {
     private long notNegative(long number, String what) throws SQLException {
         checkOpen();
         if (number < 0) {
-            throw new SQLException(what + " cannot be negative.", "22023");
+            throw new SQLException(what + " cannot be negative.", SqlStates.INVALID_ARGUMENT);
         }
         return number;
     }
