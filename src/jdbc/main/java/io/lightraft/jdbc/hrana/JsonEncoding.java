@@ -4,6 +4,7 @@ import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +17,6 @@ import org.jspecify.annotations.Nullable;
  * a baton, and sends a new baton with each answer. Any other node can forward a request to that node.
  */
 final class JsonEncoding implements Encoding {
-
-    private static final int UNAUTHORIZED = 401;
-    private static final int SERVER_ERROR = 500;
-    private static final int SERVICE_UNAVAILABLE = 503;
 
     /** After a baton, this makes the node end the stream's transaction first. */
     private static final String AFTER_COMMIT = ".committed";
@@ -173,27 +170,30 @@ final class JsonEncoding implements Encoding {
      * that lost contact with the node, and the node may have executed the whole request.
      */
     private IOException refusal(int status, String text) {
-        if (status == UNAUTHORIZED && stream.cluster.authorization() == null) {
+        if (status == HttpURLConnection.HTTP_UNAUTHORIZED && stream.cluster.authorization() == null) {
             return new RefusedException(ServerError.NO_LOGIN);
         }
-        try {
-            Object body = JsonReader.parse(text.getBytes(StandardCharsets.UTF_8));
-            if (body instanceof Map<?, ?> fields && fields.get("code") instanceof String) {
-                return new RefusedException(ServerError.of(fields));
-            }
-            if (status == SERVICE_UNAVAILABLE
-                    && body instanceof Map<?, ?> problem
-                    && problem.get("detail") instanceof String detail) {
-                // A node that is stopping answers so. A proxy might too, so the refusal is only the presumed cause.
-                return new NodeException(
-                        Reason.BROKEN, detail, new RefusedException(new ServerError(detail, "HTTP_503", null)));
-            }
-        } catch (IOException e) {
-            // The body is plain text, not JSON.
+        Map<?, ?> fields = jsonFields(text);
+        if (fields.get("code") instanceof String) {
+            return new RefusedException(ServerError.of(fields));
+        }
+        if (status == HttpURLConnection.HTTP_UNAVAILABLE && fields.get("detail") instanceof String detail) {
+            // A node that is stopping answers so. A proxy might too, so the refusal is only the presumed cause.
+            return new NodeException(
+                    Reason.BROKEN, detail, new RefusedException(new ServerError(detail, "HTTP_503", null)));
         }
         String message = "the node returned HTTP " + status + ": " + text;
-        return status >= SERVER_ERROR
+        return status >= HttpURLConnection.HTTP_INTERNAL_ERROR
                 ? new NodeException(Reason.BROKEN, message, null)
                 : new RefusedException(new ServerError(message, "HTTP_" + status, null));
+    }
+
+    /** Returns no fields unless the text is a JSON object. */
+    private static Map<?, ?> jsonFields(String text) {
+        try {
+            return JsonReader.parse(text.getBytes(StandardCharsets.UTF_8)) instanceof Map<?, ?> map ? map : Map.of();
+        } catch (IOException e) {
+            return Map.of();
+        }
     }
 }

@@ -36,27 +36,12 @@ final class JsonReply extends ReplyReader {
         if (!json.hasMore()) {
             return Part.END_OF_REPLY;
         }
-        String type = "";
-        json.beginObject();
-        for (String name = json.nextName(); name != null; name = json.nextName()) {
-            switch (name) {
-                case "type" -> type = json.string();
-                case "step" -> step = readNumber().intValue();
-                case "portable_baton" -> stream.state.portableBaton = json.string();
-                case "may_defer_commit" -> {
-                    json.value();
-                    stream.state.mayDeferCommit = true;
-                }
-                case "cols" -> columns = readColumns();
-                case "error" -> error = ServerError.of(json.value());
-                default -> json.value();
-            }
-        }
+        String type = readFields();
         if (type.equals("error")) {
             throw new RefusedException(error == null ? NO_REASON : error);
         }
         if (step == probeStep) {
-            if (error != null && error.is(ServerError.NO_STATEMENT)) {
+            if (error != null && error.is(ServerError.NO_STATEMENT)) { // the probe has run
                 inTransaction = false;
             }
             error = null;
@@ -67,6 +52,27 @@ final class JsonReply extends ReplyReader {
             case "step_error" -> Part.FAILURE;
             default -> Part.OTHER;
         };
+    }
+
+    /** Stores the fields of a part in this reply and in the stream's state. Returns the part's type. */
+    private String readFields() throws IOException {
+        String type = "";
+        json.beginObject();
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
+            switch (name) {
+                case "type" -> type = json.string();
+                case "step" -> step = readNumber().intValue();
+                case "portable_baton" -> stream.state.portableBaton = json.string();
+                case "may_defer_commit" -> {
+                    skipValue();
+                    stream.state.mayDeferCommit = true;
+                }
+                case "cols" -> columns = readColumns();
+                case "error" -> error = ServerError.of(json.value());
+                default -> skipValue();
+            }
+        }
+        return type;
     }
 
     private List<Column> readColumns() throws IOException {
@@ -91,7 +97,7 @@ final class JsonReply extends ReplyReader {
                     insertedRowid = rowid == null ? null : Long.valueOf(rowid.toString());
                 }
                 case "error" -> error = ServerError.of(json.value());
-                default -> json.value();
+                default -> skipValue();
             }
         }
         return row;
@@ -114,7 +120,7 @@ final class JsonReply extends ReplyReader {
             switch (name) {
                 case "type" -> type = json.string();
                 case "value", "base64" -> value = json.value();
-                default -> json.value();
+                default -> skipValue();
             }
         }
         if (value == null) {
@@ -126,6 +132,10 @@ final class JsonReply extends ReplyReader {
             case "blob" -> Base64.getDecoder().decode(value.toString());
             default -> value.toString();
         };
+    }
+
+    private void skipValue() throws IOException {
+        json.value();
     }
 
     /** Reads a number, and takes null for 0. */

@@ -63,7 +63,10 @@ final class LeaderFinder {
         return inDoubt || node.equals(known) ? null : known;
     }
 
-    /** Connects to the node if it confirms in time that it leads. Otherwise no connection tries until after a search. */
+    /**
+     * Connects to the node if it confirms in time that it leads. Otherwise returns null, and no other connection tries
+     * until the leader is found again.
+     */
     @Nullable
     NodeSocket connect(InetSocketAddress node, ClusterAddress cluster, Deadline deadline) {
         NodeSocket socket = null;
@@ -99,18 +102,18 @@ final class LeaderFinder {
 
     private synchronized void startSearch(ClusterAddress cluster) {
         if (!searching && searches.tryAcquire(System.nanoTime())) {
-            Thread thread = new Thread(
-                    () -> {
-                        try {
-                            search(cluster);
-                        } finally {
-                            endSearch();
-                        }
-                    },
-                    "lightraft-find-leader");
+            Thread thread = new Thread(() -> searchOnce(cluster), "lightraft-find-leader");
             thread.setDaemon(true);
             thread.start();
             searching = true;
+        }
+    }
+
+    private void searchOnce(ClusterAddress cluster) {
+        try {
+            search(cluster);
+        } finally {
+            endSearch();
         }
     }
 
@@ -124,9 +127,10 @@ final class LeaderFinder {
         if (candidates.size() < 2) {
             return; // one node or a load balancer: there is nowhere to move
         }
-        // The former leader comes first, unless it has just let a search wait.
+        // The former leader comes first, unless it failed to answer a recent search.
+        Comparator<InetSocketAddress> formerLast = Comparator.comparing(node -> node.equals(former));
         boolean formerIsSilent = former != null && isSilent(former);
-        candidates.sort(Comparator.comparing(node -> node.equals(former) == formerIsSilent));
+        candidates.sort(formerIsSilent ? formerLast : formerLast.reversed());
         for (InetSocketAddress node : candidates) {
             try (NodeSocket socket = connectIfLeader(node, cluster, ANSWER_MILLIS)) {
                 if (isSilent(node)) {
@@ -153,7 +157,7 @@ final class LeaderFinder {
         boolean leads = false;
         try {
             NodeResponse answer = socket.get("/readyz", deadline);
-            answer.text();
+            answer.discardBody();
             leads = answer.isOk() && answer.fromLeader();
             return leads ? socket : null;
         } finally {

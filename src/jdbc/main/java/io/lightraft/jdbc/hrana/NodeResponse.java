@@ -3,6 +3,7 @@ package io.lightraft.jdbc.hrana;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class NodeResponse implements Closeable {
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.(?<minor>[01]) (?<status>[0-9]{3})");
-    private static final int OK = 200;
     private static final int MAX_TEXT_BYTES = 10_000;
 
     private final int status;
@@ -40,10 +40,10 @@ public final class NodeResponse implements Closeable {
         Map<String, String> headers = readHeaders(in);
         boolean chunked = "chunked".equalsIgnoreCase(headers.get("Transfer-Encoding"));
         String declared = chunked ? null : headers.get("Content-Length");
-        long length = declared == null ? -1 : ResponseBody.parseLength(declared, 10);
+        long length = declared == null ? ResponseBody.UNKNOWN_LENGTH : ResponseBody.contentLength(declared);
         String connection = headers.get("Connection");
-        boolean last = connection == null ? closesByDefault : connection.equalsIgnoreCase("close");
-        return new NodeResponse(status, headers, length, new ResponseBody(in, socket, chunked, length, last));
+        boolean closesSocket = connection == null ? closesByDefault : connection.equalsIgnoreCase("close");
+        return new NodeResponse(status, headers, length, new ResponseBody(in, socket, chunked, length, closesSocket));
     }
 
     private static Map<String, String> readHeaders(LineInput in) throws IOException {
@@ -64,7 +64,7 @@ public final class NodeResponse implements Closeable {
     }
 
     public boolean isOk() {
-        return status == OK;
+        return status == HttpURLConnection.HTTP_OK;
     }
 
     public @Nullable String header(String name) {
@@ -89,8 +89,13 @@ public final class NodeResponse implements Closeable {
     /** Returns the beginning of the body as text, and discards the rest. */
     String text() throws IOException {
         String text = new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
-        body.skip(Long.MAX_VALUE);
+        discardBody();
         return text;
+    }
+
+    /** Reads the body to its end, which frees the socket. */
+    void discardBody() throws IOException {
+        body.skip(Long.MAX_VALUE);
     }
 
     /** Closes the socket if some of the body is unread, which makes the node stop. */

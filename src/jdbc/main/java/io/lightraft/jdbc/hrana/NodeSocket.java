@@ -14,16 +14,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * HTTP/1.1 on one socket, until it is upgraded to {@link Frames}.
- * Written by hand because neither of the JDK's clients fits. {@code HttpURLConnection} silently
- * resends a POST when the node hangs up, which would run an INSERT twice. {@code java.net.http} doesn't, but took ten
- * times as long per call, and starts five threads.
+ * HTTP/1.1 on one socket, until it is upgraded to {@link Frames}. Written by hand because neither of the JDK's clients
+ * fits. {@code HttpURLConnection} silently resends a POST when the node hangs up, which would run an INSERT twice.
+ * {@code java.net.http} doesn't, but took ten times as long per call, and starts five threads.
  */
 final class NodeSocket implements Closeable {
 
@@ -32,30 +28,16 @@ final class NodeSocket implements Closeable {
      */
     private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** A socket that was used this recently is taken to be open, without a check. */
     private static final long SURELY_OPEN_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /**
-     * How often to probe a node while waiting for its answer. A machine that loses power doesn't close its connections.
-     */
-    static final int POLL_MILLIS = 10_000;
-
-    /** How often a request that waits for its answer asks whether to give up. */
-    private static final int CHECK_MILLIS = 500;
 
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int BUFFER_BYTES = 16 << 10;
 
     final InetSocketAddress node;
-    private final Proxy proxy;
-    private final ClusterAddress cluster;
-    private final Socket socket;
-
-    /**
-     * The plain socket under TLS, or {@link #socket} itself without TLS. Closing it doesn't wait for a writing thread.
-     */
-    private final Socket raw;
-
-    private final PatientInput patient;
+    private final Route route;
+    private final Route.Sockets sockets;
+    private final ProbingInput input;
     private final LineInput in;
 
     /** What comes before the path in a request line; empty unless a proxy forwards the request. */
@@ -64,28 +46,21 @@ final class NodeSocket implements Closeable {
     /** The end of the request line, and the headers that all requests have. */
     private final String commonHead;
 
-    private Deadline deadline = Deadline.NONE;
     private long usedNanos = System.nanoTime();
     private boolean answered = true;
     private boolean upgraded;
-    private long maxSilenceMillis;
 
-    /** Whether to stop waiting for the response that has not begun yet. Null to wait as long as the node is alive. */
-    private @Nullable BooleanSupplier giveUp;
-
-    private NodeSocket(InetSocketAddress node, Proxy proxy, ClusterAddress cluster, Socket socket, Socket raw)
-            throws IOException {
-        this.node = node;
-        this.proxy = proxy;
-        this.cluster = cluster;
-        this.socket = socket;
-        this.raw = raw;
-        patient = new PatientInput(socket.getInputStream());
-        in = new LineInput(patient, BUFFER_BYTES);
+    private NodeSocket(Route route, Route.Sockets sockets) throws IOException {
+        this.route = route;
+        this.sockets = sockets;
+        node = route.node;
+        input = new ProbingInput(node, sockets.socket(), this::probe);
+        in = new LineInput(input, BUFFER_BYTES);
         ClusterAddress.Host host = new ClusterAddress.Host(node.getHostString(), node.getPort());
-        origin = forwardsRequests(proxy, cluster) ? "http://" + host : "";
+        origin = route.proxyForwardsRequests() ? "http://" + host : "";
+        String login = route.cluster.authorization();
         commonHead = " HTTP/1.1\r\nHost: " + host + "\r\nLightraft-Client: jdbc\r\n"
-                + (cluster.authorization() == null ? "" : "Authorization: " + cluster.authorization() + "\r\n");
+                + (login == null ? "" : "Authorization: " + login + "\r\n");
     }
 
     static NodeSocket connect(InetSocketAddress node, ClusterAddress cluster, Deadline deadline) throws IOException {
@@ -95,46 +70,16 @@ final class NodeSocket implements Closeable {
     /** Connects through a proxy, which also resolves the node's name. */
     static NodeSocket connect(InetSocketAddress node, Proxy proxy, ClusterAddress cluster, Deadline deadline)
             throws IOException {
-        boolean forwarded = forwardsRequests(proxy, cluster);
-        Socket socket = forwarded || proxy.type() == Proxy.Type.DIRECT ? new Socket() : new Socket(proxy);
+        return connect(new Route(node, proxy, cluster), deadline);
+    }
+
+    private static NodeSocket connect(Route route, Deadline deadline) throws IOException {
+        Route.Sockets sockets = route.open(deadline);
         try {
-            int millis = (int) Math.max(1, Math.min(cluster.connectMillis(), deadline.remainingMillis()));
-            socket.setSoTimeout(millis); // for the handshakes
-            socket.connect(forwarded ? resolve(proxy) : node, millis);
-            socket.setTcpNoDelay(true);
-            socket.setKeepAlive(true);
-            if (cluster.tls() != null) {
-                SSLSocket encrypted =
-                        (SSLSocket) cluster.tls().createSocket(socket, node.getHostString(), node.getPort(), true);
-                SSLParameters parameters = encrypted.getSSLParameters();
-                parameters.setEndpointIdentificationAlgorithm(
-                        "HTTPS"); // check the host name too, not just the signature
-                encrypted.setSSLParameters(parameters);
-                greet(encrypted);
-                return new NodeSocket(node, proxy, cluster, encrypted, socket);
-            }
-            return new NodeSocket(node, proxy, cluster, socket, socket);
+            return new NodeSocket(route, sockets);
         } catch (IOException | RuntimeException e) {
-            socket.close();
+            hangUp(sockets.raw());
             throw e;
-        }
-    }
-
-    /** An HTTP proxy gets plain requests with their whole URL. Many allow a tunnel only for TLS. */
-    private static boolean forwardsRequests(Proxy proxy, ClusterAddress cluster) {
-        return proxy.type() == Proxy.Type.HTTP && cluster.tls() == null;
-    }
-
-    private static InetSocketAddress resolve(Proxy proxy) {
-        InetSocketAddress address = (InetSocketAddress) proxy.address();
-        return new InetSocketAddress(address.getHostString(), address.getPort());
-    }
-
-    private static void greet(SSLSocket encrypted) throws IOException {
-        try {
-            encrypted.startHandshake();
-        } catch (SocketTimeoutException e) {
-            throw new SSLException("the TLS handshake timed out", e); // a non-TLS port may wait for a whole line
         }
     }
 
@@ -148,13 +93,13 @@ final class NodeSocket implements Closeable {
     /** Like {@link #isUsable()}. A socket that was idle for longer than given is checked, which takes a millisecond. */
     boolean isUsable(long surelyOpenNanos) {
         long idleNanos = System.nanoTime() - usedNanos;
-        if (raw.isClosed() || !answered) {
+        if (sockets.raw().isClosed() || !answered) {
             return false;
         } else if (idleNanos < surelyOpenNanos) {
             return true;
         }
         try {
-            deadline = Deadline.in(1);
+            input.setDeadline(Deadline.in(1));
             in.read();
             return false; // end of stream, or data that nobody asked for
         } catch (SocketTimeoutException e) {
@@ -169,12 +114,12 @@ final class NodeSocket implements Closeable {
     }
 
     /** Asks the node to switch to frames. If it declines, the socket still speaks HTTP, unless it was closed. */
-    boolean upgrade(Deadline newDeadline) throws IOException {
+    boolean upgrade(Deadline deadline) throws IOException {
         String headers = "Connection: Upgrade\r\nUpgrade: " + Frames.PROTOCOL + "\r\n";
-        NodeResponse answer = exchange("GET", Frames.PATH, headers, new byte[0], newDeadline);
+        NodeResponse answer = exchange("GET", Frames.PATH, headers, new byte[0], deadline);
         upgraded = answer.status() == SWITCHING_PROTOCOLS;
         if (!upgraded) {
-            answer.text();
+            answer.discardBody();
         }
         return upgraded;
     }
@@ -185,25 +130,25 @@ final class NodeSocket implements Closeable {
 
     /** Returns the unbuffered input. Nothing is left in HTTP's buffer, since a node only speaks when it is asked. */
     InputStream frameInput() {
-        return patient;
+        return input;
     }
 
     /** Makes the next request fail if the condition becomes true before its response begins. */
     void giveUpIf(BooleanSupplier condition) {
-        giveUp = condition;
+        input.giveUpIf(condition);
     }
 
-    NodeResponse get(String path, Deadline newDeadline) throws IOException {
-        return exchange("GET", path, "", new byte[0], newDeadline);
+    NodeResponse get(String path, Deadline deadline) throws IOException {
+        return exchange("GET", path, "", new byte[0], deadline);
     }
 
-    NodeResponse post(String path, String headers, byte[] body, Deadline newDeadline) throws IOException {
+    NodeResponse post(String path, String headers, byte[] body, Deadline deadline) throws IOException {
         return exchange(
                 "POST",
                 path,
                 headers + "Content-Type: application/json\r\nContent-Length: " + body.length + "\r\n",
                 body,
-                newDeadline);
+                deadline);
     }
 
     /**
@@ -211,15 +156,15 @@ final class NodeSocket implements Closeable {
      *
      * @param length the length of the content, or -1 if it is not known
      */
-    NodeResponse upload(String path, InputStream content, long length, Deadline newDeadline) throws IOException {
+    NodeResponse upload(String path, InputStream content, long length, Deadline deadline) throws IOException {
         answered = false;
-        Upload upload = new Upload(this, socket.getOutputStream(), length);
+        Upload upload = new Upload(this, sockets.socket().getOutputStream(), length);
         try {
             upload.send(head("POST", path, upload.header()), content);
         } catch (Upload.WriteFailure e) {
-            return readRefusal(e, newDeadline, this::answer);
+            return readRefusal(e, deadline, this::answer);
         }
-        deadline = newDeadline;
+        input.setDeadline(deadline);
         return answer();
     }
 
@@ -227,13 +172,13 @@ final class NodeSocket implements Closeable {
         return method + " " + origin + path + commonHead + headers + "\r\n";
     }
 
-    private NodeResponse exchange(String method, String path, String headers, byte[] body, Deadline newDeadline)
+    private NodeResponse exchange(String method, String path, String headers, byte[] body, Deadline deadline)
             throws IOException {
         byte[] request = head(method, path, headers).getBytes(ISO_8859_1);
         byte[] all = new byte[request.length + body.length];
         System.arraycopy(request, 0, all, 0, request.length);
         System.arraycopy(body, 0, all, request.length, body.length);
-        return exchange(all, all.length, newDeadline, this::answer);
+        return exchange(all, all.length, deadline, this::answer);
     }
 
     /** Reads the beginning of an answer. */
@@ -246,22 +191,22 @@ final class NodeSocket implements Closeable {
      *
      * @throws NodeException if the request was not sent completely, so that it had no effect
      */
-    <T> T exchange(byte[] request, int length, Deadline newDeadline, Head<T> head) throws IOException {
+    <T> T exchange(byte[] request, int length, Deadline deadline, Head<T> head) throws IOException {
         answered = false;
         try {
-            write(request, length, newDeadline);
+            write(request, length, deadline);
         } catch (IOException e) {
-            return readRefusal(e, newDeadline, head);
+            return readRefusal(e, deadline, head);
         }
-        deadline = newDeadline;
+        input.setDeadline(deadline);
         T beginning = head.read();
-        giveUp = null;
+        input.keepWaiting();
         return beginning;
     }
 
     /** Reads the answer after a failed write: the node may have refused the rest of the request, and said why. */
-    private <T> T readRefusal(IOException failure, Deadline newDeadline, Head<T> head) throws NodeException {
-        deadline = Deadline.in(cluster.connectMillis()).or(newDeadline);
+    private <T> T readRefusal(IOException failure, Deadline deadline, Head<T> head) throws NodeException {
+        input.setDeadline(Deadline.in(route.cluster.connectMillis()).or(deadline));
         try {
             return head.read();
         } catch (IOException silent) {
@@ -280,25 +225,25 @@ final class NodeSocket implements Closeable {
      * Writes a request, and closes the socket at the deadline. Socket writes have no timeout of their own, and block if
      * the node doesn't read.
      */
-    private void write(byte[] request, int length, Deadline newDeadline) throws IOException {
-        if (newDeadline.isNone() || length <= BUFFER_BYTES) { // a small request fits in the OS buffer
-            socket.getOutputStream().write(request, 0, length);
+    private void write(byte[] request, int length, Deadline deadline) throws IOException {
+        if (deadline.isNone() || length <= BUFFER_BYTES) { // a small request fits in the OS buffer
+            sockets.socket().getOutputStream().write(request, 0, length);
             return;
         }
-        AtomicReference<@Nullable Socket> writing = new AtomicReference<>(raw);
-        CompletableFuture.delayedExecutor(newDeadline.remainingMillis(), TimeUnit.MILLISECONDS)
+        AtomicReference<@Nullable Socket> writing = new AtomicReference<>(sockets.raw());
+        CompletableFuture.delayedExecutor(deadline.remainingMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> hangUp(writing.get()));
         try {
-            socket.getOutputStream().write(request, 0, length);
+            sockets.socket().getOutputStream().write(request, 0, length);
         } finally {
             writing.set(null);
         }
     }
 
-    private static void hangUp(@Nullable Socket late) {
+    private static void hangUp(@Nullable Socket socket) {
         try {
-            if (late != null) {
-                late.close();
+            if (socket != null) {
+                socket.close();
             }
         } catch (IOException e) {
             // The socket is gone anyway.
@@ -311,61 +256,26 @@ final class NodeSocket implements Closeable {
 
     /** Makes reading fail when the node sends nothing for this long, even if it is alive. 0 means no limit. */
     void limitSilence(long millis) {
-        maxSilenceMillis = millis;
+        input.limitSilence(millis);
     }
 
     /** Sets a new deadline for the rest of the answer. */
-    void deadline(Deadline newDeadline) {
-        deadline = newDeadline;
+    void deadline(Deadline deadline) {
+        input.setDeadline(deadline);
     }
 
     @Override
     public void close() {
-        hangUp(raw);
+        hangUp(sockets.raw());
     }
 
     /** Checks on a second connection that the node is alive. */
     void probe() throws IOException {
-        try (NodeSocket other = connect(node, proxy, cluster, Deadline.NONE)) {
-            other.get("/readyz?noleader", Deadline.in(Math.min(cluster.connectMillis(), POLL_MILLIS)))
-                    .text();
+        try (NodeSocket other = connect(route, Deadline.NONE)) {
+            long millis = Math.min(route.cluster.connectMillis(), ProbingInput.PROBE_MILLIS);
+            other.get("/readyz?noleader", Deadline.in(millis)).discardBody();
         } catch (IOException e) {
             throw new IOException(node + " stopped responding", e);
-        }
-    }
-
-    /** Socket input that waits until the deadline, as long as the node answers probes. */
-    private final class PatientInput extends InputStream {
-
-        private final InputStream raw;
-
-        PatientInput(InputStream raw) {
-            this.raw = raw;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            for (int checks = 1; ; checks++) {
-                socket.setSoTimeout((int) Math.max(1, Math.min(deadline.remainingMillis(), CHECK_MILLIS)));
-                try {
-                    return raw.read(bytes, offset, length);
-                } catch (SocketTimeoutException e) {
-                    boolean silentTooLong = maxSilenceMillis > 0 && (long) checks * CHECK_MILLIS >= maxSilenceMillis;
-                    if (deadline.hasPassed() || silentTooLong) {
-                        throw e;
-                    } else if (giveUp != null && giveUp.getAsBoolean()) {
-                        throw new IOException(node + " is not responding, and another node has become the leader", e);
-                    } else if (checks % (POLL_MILLIS / CHECK_MILLIS) == 0) {
-                        probe();
-                    }
-                }
-            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.hrana;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of a cluster, shared by all connections to it. Connections start at the nodes in turn, which spreads the
@@ -20,11 +22,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Nodes {
 
-    private static final long MISTRUST_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** How long a node that failed is tried last. */
+    private static final long TRY_LAST_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
     private static final long NO_UPGRADE_MILLIS = 60_000;
-    private static final int SERVICE_UNAVAILABLE = 503;
 
     private static final Map<List<Host>, Nodes> CLUSTERS = new ConcurrentHashMap<>();
 
@@ -51,47 +53,40 @@ final class Nodes {
     NodeSocket connect(ClusterAddress cluster, Call call) throws NodeException {
         Deadline deadline = Deadline.in(HranaStream.NO_LEADER_TIMEOUT_MILLIS).or(call.deadline());
         for (int round = 1; ; round++) {
-            boolean anybody = false;
-            IOException last = null;
+            boolean anyIsReachable = false;
+            IOException lastFailure = null;
             for (InetSocketAddress node : inOrder()) {
                 try {
-                    return ready(node, cluster, call);
+                    return connectIfReady(node, cluster, call);
                 } catch (NodeNotReadyException e) {
-                    anybody = true;
-                    last = e;
+                    anyIsReachable = true;
+                    lastFailure = e;
                 } catch (NodeException e) {
                     throw e;
                 } catch (IOException e) {
-                    last = e;
+                    lastFailure = e;
                 }
                 failed(node);
             }
-            if (!anybody || deadline.hasPassed()) {
-                throw new NodeException(
-                        Reason.NOT_SENT,
-                        "cannot reach any node in " + cluster + ": "
-                                + (last == null ? "no host name could be resolved" : Advice.on(last)),
-                        last);
+            if (!anyIsReachable || deadline.hasPassed()) {
+                throw unreachable(cluster, lastFailure);
             }
             pause(Math.min(BACKOFF.pauseAfter(round).toMillis(), deadline.remainingMillis()));
         }
     }
 
-    private NodeSocket ready(InetSocketAddress node, ClusterAddress cluster, Call call) throws IOException {
+    private static NodeException unreachable(ClusterAddress cluster, @Nullable IOException lastFailure) {
+        String why = lastFailure == null ? "no host name could be resolved" : Advice.on(lastFailure);
+        return new NodeException(Reason.NOT_SENT, "cannot reach any node in " + cluster + ": " + why, lastFailure);
+    }
+
+    private NodeSocket connectIfReady(InetSocketAddress node, ClusterAddress cluster, Call call) throws IOException {
         NodeSocket socket = NodeSocket.connect(node, cluster, call.deadline());
         try {
             call.runsOn(socket);
             NodeResponse answer =
                     socket.get("/readyz", Deadline.in(cluster.connectMillis()).or(call.deadline()));
-            String text = answer.text();
-            if (answer.status() == SERVICE_UNAVAILABLE) {
-                throw new NodeNotReadyException(node + " is not ready: " + text.replace('\n', ' '));
-            } else if (!answer.isOk()) {
-                throw new IOException(node + " returned HTTP " + answer.status()
-                        + (text.contains("TLS")
-                                ? ": TLS is required. Add tls=true or ca=FILE to the URL"
-                                : " for /readyz. " + Advice.PORT));
-            }
+            requireReady(node, answer);
             failedNanos.remove(node);
             if (answer.fromLeader()) {
                 leader.found(node);
@@ -103,6 +98,19 @@ final class Nodes {
                 throw new NodeException(Reason.CANCELLED, "cancelled", e);
             }
             throw e;
+        }
+    }
+
+    private static void requireReady(InetSocketAddress node, NodeResponse answer) throws IOException {
+        String text = answer.text();
+        if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
+            throw new NodeNotReadyException(node + " is not ready: " + text.replace('\n', ' '));
+        } else if (!answer.isOk()) {
+            // The web server itself refuses plain HTTP on a TLS port, so there is no error code to go by.
+            String advice = text.contains("TLS")
+                    ? ": TLS is required. Add tls=true or ca=FILE to the URL"
+                    : " for /readyz. " + Advice.PORT;
+            throw new IOException(node + " returned HTTP " + answer.status() + advice);
         }
     }
 
@@ -170,6 +178,6 @@ final class Nodes {
 
     private boolean failedLately(InetSocketAddress node) {
         Long since = failedNanos.get(node);
-        return since != null && System.nanoTime() - since < MISTRUST_NANOS;
+        return since != null && System.nanoTime() - since < TRY_LAST_NANOS;
     }
 }

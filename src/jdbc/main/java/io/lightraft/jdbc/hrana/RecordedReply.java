@@ -12,11 +12,16 @@ import org.jspecify.annotations.Nullable;
 /** A reply that was read to its end in advance, so that its first error is known whichever step has it. */
 public final class RecordedReply extends ReplyReader {
 
+    /** @param errorAtStart the error of a step that failed before it had columns */
     private record Recorded(
             int step,
             List<Column> columns,
             @Nullable ServerError errorAtStart,
             Iterator<@Nullable Object[]> rows,
+            End end) {}
+
+    /** What is known about a step only after its last row. */
+    private record End(
             @Nullable ServerError error,
             long changedRows,
             @Nullable Long insertedRowid) {}
@@ -35,7 +40,7 @@ public final class RecordedReply extends ReplyReader {
             return recorded;
         }
         RecordedReply recorded = new RecordedReply(stream, call);
-        recorded.record(reply);
+        recorded.readAll(reply);
         return recorded;
     }
 
@@ -43,26 +48,22 @@ public final class RecordedReply extends ReplyReader {
     static RecordedReply ofDescription(
             List<Column> columns, @Nullable ServerError error, HranaStream stream, Call call) {
         RecordedReply recorded = new RecordedReply(stream, call);
-        recorded.steps.add(new Recorded(0, columns, error, Collections.emptyIterator(), error, 0, null));
+        recorded.steps.add(new Recorded(0, columns, error, Collections.emptyIterator(), new End(error, 0, null)));
         return recorded;
     }
 
-    private void record(ReplyReader reply) throws IOException {
+    private void readAll(ReplyReader reply) throws IOException {
         while (reply.nextStep()) {
             ServerError errorAtStart = reply.error;
             Queue<@Nullable Object[]> rows = new ArrayDeque<>();
             for (@Nullable Object[] row = reply.nextRow(); row != null; row = reply.nextRow()) {
                 rows.add(row);
             }
-            steps.add(new Recorded(
-                    reply.step,
-                    reply.columns,
-                    errorAtStart,
-                    rows.iterator(),
-                    reply.error,
-                    reply.changedRows,
-                    reply.insertedRowid));
-            firstError = firstError == null ? reply.error : firstError;
+            End end = new End(reply.error, reply.changedRows, reply.insertedRowid);
+            steps.add(new Recorded(reply.step, reply.columns, errorAtStart, rows.iterator(), end));
+            if (firstError == null) {
+                firstError = reply.error;
+            }
         }
         inTransaction = reply.inTransaction;
     }
@@ -90,9 +91,9 @@ public final class RecordedReply extends ReplyReader {
         if (now.rows.hasNext()) {
             return now.rows.next();
         }
-        error = now.error;
-        changedRows = now.changedRows;
-        insertedRowid = now.insertedRowid;
+        error = now.end.error;
+        changedRows = now.end.changedRows;
+        insertedRowid = now.end.insertedRowid;
         return null;
     }
 

@@ -29,7 +29,10 @@ final class RemoteStream extends NetworkStream {
     private final Throttle moves = new Throttle(MAX_MOVE_PAUSE_SECONDS);
 
     private @Nullable Link link;
+
+    /** Whether the socket was opened in the middle of a transaction, so that its node may only forward the session. */
     private boolean onOtherNode;
+
     private boolean loginChecked;
     private boolean prefersLeader;
 
@@ -62,7 +65,8 @@ final class RemoteStream extends NetworkStream {
             // However old it is, a socket that holds the session can't be replaced.
             return (socket.isUpgraded() || socket.wasUsedRecently()) && socket.isUsable();
         }
-        return socket.wasUsedRecently() && socket.isUsable() && !onOtherNode && !nodes.leader.isReplaced(socket.node);
+        boolean isOpen = socket.wasUsedRecently() && socket.isUsable();
+        return isOpen && !onOtherNode && !nodes.leader.isReplaced(socket.node);
     }
 
     private Link newLink(Call call) throws IOException {
@@ -106,9 +110,10 @@ final class RemoteStream extends NetworkStream {
     private void moveToLeader(Call call) {
         String portable = state.portableBaton;
         boolean movesEmpty = prefersLeader && isNew(); // a new stream has no state to take along
+        boolean mayMove = portable != null || movesEmpty;
         prefersLeader = false;
         Link now = link;
-        if (now == null || (portable == null && !movesEmpty)) {
+        if (now == null || !mayMove) {
             return;
         }
         InetSocketAddress leader = portable == null
@@ -172,22 +177,31 @@ final class RemoteStream extends NetworkStream {
     public void check(boolean continuesTransaction, Call call) throws IOException {
         Link before = link;
         connect(continuesTransaction, call);
-        if (link == before && !ask(encoding -> encoding.isNodeReady(call), call)) {
-            if (continuesTransaction && link().socket.isUpgraded()) {
-                call.markAnswered();
-                throw new NodeException(Reason.NOT_SENT, "the node of the open transaction is not ready", null);
-            }
-            hangUp();
-            connect(continuesTransaction, call);
+        boolean keptSocket = link == before; // a new socket has just passed the check at /readyz
+        if (keptSocket && !ask(encoding -> encoding.isNodeReady(call), call)) {
+            leaveUnreadyNode(continuesTransaction, call);
         }
         if (!loginChecked) {
-            Optional<IOException> refusal = ask(encoding -> encoding.loginRefusal(call), call);
-            if (refusal.isPresent()) {
-                throw refusal.get();
-            }
+            checkLogin(call);
+        }
+        call.markAnswered();
+    }
+
+    private void leaveUnreadyNode(boolean continuesTransaction, Call call) throws IOException {
+        if (continuesTransaction && link().socket.isUpgraded()) { // the transaction would end with the socket
+            call.markAnswered();
+            throw new NodeException(Reason.NOT_SENT, "the node of the open transaction is not ready", null);
+        }
+        hangUp();
+        connect(continuesTransaction, call);
+    }
+
+    private void checkLogin(Call call) throws IOException {
+        Optional<IOException> refusal = ask(encoding -> encoding.loginRefusal(call), call);
+        if (refusal.isPresent()) {
+            throw refusal.get();
         }
         loginChecked = true;
-        call.markAnswered();
     }
 
     /** Asks something that doesn't concern the session, so that its baton stays valid even without an answer. */
@@ -210,7 +224,8 @@ final class RemoteStream extends NetworkStream {
         state.portableBaton = null;
         state.mayDeferCommit = false;
         try {
-            if (!whole || key != null) { // a write without a key is worth the wait: its outcome would be unknown
+            boolean isUnkeyedWrite = whole && key == null;
+            if (!isUnkeyedWrite) { // such a write is worth the wait: its outcome would be unknown
                 giveUpOnReplacedLeader();
             }
             return link().encoding.run(steps, whole, key, call);

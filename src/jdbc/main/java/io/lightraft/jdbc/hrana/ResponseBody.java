@@ -7,11 +7,16 @@ import java.io.InputStream;
 /** The body of an HTTP response. It ends after its length, after its last chunk, or else when the node hangs up. */
 final class ResponseBody extends InputStream {
 
+    static final long UNKNOWN_LENGTH = -1;
+
+    private static final int DECIMAL = 10;
+    private static final int HEXADECIMAL = 16;
+
     private final LineInput in;
     private final NodeSocket socket;
     private final boolean chunked;
     private final boolean endsWithSocket;
-    private final boolean last;
+    private final boolean closesSocket;
 
     /** The unread bytes of the body, or of the current chunk. */
     private long left;
@@ -19,22 +24,26 @@ final class ResponseBody extends InputStream {
     private boolean done;
 
     /**
-     * @param length -1 if the response names none
-     * @param last whether the node has announced that it closes the connection after this body
+     * @param length {@link #UNKNOWN_LENGTH} if the response names none
+     * @param closesSocket whether the node has announced that it closes the connection after this body
      */
-    ResponseBody(LineInput in, NodeSocket socket, boolean chunked, long length, boolean last) {
+    ResponseBody(LineInput in, NodeSocket socket, boolean chunked, long length, boolean closesSocket) {
         this.in = in;
         this.socket = socket;
         this.chunked = chunked;
-        this.endsWithSocket = !chunked && length < 0;
-        this.last = last || endsWithSocket;
+        this.endsWithSocket = !chunked && length == UNKNOWN_LENGTH;
+        this.closesSocket = closesSocket || endsWithSocket;
         left = endsWithSocket ? Long.MAX_VALUE : Math.max(0, length);
         if (length == 0) {
             markDone();
         }
     }
 
-    static long parseLength(String text, int radix) throws IOException {
+    static long contentLength(String header) throws IOException {
+        return parseLength(header, DECIMAL);
+    }
+
+    private static long parseLength(String text, int radix) throws IOException {
         try {
             long length = Long.parseLong(text, radix);
             if (length >= 0) {
@@ -81,11 +90,15 @@ final class ResponseBody extends InputStream {
 
     private void nextChunk() throws IOException {
         String line = in.line();
-        String size = line.isEmpty() ? in.line() : line;
-        left = parseLength(size.split(";", 2)[0].strip(), 16);
+        if (line.isEmpty()) { // the line break that ends the previous chunk
+            line = in.line();
+        }
+        int extensions = line.indexOf(';');
+        String size = extensions < 0 ? line : line.substring(0, extensions);
+        left = parseLength(size.strip(), HEXADECIMAL);
         if (left == 0) {
             while (!in.line().isEmpty()) {
-                // trailers
+                // Trailers are ignored.
             }
             markDone();
         }
@@ -94,7 +107,7 @@ final class ResponseBody extends InputStream {
     private void markDone() {
         done = true;
         socket.markAnswered();
-        if (last) {
+        if (closesSocket) {
             socket.close();
         }
     }

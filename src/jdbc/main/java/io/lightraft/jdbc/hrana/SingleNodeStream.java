@@ -89,7 +89,9 @@ public final class SingleNodeStream extends NetworkStream {
                 try {
                     return NodeSocket.connect(new InetSocketAddress(address, host.port()), cluster, call.deadline());
                 } catch (IOException e) {
-                    failure = failure instanceof SSLException ? failure : e;
+                    if (!(failure instanceof SSLException)) { // a TLS error says more: that address has answered
+                        failure = e;
+                    }
                 }
             }
         } catch (IOException e) {

@@ -25,6 +25,8 @@ final class Upload {
     }
 
     private static final int CHUNK_BYTES = 64 << 10;
+
+    /** Room for the size and the line breaks around a chunk. */
     private static final int FRAMING_BYTES = 16;
 
     private final NodeSocket socket;
@@ -54,30 +56,36 @@ final class Upload {
         watch.setDaemon(true);
         watch.start();
         try {
-            byte[] chunk = new byte[CHUNK_BYTES];
-            write(head, chunk, 0, "");
-            sendBody(content, chunk);
+            writeText(head);
+            if (length < 0) {
+                sendInChunks(content);
+            } else {
+                sendDeclaredLength(content);
+            }
         } finally {
             ended.countDown();
         }
     }
 
-    private void sendBody(InputStream content, byte[] chunk) throws IOException {
-        long sent = 0;
+    private void sendInChunks(InputStream content) throws IOException {
+        byte[] chunk = new byte[CHUNK_BYTES];
         for (int count = content.read(chunk); count >= 0; count = content.read(chunk)) {
-            sent += count;
-            if (length >= 0) {
-                checkLength(sent <= length);
-                write("", chunk, count, "");
-            } else if (count > 0) {
+            if (count > 0) { // an empty chunk would end the body
                 write(Integer.toHexString(count) + "\r\n", chunk, count, "\r\n");
             }
         }
-        if (length >= 0) {
-            checkLength(sent == length);
-        } else {
-            write("0\r\n", chunk, 0, "\r\n");
+        writeText("0\r\n\r\n");
+    }
+
+    private void sendDeclaredLength(InputStream content) throws IOException {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        long sent = 0;
+        for (int count = content.read(chunk); count >= 0; count = content.read(chunk)) {
+            sent += count;
+            checkLength(sent <= length);
+            write("", chunk, count, "");
         }
+        checkLength(sent == length);
     }
 
     private static void checkLength(boolean isAsDeclared) throws IOException {
@@ -86,6 +94,11 @@ final class Upload {
         }
     }
 
+    private void writeText(String text) throws IOException {
+        write(text, new byte[0], 0, "");
+    }
+
+    /** Sends the first bytes of an array between two texts. */
     private void write(String before, byte[] chunk, int count, String after) throws IOException {
         try {
             out.write(before.getBytes(ISO_8859_1));
@@ -102,7 +115,7 @@ final class Upload {
     private void watch() {
         try {
             while (!ended.await(1, TimeUnit.SECONDS)) {
-                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - movedNanos) >= NodeSocket.POLL_MILLIS) {
+                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - movedNanos) >= ProbingInput.PROBE_MILLIS) {
                     socket.probe();
                     movedNanos = System.nanoTime();
                 }
