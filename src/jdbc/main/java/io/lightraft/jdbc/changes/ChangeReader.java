@@ -9,6 +9,7 @@ import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +60,7 @@ public final class ChangeReader implements AutoCloseable {
         this.tables = tables;
         connection.setNetworkTimeout(Runnable::run, 0); // the URL's socketTimeout may be shorter than a wait
         statement = connection.createStatement();
-        Page first = request("limit=1&after=" + FeedPragmas.encode(after));
+        Page first = request("limit=1&after=" + FeedPragmas.encode(after)).orElseThrow();
         position = first.changes().isEmpty() || after.equals("now") ? first.reached() : after;
     }
 
@@ -124,7 +125,7 @@ public final class ChangeReader implements AutoCloseable {
 
     private ChangeBatch next(String arguments) throws SQLException {
         String from = position;
-        Page page = request(arguments + "&after=" + from);
+        Page page = request(arguments + "&after=" + from).orElseThrow();
         position = page.reached();
         return new ChangeBatch(null, from, page.reached(), page.changes());
     }
@@ -132,18 +133,20 @@ public final class ChangeReader implements AutoCloseable {
     private ChangeBatch nextOfConsumer(String name, String arguments) throws SQLException {
         String expected = stored;
         stored = null;
-        Page page;
+        Optional<Page> answer;
         try {
-            page = request(arguments + claim() + (expected == null ? "" : "&after=" + position));
+            answer = request(arguments + claim() + (expected == null ? "" : "&after=" + position));
         } catch (PositionLostException e) {
             if (expected == null) {
                 throw e;
             }
             return nextOfConsumer(name, arguments); // another reader may have moved on meanwhile
         }
-        if (page.standby()) {
+        if (answer.isEmpty()) {
             return empty();
-        } else if (expected != null && !expected.equals(page.stored())) {
+        }
+        Page page = answer.get();
+        if (expected != null && !expected.equals(page.stored())) {
             return nextOfConsumer(name, arguments);
         }
         position = page.reached();
@@ -201,7 +204,8 @@ public final class ChangeReader implements AutoCloseable {
         return "&consumer=" + consumer + "&holder=" + holder;
     }
 
-    private Page request(String arguments) throws SQLException {
+    /** Returns empty only if the arguments claim the consumer's name, and another reader holds it. */
+    private Optional<Page> request(String arguments) throws SQLException {
         String filter = tables.stream().map(FeedPragmas::encode).collect(Collectors.joining(","));
         statement.setQueryTimeout(TIMEOUT_SECONDS);
         return FeedPragmas.changes(statement, arguments + (tables.isEmpty() ? "" : "&tables=" + filter), moments);

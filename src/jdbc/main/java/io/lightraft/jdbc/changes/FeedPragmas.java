@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The feed's PRAGMAs: their text, their results and their errors. */
@@ -29,10 +30,10 @@ final class FeedPragmas {
     /**
      * The result of {@code PRAGMA changes}.
      *
-     * @param standby whether another reader holds the consumer's name. Then the other components mean nothing.
+     * @param reached the position after these changes
      * @param stored the consumer's stored position
      */
-    record Page(List<Change> changes, String reached, String stored, boolean standby) {}
+    record Page(List<Change> changes, String reached, String stored) {}
 
     private FeedPragmas() {}
 
@@ -67,18 +68,19 @@ final class FeedPragmas {
         }
     }
 
-    static Page changes(Statement statement, String arguments, DateTimes moments) throws SQLException {
+    /** Returns empty if the arguments name a consumer, and another reader holds that name. */
+    static Optional<Page> changes(Statement statement, String arguments, DateTimes dateTimes) throws SQLException {
         try (ResultSet rows = query(statement, sql("changes", arguments))) {
             List<Change> changes = new ArrayList<>();
             while (rows.next()) {
                 String op = rows.getString("op");
                 if (op.equals("standby")) {
-                    return new Page(List.of(), NONE, NONE, true);
+                    return Optional.empty();
                 } else if (op.equals("position")) {
-                    String stored = rows.getString("before");
-                    return new Page(changes, rows.getString("position"), stored == null ? NONE : stored, false);
+                    String stored = rows.getString("before"); // in this row, the consumer's stored position
+                    return Optional.of(new Page(changes, rows.getString("position"), stored == null ? NONE : stored));
                 }
-                changes.add(change(rows, op, moments));
+                changes.add(change(rows, op, dateTimes));
             }
             throw new IOException("it does not end with a position in the change feed");
         } catch (IOException e) {
@@ -103,7 +105,7 @@ final class FeedPragmas {
         return ErrorCause.POSITION_MOVED.explains(e) ? new PositionMovedException(e) : e;
     }
 
-    private static Change change(ResultSet row, String op, DateTimes moments) throws SQLException, IOException {
+    private static Change change(ResultSet row, String op, DateTimes dateTimes) throws SQLException, IOException {
         Change.Op kind = switch (op) {
             case "c" -> Change.Op.INSERT;
             case "u" -> Change.Op.UPDATE;
@@ -120,12 +122,13 @@ final class FeedPragmas {
                 row.getString("table"),
                 kind,
                 names(row.getBytes("key")),
-                row(row.getBytes("before"), moments),
-                row(row.getBytes("after"), moments),
+                row(row.getBytes("before"), dateTimes),
+                row(row.getBytes("after"), dateTimes),
                 kind == Change.Op.SCHEMA ? columns(row) : List.of());
     }
 
     private static List<String> columns(ResultSet row) throws SQLException, IOException {
+        // An older server's result ends with the column "after".
         boolean isOlderServer = row.getMetaData().getColumnCount() <= row.findColumn("after");
         return isOlderServer ? List.of() : names(row.getBytes("columns"));
     }
@@ -140,15 +143,16 @@ final class FeedPragmas {
         return text == null ? null : JsonReader.parse(text);
     }
 
-    private static @Nullable Row row(byte @Nullable [] text, DateTimes moments) throws IOException {
+    private static @Nullable Row row(byte @Nullable [] text, DateTimes dateTimes) throws IOException {
         if (!(json(text) instanceof Map<?, ?> columns)) {
             return null;
         }
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         columns.forEach((name, value) -> values.put(String.valueOf(name), value(value)));
-        return new Row(values, moments);
+        return new Row(values, dateTimes);
     }
 
+    /** A JSON object stands for a blob, or for a value that the feed has omitted. */
     private static @Nullable Object value(@Nullable Object json) {
         if (!(json instanceof Map<?, ?> fields)) {
             return json;
