@@ -14,23 +14,32 @@ import org.jspecify.annotations.Nullable;
  */
 public record TableKey(List<String> columns, List<String> primaryKey, boolean isRowid, boolean isVirtual) {
 
-    /** Every primary key has an index, except for the rowid's alias. */
+    /**
+     * Every primary key has an index, except for the rowid's alias. Views and virtual tables have no root page. {@code
+     * hidden = 1} marks the hidden columns of a virtual table.
+     */
     static final String QUERY = """
             SELECT name, pk, EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'),
               EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ?1 COLLATE NOCASE AND type <> 'trigger' AND rootpage = 0)
             FROM pragma_table_xinfo(?1) WHERE hidden <> 1 ORDER BY cid""";
 
+    // The columns of QUERY. The last two are the same in all rows.
+    private static final int NAME = 0;
+    private static final int IN_PRIMARY_KEY = 1;
+    private static final int KEY_HAS_INDEX = 2;
+    private static final int IS_VIRTUAL = 3;
+
     static TableKey of(List<@Nullable Object[]> rows) {
         List<String> columns = new ArrayList<>();
         List<String> primaryKey = new ArrayList<>();
         for (@Nullable Object[] row : rows) {
-            columns.add(String.valueOf(row[0]));
-            if (isTrue(row[1])) {
-                primaryKey.add(String.valueOf(row[0]));
+            columns.add(String.valueOf(row[NAME]));
+            if (isTrue(row[IN_PRIMARY_KEY])) {
+                primaryKey.add(String.valueOf(row[NAME]));
             }
         }
-        boolean isVirtual = !rows.isEmpty() && isTrue(rows.get(0)[3]);
-        boolean isRowid = rows.isEmpty() || !isTrue(rows.get(0)[2]);
+        boolean isVirtual = !rows.isEmpty() && isTrue(rows.get(0)[IS_VIRTUAL]);
+        boolean isRowid = rows.isEmpty() || !isTrue(rows.get(0)[KEY_HAS_INDEX]);
         return new TableKey(List.copyOf(columns), List.copyOf(primaryKey), isRowid, isVirtual);
     }
 

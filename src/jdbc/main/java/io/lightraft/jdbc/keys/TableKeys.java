@@ -23,6 +23,7 @@ public final class TableKeys {
 
     private static final long LIFETIME_MILLIS = 60_000;
     private static final int MAX_ENTRIES = 10_000;
+    private static final int UUID_SAMPLE_SIZE = 1;
 
     private record Name(List<Host> cluster, String table) {}
 
@@ -52,7 +53,7 @@ public final class TableKeys {
         Map<String, UuidForm> known = entry(table, query).uuidForms;
         UuidForm form = known.get(column);
         if (form == null) {
-            form = UuidColumn.read(query, table, column, 1)
+            form = UuidColumn.read(query, table, column, UUID_SAMPLE_SIZE)
                     .map(UuidColumn::form)
                     .orElse(UuidForm.TEXT);
             known.put(column, form);
@@ -86,15 +87,19 @@ public final class TableKeys {
     }
 
     public void transactionEnded() {
-        if (entries != SHARED) {
+        if (hasUncommittedSchema()) {
             schemaChanged(false);
         }
     }
 
     /** Records a rollback to a savepoint, which may have undone a schema change. */
     public void partlyRolledBack() {
-        if (entries != SHARED) {
+        if (hasUncommittedSchema()) {
             schemaChanged(true);
         }
+    }
+
+    private boolean hasUncommittedSchema() {
+        return entries != SHARED;
     }
 }

@@ -24,6 +24,12 @@ public record UuidColumn(Set<UuidForm> stored, UuidForm declared) {
                 WHERE k.seqno = 0 AND k.name = c.name AND NOT i.partial)
             FROM pragma_table_xinfo(?1) c WHERE c.name = ?2 COLLATE NOCASE""";
 
+    // The columns of DEFINITION
+    private static final int DECLARED_TYPE = 0;
+    private static final int IS_VIEW_OR_VIRTUAL = 1;
+    private static final int STARTS_AN_INDEX = 2;
+
+    /** The table and column that a column references. A foreign key that names no columns means the primary key. */
     private static final String REFERENCED = """
             SELECT k."table", p.name FROM pragma_foreign_key_list(?1) k, pragma_table_info(k."table") p
             WHERE k."from" = ?2 COLLATE NOCASE AND coalesce(p.name = k."to" COLLATE NOCASE, p.pk = k.seq + 1)""";
@@ -48,8 +54,9 @@ public record UuidColumn(Set<UuidForm> stored, UuidForm declared) {
         if (parents.isEmpty()) {
             return own;
         }
-        @Nullable Object[] parent = parents.get(0);
-        return readOwn(query, String.valueOf(parent[0]), String.valueOf(parent[1]), sampleSize);
+        String parentTable = String.valueOf(parents.get(0)[0]);
+        String parentColumn = String.valueOf(parents.get(0)[1]);
+        return readOwn(query, parentTable, parentColumn, sampleSize);
     }
 
     private static Optional<UuidColumn> readOwn(Query query, String table, String column, int sampleSize)
@@ -59,20 +66,26 @@ public record UuidColumn(Set<UuidForm> stored, UuidForm declared) {
             return Optional.empty();
         }
         @Nullable Object[] definition = found.get(0);
-        boolean isComputed = TableKey.isTrue(definition[1]); // a view's first row may take any time
-        boolean isIndexed = TableKey.isTrue(definition[2]);
-        Set<UuidForm> stored = EnumSet.noneOf(UuidForm.class);
-        if (!isComputed) {
-            String values = (isIndexed ? INDEX_ENDS : SAMPLE).formatted(quote(column), quote(table), sampleSize);
-            for (@Nullable Object[] type : query.run("SELECT DISTINCT typeof(v) FROM (" + values + ")")) {
-                switch (String.valueOf(type[0])) {
-                    case "text" -> stored.add(UuidForm.TEXT);
-                    case "blob" -> stored.add(UuidForm.BYTES);
-                    default -> {}
-                }
+        UuidForm declared = UuidForm.ofDeclaredType((String) definition[DECLARED_TYPE]);
+        if (TableKey.isTrue(definition[IS_VIEW_OR_VIRTUAL])) { // a view's first row may take any time
+            return Optional.of(new UuidColumn(Set.of(), declared));
+        }
+        String template = TableKey.isTrue(definition[STARTS_AN_INDEX]) ? INDEX_ENDS : SAMPLE;
+        String values = template.formatted(quote(column), quote(table), sampleSize);
+        return Optional.of(new UuidColumn(formsOf(query, values), declared));
+    }
+
+    /** @param values a query whose column {@code v} has the values */
+    private static Set<UuidForm> formsOf(Query query, String values) throws SQLException {
+        Set<UuidForm> forms = EnumSet.noneOf(UuidForm.class);
+        for (@Nullable Object[] type : query.run("SELECT DISTINCT typeof(v) FROM (" + values + ")")) {
+            switch (String.valueOf(type[0])) {
+                case "text" -> forms.add(UuidForm.TEXT);
+                case "blob" -> forms.add(UuidForm.BYTES);
+                default -> {}
             }
         }
-        return Optional.of(new UuidColumn(stored, UuidForm.ofDeclaredType((String) definition[0])));
+        return forms;
     }
 
     private static String quote(String name) {
