@@ -85,15 +85,24 @@ final class DateTimeFunctions {
     String pattern(FunctionExpression call) {
         List<? extends SqlAstNode> arguments = call.getArguments();
         return switch (call.getFunctionName()) {
-            case "extract" -> DateTimeSql.extract(unit(arguments.get(0)), operand(arguments, 2));
-            case "timestampdiff" ->
-                DateTimeSql.difference(unit(arguments.get(0)), operand(arguments, 2), operand(arguments, 3));
+            case "extract" -> extract(arguments);
+            case "timestampdiff" -> difference(arguments);
             case "timestampadd" -> add(arguments);
             case "trunc" -> truncate(arguments);
             case "format" -> format(arguments);
             case "cast" -> cast(arguments);
             default -> null;
         };
+    }
+
+    /** For {@code extract(unit from value)}. */
+    private String extract(List<? extends SqlAstNode> arguments) {
+        return DateTimeSql.extract(unit(arguments.get(0)), operand(arguments, 1));
+    }
+
+    /** For {@code timestampdiff(unit, from, to)}. */
+    private String difference(List<? extends SqlAstNode> arguments) {
+        return DateTimeSql.difference(unit(arguments.get(0)), operand(arguments, 1), operand(arguments, 2));
     }
 
     /** For {@code timestampadd(unit, amount, value)}. */
@@ -104,7 +113,7 @@ final class DateTimeFunctions {
         boolean nanos = amount != null && amount.getJdbcJavaType().getJavaTypeClass() == Duration.class;
         String given = unit(arguments.get(0));
         String unit = nanos && given.equals("SECOND") ? "NANOSECOND" : given;
-        return stored(DateTimeSql.add(unit, "?2", whole, operand(arguments, 3)), arguments.get(2));
+        return stored(DateTimeSql.add(unit, "?2", whole, operand(arguments, 2)), arguments.get(2));
     }
 
     /** For {@code trunc(value, unit)}. The function of that name for numbers gets null. */
@@ -112,13 +121,13 @@ final class DateTimeFunctions {
         if (arguments.size() != 2 || kind(arguments.get(0)) == null) {
             return null;
         }
-        return stored(DateTimeSql.truncate(unit(arguments.get(1)), operand(arguments, 1)), arguments.get(0));
+        return stored(DateTimeSql.truncate(unit(arguments.get(1)), operand(arguments, 0)), arguments.get(0));
     }
 
     /** For {@code format(value as pattern)}. */
     private @Nullable String format(List<? extends SqlAstNode> arguments) {
         if (arguments.size() == 2 && arguments.get(1) instanceof Format format) {
-            return DateTimeSql.format(operand(arguments, 1), format.getFormat());
+            return DateTimeSql.format(operand(arguments, 0), format.getFormat());
         }
         return null;
     }
@@ -129,7 +138,7 @@ final class DateTimeFunctions {
         if (to == null) {
             return null;
         }
-        String text = kind(arguments.get(0)) == null ? to.of("?1") : DateTimeSql.cast(operand(arguments, 1), to);
+        String text = kind(arguments.get(0)) == null ? to.of("?1") : DateTimeSql.cast(operand(arguments, 0), to);
         return stored(text, arguments.get(1));
     }
 
@@ -190,13 +199,16 @@ final class DateTimeFunctions {
         }
         Object given = literal.getLiteralValue();
         Timestamp moment = asTimestamp(given);
-        if (moment == null || type.getJdbcJavaType().isInstance(given) || kind(other) == Kind.TIME) {
+        if (moment == null || type.getJdbcJavaType().isInstance(given)) {
             return null;
+        } else if (kind(other) == Kind.TIMESTAMP) {
+            return literalOf(moment, type);
         }
-        JdbcMapping target = kind(other) == Kind.TIMESTAMP ? type : localDateTime;
-        return kind(other) == Kind.TIMESTAMP || needsTimeOfDay(other, value)
-                ? new JdbcLiteral<>(target.getJdbcJavaType().wrap(moment, null), target)
-                : null;
+        return needsTimeOfDay(other, value) ? literalOf(moment, localDateTime) : null;
+    }
+
+    private static Literal literalOf(Timestamp moment, JdbcMapping type) {
+        return new JdbcLiteral<>(type.getJdbcJavaType().wrap(moment, null), type);
     }
 
     private static @Nullable Timestamp asTimestamp(@Nullable Object value) {
@@ -210,15 +222,16 @@ final class DateTimeFunctions {
         return value instanceof Date date ? new Timestamp(date.getTime()) : null;
     }
 
-    /** @param number counted from 1, like the placeholders of a pattern */
-    private Operand operand(List<? extends SqlAstNode> arguments, int number) {
-        SqlAstNode argument = arguments.get(number - 1);
+    /** Returns an argument's placeholder, converted to text if the value is stored as milliseconds. */
+    private Operand operand(List<? extends SqlAstNode> arguments, int index) {
+        SqlAstNode argument = arguments.get(index);
         Kind known = kind(argument);
         Kind kind = known == null ? Kind.TIMESTAMP : known;
-        String sql = "?" + number;
+        String sql = "?" + (index + 1);
         return new Operand(isMillis(storedType(argument)) ? kind.of(sql + "/1000.0,'unixepoch'") : sql, kind);
     }
 
+    /** Converts SQL that gives a text to the form in which another value is stored. */
     private String stored(String text, SqlAstNode like) {
         return isMillis(storedType(like)) ? "cast(round(unixepoch(" + text + ",'subsec')*1000) as integer)" : text;
     }

@@ -45,7 +45,7 @@ final class DateTimeSql {
     /** An SQL expression that gives a date, a time or both. */
     record Operand(String sql, Kind kind) {
 
-        private String whole() {
+        private String withoutFraction() {
             return "substr(" + sql + ",1," + kind.lengthWithoutFraction + ")";
         }
 
@@ -57,25 +57,38 @@ final class DateTimeSql {
             return kind == Kind.DATE ? "0" : "cast(round(('0'||" + fraction() + ")*1e9) as integer)";
         }
 
+        /** @param code a letter of {@code strftime} */
         private String field(String code) {
-            return "cast(strftime('%" + code + "'," + whole() + ") as integer)";
+            return "cast(strftime('%" + code + "'," + withoutFraction() + ") as integer)";
         }
 
         private String seconds() {
-            return "unixepoch(" + whole() + ")";
+            return "unixepoch(" + withoutFraction() + ")";
         }
 
+        /** The Julian day number. Julian days begin at noon, so a midnight ends in .5. */
         private String days() {
-            return "cast(julianday(date(" + whole() + "))+0.5 as integer)";
+            return "cast(julianday(date(" + withoutFraction() + "))+0.5 as integer)";
         }
 
+        /** The number of months since the year 0. */
         private String months() {
             return "(" + field("Y") + "*12+" + field("m") + "-1)";
         }
     }
 
     private static final String BILLION = "1000000000";
-    private static final Pattern FORMAT_TOKEN = Pattern.compile("'((?:[^']|'')*)'|([a-zA-Z])\\2*|[^a-zA-Z']+");
+
+    /** Where the time begins in {@code 2024-01-31 10:11:12}, counted from 1. */
+    private static final int TIME_POSITION = 12;
+
+    /** From this many letters, a pattern asks for a name. With more, the name is not abbreviated. */
+    private static final int SHORT_NAME_LETTERS = 3;
+
+    /** A text in apostrophes, a field made of one repeated letter, or punctuation. */
+    private static final Pattern FORMAT_TOKEN =
+            Pattern.compile("'(?<quoted>(?:[^']|'')*)'|(?<letter>[a-zA-Z])\\k<letter>*|[^a-zA-Z']+");
+
     private static final String MONTHS =
             "January,February,March,April,May,June,July,August,September,October,November,December";
     private static final String DAYS = "Monday,Tuesday,Wednesday,Thursday,Friday,Saturday,Sunday";
@@ -116,15 +129,16 @@ final class DateTimeSql {
     }
 
     private static String shift(Operand value, String modifiers) {
-        String shifted = value.kind.function + "(" + value.whole() + "," + modifiers + ")";
+        String shifted = value.kind.function + "(" + value.withoutFraction() + "," + modifiers + ")";
         return value.kind == Kind.DATE ? shifted : "(" + shifted + "||" + value.fraction() + ")";
     }
 
     private static String addNanos(String amount, Operand to) {
         String total = "(" + to.nanos() + "+cast(" + amount + " as integer))";
+        // The remainder of a floor division, because SQLite's % is negative for a negative total.
         String nanos = "((" + total + "%" + BILLION + "+" + BILLION + ")%" + BILLION + ")";
-        String shifted =
-                to.kind.function + "(" + to.whole() + ",((" + total + "-" + nanos + ")/" + BILLION + ")||' seconds')";
+        String shifted = to.kind.function + "(" + to.withoutFraction() + ",((" + total + "-" + nanos + ")/" + BILLION
+                + ")||' seconds')";
         // Like the driver: three digits, and more only if they are not zero.
         return to.kind == Kind.DATE
                 ? shifted
@@ -180,7 +194,7 @@ final class DateTimeSql {
     }
 
     static String truncate(String unit, Operand value) {
-        String v = value.whole();
+        String v = value.withoutFraction();
         return value.kind.of(
                 switch (unit) {
                     case "YEAR" -> v + ",'start of year'";
@@ -199,14 +213,18 @@ final class DateTimeSql {
         if (value.kind == to) {
             return value.sql;
         }
-        return value.kind == Kind.TIMESTAMP && to == Kind.TIME ? "substr(" + value.sql + ",12)" : to.of(value.whole());
+        if (value.kind == Kind.TIMESTAMP && to == Kind.TIME) {
+            return "substr(" + value.sql + "," + TIME_POSITION + ")"; // keeps all digits of the fraction
+        }
+        return to.of(value.withoutFraction());
     }
 
     /** @param pattern as for {@link java.time.format.DateTimeFormatter} */
     static String format(Operand value, String pattern) {
-        List<String> parts = new ArrayList<>(List.of("substr(" + value.sql + ",1,0)")); // null if the value is
+        List<String> parts = new ArrayList<>();
+        parts.add("substr(" + value.sql + ",1,0)"); // an empty text, but it makes the result NULL if the value is
         for (Matcher token = FORMAT_TOKEN.matcher(pattern); token.find(); ) {
-            if (token.group(2) != null) {
+            if (token.group("letter") != null) {
                 parts.add(formatField(value, token.group()));
             } else {
                 String text = literalText(token);
@@ -218,30 +236,42 @@ final class DateTimeSql {
 
     /** Returns the text of a token that is no field. Two apostrophes stand for one, as they do in SQL. */
     private static String literalText(Matcher token) {
-        String quoted = token.group(1);
+        String quoted = token.group("quoted");
         return quoted == null || quoted.isEmpty() ? token.group() : quoted;
     }
 
     private static String formatField(Operand value, String letters) {
         int width = letters.length();
-        String number = "printf('%0" + width + "d',";
         return switch (letters.charAt(0)) {
-            case 'y', 'u' -> number + value.field("Y") + (width == 2 ? "%100)" : ")");
-            case 'Y' -> number + value.field("G") + (width == 2 ? "%100)" : ")");
-            case 'M' -> width < 3 ? number + value.field("m") + ")" : name(MONTHS, value.field("m"), width);
-            case 'w' -> number + value.field("V") + ")";
-            case 'd' -> number + value.field("d") + ")";
-            case 'D' -> number + value.field("j") + ")";
+            case 'y', 'u' -> year(value.field("Y"), width);
+            case 'Y' -> year(value.field("G"), width);
+            case 'M' -> month(value.field("m"), width);
+            case 'w' -> padded(value.field("V"), width);
+            case 'd' -> padded(value.field("d"), width);
+            case 'D' -> padded(value.field("j"), width);
             case 'E' -> name(DAYS, value.field("u"), width);
-            case 'e' -> number + value.field("w") + "+1)";
-            case 'a' -> "strftime('%p'," + value.whole() + ")";
-            case 'H' -> number + value.field("H") + ")";
-            case 'h' -> number + value.field("I") + ")";
-            case 'm' -> number + value.field("M") + ")";
-            case 's' -> number + value.field("S") + ")";
+            case 'e' -> padded(value.field("w") + "+1", width);
+            case 'a' -> "strftime('%p'," + value.withoutFraction() + ")";
+            case 'H' -> padded(value.field("H"), width);
+            case 'h' -> padded(value.field("I"), width);
+            case 'm' -> padded(value.field("M"), width);
+            case 's' -> padded(value.field("S"), width);
             case 'S' -> "substr(printf('%09d'," + value.nanos() + "),1," + width + ")";
             default -> throw unsupported("format", letters);
         };
+    }
+
+    private static String padded(String number, int width) {
+        return "printf('%0" + width + "d'," + number + ")";
+    }
+
+    /** Two letters ask for the year within its century. */
+    private static String year(String number, int width) {
+        return padded(width == 2 ? number + "%100" : number, width);
+    }
+
+    private static String month(String number, int width) {
+        return width < SHORT_NAME_LETTERS ? padded(number, width) : name(MONTHS, number, width);
     }
 
     /** Picks one of several names by its number, counted from 1. */
@@ -249,7 +279,8 @@ final class DateTimeSql {
         StringBuilder sql = new StringBuilder("case " + number);
         String[] all = names.split(",");
         for (int i = 0; i < all.length; i++) {
-            sql.append(" when " + (i + 1) + " then '" + (width > 3 ? all[i] : all[i].substring(0, 3)) + "'");
+            String name = width > SHORT_NAME_LETTERS ? all[i] : all[i].substring(0, SHORT_NAME_LETTERS);
+            sql.append(" when " + (i + 1) + " then '" + name + "'");
         }
         return sql + " end";
     }

@@ -108,8 +108,10 @@ public class LightraftDialect extends Dialect {
             return true; // PostgreSQL's large objects don't say whether they are text
         } else if (mayBeStoredAsText(mapped)) {
             return isText(actual);
+        } else if (isInteger(mapped)) {
+            return isInteger(actual);
         }
-        return isInteger(mapped) ? isInteger(actual) : SqlTypes.isBinaryType(mapped) && actual == SqlTypes.BLOB;
+        return SqlTypes.isBinaryType(mapped) && actual == SqlTypes.BLOB;
     }
 
     private static boolean isInteger(int code) {

@@ -86,6 +86,7 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         }
     }
 
+    /** Renders nothing, because {@link #visitSelectStatement} appends the clause. */
     @Override
     protected void visitForUpdateClause(QuerySpec query) {}
 
@@ -153,13 +154,16 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         }
     }
 
+    /** Returns the pattern for a cast between UUID and text, or null for other casts. */
     private @Nullable String uuidCast(List<? extends SqlAstNode> arguments) {
-        JdbcMapping target = DateTimeFunctions.mapping(arguments.get(1));
-        if (isUuid(arguments.get(1))) {
-            return isUuid(arguments.get(0)) ? "?1" : uuids.fromText("?1");
+        SqlAstNode value = arguments.get(0);
+        SqlAstNode target = arguments.get(1);
+        if (isUuid(target)) {
+            return isUuid(value) ? "?1" : uuids.fromText("?1");
         }
-        boolean toText = target != null && target.getJdbcType().isStringLike();
-        return toText && isUuid(arguments.get(0)) ? uuids.toTextPattern() : null;
+        JdbcMapping targetType = DateTimeFunctions.mapping(target);
+        boolean toText = targetType != null && targetType.getJdbcType().isStringLike();
+        return toText && isUuid(value) ? uuids.toTextPattern() : null;
     }
 
     private static boolean isUuid(SqlAstNode value) {
@@ -274,16 +278,23 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         if (operator == ComparisonOperator.NOT_EQUAL) {
             return "(?1 not in ?2)";
         }
-        String over = "(with all_(v) as ?2 select %s from all_)";
+        String min = aggregateOfSubquery("min(v)");
+        String max = aggregateOfSubquery("max(v)");
         String comparison = switch (operator) {
-            case EQUAL -> "?1=" + over.formatted("min(v)") + " and ?1=" + over.formatted("max(v)");
-            case LESS_THAN, LESS_THAN_OR_EQUAL -> "?1" + operator.sqlText() + over.formatted("min(v)");
-            case GREATER_THAN, GREATER_THAN_OR_EQUAL -> "?1" + operator.sqlText() + over.formatted("max(v)");
+            case EQUAL -> "?1=" + min + " and ?1=" + max;
+            case LESS_THAN, LESS_THAN_OR_EQUAL -> "?1" + operator.sqlText() + min;
+            case GREATER_THAN, GREATER_THAN_OR_EQUAL -> "?1" + operator.sqlText() + max;
             default ->
                 throw new UnsupportedOperationException(
                         "Lightraft does not support ALL or ANY after" + operator.sqlText());
         };
-        return "(not exists?2 or " + comparison + " and " + over.formatted("nullif(count(v)=count(*),0)") + ")";
+        String unknownIfAnyIsNull = aggregateOfSubquery("nullif(count(v)=count(*),0)");
+        return "(not exists?2 or " + comparison + " and " + unknownIfAnyIsNull + ")";
+    }
+
+    /** Returns a pattern that aggregates the subquery {@code ?2}, whose column it names {@code v}. */
+    private static String aggregateOfSubquery(String aggregate) {
+        return "(with all_(v) as ?2 select " + aggregate + " from all_)";
     }
 
     @Override
@@ -295,8 +306,9 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     private void renderBetween(BetweenPredicate between) {
         Expression value = between.getExpression();
-        if (dates.needsTimeOfDay(value, between.getLowerBound())
-                != dates.needsTimeOfDay(value, between.getUpperBound())) {
+        boolean boundsDifferInKind = dates.needsTimeOfDay(value, between.getLowerBound())
+                != dates.needsTimeOfDay(value, between.getUpperBound());
+        if (boundsDifferInKind) { // BETWEEN has its value only once, and each bound needs it in another form
             appendSql(between.isNegated() ? "not(" : "(");
             renderComparison(value, ComparisonOperator.GREATER_THAN_OR_EQUAL, between.getLowerBound());
             appendSql(" and ");
@@ -315,8 +327,9 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
     @Override
     public void visitInListPredicate(InListPredicate in) {
         Expression value = in.getTestExpression();
-        if (in.getListExpressions().stream()
-                .noneMatch(item -> dates.needsTimeOfDay(value, item) || dates.needsTimeOfDay(item, value))) {
+        boolean mixesKinds = in.getListExpressions().stream()
+                .anyMatch(item -> dates.needsTimeOfDay(value, item) || dates.needsTimeOfDay(item, value));
+        if (!mixesKinds) {
             super.visitInListPredicate(in);
             return;
         }

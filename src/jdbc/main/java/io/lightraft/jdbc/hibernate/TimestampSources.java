@@ -69,9 +69,8 @@ final class TimestampSources {
         IdentityHashMap<Expression, Expression> columns = new IdentityHashMap<>();
         if (statement instanceof InsertSelectStatement insert) {
             for (List<Expression> row : rows(insert)) {
-                for (int i = 0;
-                        i < Math.min(row.size(), insert.getTargetColumns().size());
-                        i++) {
+                int count = Math.min(row.size(), insert.getTargetColumns().size());
+                for (int i = 0; i < count; i++) {
                     columns.put(row.get(i), insert.getTargetColumns().get(i));
                 }
             }
