@@ -4,6 +4,7 @@ import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.ColumnDefaults;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import liquibase.Scope;
 import liquibase.database.Database;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the parts of a column's definition as SQLite accepts them. */
 final class ColumnSql {
 
-    private static final Pattern UNDEFINED_PROPERTY = Pattern.compile("\\$\\{\\w+}");
+    private static final Pattern UNDEFINED_PROPERTY = Pattern.compile("\\$\\{(?<name>\\w+)}");
     private static final Pattern QUALIFIED_REFERENCE =
             Pattern.compile("(?i)(\\bREFERENCES\\s+)(?:\\w+\\.|\"[^\"]+\"\\.)+");
 
@@ -37,7 +38,7 @@ final class ColumnSql {
         } else if (type instanceof UUIDType) {
             return "UUID TEXT"; // the second word keeps SQLite from converting digits to a number
         }
-        return accepted(type.toDatabaseDataType(database).toString());
+        return withoutUndefinedProperty(type.toDatabaseDataType(database).toString());
     }
 
     /** Drops the schema from {@code REFERENCES public.team(id)}. */
@@ -49,11 +50,12 @@ final class ColumnSql {
      * Changelogs often define types as properties for a few databases only. SQLite takes any name as a type, and finds
      * what it needs in {@code clobType}, {@code blobType} or {@code floatType}.
      */
-    private static String accepted(String type) {
-        if (!UNDEFINED_PROPERTY.matcher(type).matches()) {
+    private static String withoutUndefinedProperty(String type) {
+        Matcher property = UNDEFINED_PROPERTY.matcher(type);
+        if (!property.matches()) {
             return type;
         }
-        String name = type.substring(2, type.length() - 1);
+        String name = property.group("name");
         Scope.getCurrentScope()
                 .getLog(ColumnSql.class)
                 .warning(

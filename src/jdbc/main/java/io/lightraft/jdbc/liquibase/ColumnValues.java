@@ -25,8 +25,9 @@ final class ColumnValues {
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final Pattern TRUE = Pattern.compile("(?i)true|t|yes|y");
     private static final Pattern FALSE = Pattern.compile("(?i)false|f|no|n");
-    private static final Pattern DATE_TIME =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d:\\d\\d)(?:\\.(\\d{1,9}))?)?");
+    private static final Pattern DATE_TIME = Pattern.compile(
+            "(?<date>\\d{4}-\\d\\d-\\d\\d)(?:[T ](?<clock>\\d\\d:\\d\\d:\\d\\d)(?:\\.(?<fraction>\\d{1,9}))?)?");
+    private static final int MILLIS_DIGITS = 3;
 
     private final LightraftDatabase database;
     private final String table;
@@ -54,7 +55,8 @@ final class ColumnValues {
     /** Looks at the text first, because most values need no query for their column. */
     private Object converted(String column, String text) {
         boolean isTrue = TRUE.matcher(text).matches();
-        if ((isTrue || FALSE.matcher(text).matches()) && type(column).jdbcType(null) == Types.BOOLEAN) {
+        boolean looksBoolean = isTrue || FALSE.matcher(text).matches();
+        if (looksBoolean && type(column).jdbcType(null) == Types.BOOLEAN) {
             return isTrue;
         }
         Optional<String> timestamp = timestamp(column, text);
@@ -74,10 +76,11 @@ final class ColumnValues {
         if (!time.matches() || type(column).jdbcType(null) != Types.TIMESTAMP) {
             return Optional.empty();
         }
-        String clock = Objects.requireNonNullElse(time.group(2), "00:00:00");
-        String fraction = Objects.requireNonNullElse(time.group(3), "") + "000";
-        String finerThanMillis = fraction.substring(3).replaceFirst("0+$", "");
-        return Optional.of(time.group(1) + " " + clock + "." + fraction.substring(0, 3) + finerThanMillis);
+        String clock = Objects.requireNonNullElse(time.group("clock"), "00:00:00");
+        String fraction = Objects.requireNonNullElse(time.group("fraction"), "") + "000";
+        String finerThanMillis = fraction.substring(MILLIS_DIGITS).replaceFirst("0+$", "");
+        return Optional.of(
+                time.group("date") + " " + clock + "." + fraction.substring(0, MILLIS_DIGITS) + finerThanMillis);
     }
 
     /** Returns empty unless the text is a UUID, and the column is declared for UUIDs or holds them as bytes. */
