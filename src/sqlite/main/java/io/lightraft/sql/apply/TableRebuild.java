@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 final class TableRebuild {
 
     private static final String NAME = "_lightraft_dropped";
+    private static final String SAVEPOINT = "_lightraft_drop";
+    /** The number of the main database in SQLite's programs. The only other one here is temp. */
+    private static final int MAIN_DATABASE = 0;
 
     /** SQLite's own tables that have rows about other tables, with the column that names those. */
     private static final Map<String, String> NAME_COLUMNS =
@@ -44,6 +47,11 @@ final class TableRebuild {
     /** Runs one statement as part of the command. */
     interface Run {
         StatementResult run(Statement statement) throws SQLException;
+    }
+
+    /** Edits the schema, and then runs a DROP. */
+    private interface EditAndDrop {
+        StatementResult run() throws SQLException;
     }
 
     /**
@@ -129,25 +137,25 @@ final class TableRebuild {
         if (catalog.childrenOf(dropped.table).isEmpty()) {
             return run.run(drop);
         }
-        boolean done = false;
-        counts.runSavepointStatement("SAVEPOINT _lightraft_drop");
+        return undoIfFailed(() -> renameAndDrop(dropped, catalog, drop, run));
+    }
+
+    private StatementResult renameAndDrop(DroppedTable dropped, SchemaCatalog catalog, Statement drop, Run run)
+            throws SQLException {
         try {
             rename(dropped, catalog);
             counts.forgetOwn();
             String renamed = "DROP TABLE " + dropped.schema + "." + NAME;
-            StatementResult result = run.run(new Statement(renamed, drop.positional(), drop.named()));
-            done = !(result instanceof StatementResult.Failed);
-            return result;
+            return run.run(new Statement(renamed, drop.positional(), drop.named()));
         } catch (SQLException e) {
             if (!SqlErrors.isUnreadableSchema(e)) {
                 throw e;
-            } // the table's definition may not work under its new name
+            }
+            // The table's definition doesn't work under its new name.
             return new StatementResult.Failed(
                     SqlErrors.ERROR,
                     SqlErrors.message(e) + ": the table can't be dropped by itself in a transaction; send PRAGMA"
                             + " foreign_keys=OFF before BEGIN");
-        } finally {
-            end(done);
         }
     }
 
@@ -164,22 +172,21 @@ final class TableRebuild {
             return failure;
         }
         SchemaObject table = reader.find(name);
-        if (table == null || !table.isVirtualTable() || !failure.message().equals(whyUnusable(name))) {
+        if (table == null || !table.isVirtualTable()) {
             return failure;
         }
-        boolean done = false;
-        counts.runSavepointStatement("SAVEPOINT _lightraft_drop");
-        try {
+        // Modules choose their own errors, so the only sign is that merely opening the table fails in the same way.
+        if (!failure.message().equals(whyUnusable(name))) {
+            return failure;
+        }
+        return undoIfFailed(() -> {
             editor.turnIntoView(table);
             counts.forgetOwn();
-            StatementResult result = run.run(Statement.of("DROP VIEW main." + Token.quoted(name)));
-            done = !(result instanceof StatementResult.Failed);
-            return result;
-        } finally {
-            end(done);
-        }
+            return run.run(Statement.of("DROP VIEW main." + Token.quoted(name)));
+        });
     }
 
+    /** Returns the error of opening a table, or null if it can be opened. */
     private @Nullable String whyUnusable(String table) throws SQLException {
         try {
             execute("SELECT * FROM main." + Token.quoted(table) + " LIMIT 0");
@@ -192,16 +199,30 @@ final class TableRebuild {
         }
     }
 
-    private void end(boolean done) throws SQLException {
+    /** Runs the work in a savepoint, which is rolled back if it fails or throws. */
+    private StatementResult undoIfFailed(EditAndDrop work) throws SQLException {
+        boolean done = false;
+        counts.runSavepointStatement("SAVEPOINT " + SAVEPOINT);
+        try {
+            StatementResult result = work.run();
+            done = !(result instanceof StatementResult.Failed);
+            return result;
+        } finally {
+            endSavepoint(done);
+        }
+    }
+
+    private void endSavepoint(boolean done) throws SQLException {
         try {
             if (!done) {
-                counts.runSavepointStatement("ROLLBACK TO _lightraft_drop");
+                counts.runSavepointStatement("ROLLBACK TO " + SAVEPOINT);
             }
-            counts.runSavepointStatement("RELEASE _lightraft_drop");
+            counts.runSavepointStatement("RELEASE " + SAVEPOINT);
         } catch (SQLException e) {
-            if (!SqlErrors.message(e).startsWith("no such savepoint")) {
+            // A failure may have rolled back the whole transaction, which the caller will notice too.
+            if (!SqlErrors.isMissingSavepoint(e)) {
                 throw e;
-            } // else the failure rolled back the whole transaction, which the caller will notice too
+            }
         } finally {
             if (!done) {
                 editor.reload();
@@ -219,7 +240,7 @@ final class TableRebuild {
         try (PreparedStatement explain = writer.connection().prepareStatement("EXPLAIN " + sql);
                 ResultSet program = explain.executeQuery()) {
             while (program.next()) {
-                String schema = program.getInt("p1") == 0 ? "main" : "temp";
+                String schema = program.getInt("p1") == MAIN_DATABASE ? "main" : "temp";
                 String name = program.getString("p4");
                 switch (program.getString("opcode")) {
                     case "DropTrigger" -> triggers.add(schema + "." + Token.quoted(name));

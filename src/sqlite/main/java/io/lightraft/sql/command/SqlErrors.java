@@ -136,6 +136,16 @@ public final class SqlErrors {
         return message(e).startsWith("malformed database schema");
     }
 
+    /** Whether a RELEASE or ROLLBACK TO found no such savepoint. SQLite has no code for that. */
+    public static boolean isMissingSavepoint(SQLException e) {
+        return message(e).startsWith("no such savepoint");
+    }
+
+    /** Whether a COMMIT or ROLLBACK found no open transaction. SQLite has no code for that. */
+    public static boolean isMissingTransaction(SQLException e) {
+        return message(e).contains("no transaction is active");
+    }
+
     /** Whether SQLite ran out of disk space, for the database file or the files next to it. */
     public static boolean isDiskFull(SQLException e) {
         return isPrimary(e, FULL) || code(e) == IOERR_SHMSIZE;

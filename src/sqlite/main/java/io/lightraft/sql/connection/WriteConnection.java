@@ -133,7 +133,7 @@ public final class WriteConnection implements AutoCloseable {
         try {
             execute("ROLLBACK");
         } catch (SQLException e) {
-            if (!SqlErrors.message(e).contains("no transaction is active")) {
+            if (!SqlErrors.isMissingTransaction(e)) {
                 throw e;
             }
         }
