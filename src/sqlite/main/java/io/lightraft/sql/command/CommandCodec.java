@@ -28,10 +28,13 @@ public final class CommandCodec {
     /** The format version in which transactions are written. */
     public static final int TRANSACTION_FORMAT = 2;
 
+    // The flags with which a write or a transaction begins.
     private static final int ATOMIC = 1;
     private static final int HAS_ROWID = 2;
     private static final int HAS_KEY = 4;
+    /** Marks a transaction in format 1. It is no longer written. */
     private static final int RECORDED = 8;
+
     private static final int HAS_CHANGES = 16;
     /** The flag for {@link Mode#UNTIL_FAILURE}, from format 2 on. */
     private static final int UNTIL_FAILURE = 32;
@@ -119,8 +122,7 @@ public final class CommandCodec {
             ValueCodec.writeValue(out, register.value());
         } else if (command instanceof Command.FailedWrite failed) {
             writeKind(out, FORMAT_6, FAILED_WRITE);
-            ValueCodec.writeText(out, failed.key().text());
-            ValueCodec.writeText(out, failed.key().requestHash());
+            writeKey(out, failed.key());
             ValueCodec.writeBytes(out, ResultCodec.encode(failed.results()));
         } else if (command instanceof Command.Part part) {
             writeKind(out, FORMAT_2, PART);
@@ -232,9 +234,13 @@ public final class CommandCodec {
             ValueCodec.writeVarint(out, settings.bits());
         }
         if (key != null) {
-            ValueCodec.writeText(out, key.text());
-            ValueCodec.writeText(out, key.requestHash());
+            writeKey(out, key);
         }
+    }
+
+    private static void writeKey(DataOutputStream out, IdempotencyKey key) throws IOException {
+        ValueCodec.writeText(out, key.text());
+        ValueCodec.writeText(out, key.requestHash());
     }
 
     private static int flagIf(boolean condition, int flag) {
@@ -268,8 +274,8 @@ public final class CommandCodec {
             }
             byte kind = version == FORMAT_1 ? WRITE : in.readByte();
             Command command = read(in, kind, source);
-            boolean whole = !(command instanceof Command.Transaction || kind == LOAD || kind == IMPORT);
-            if (whole && in.read() >= 0) {
+            boolean restIsReadOnDemand = command instanceof Command.Transaction || kind == LOAD || kind == IMPORT;
+            if (!restIsReadOnDemand && in.read() >= 0) {
                 throw new IllegalArgumentException("invalid command: unexpected bytes after its end");
             }
             return command;
@@ -279,10 +285,7 @@ public final class CommandCodec {
     private static Command read(DataInputStream in, byte kind, Supplier<InputStream> source) throws IOException {
         return switch (kind) {
             case WRITE -> readWrite(in);
-            case FAILED_WRITE ->
-                new Command.FailedWrite(
-                        new IdempotencyKey(ValueCodec.readText(in), ValueCodec.readText(in)),
-                        ResultCodec.decode(ValueCodec.readBytes(in)));
+            case FAILED_WRITE -> new Command.FailedWrite(readKey(in), ResultCodec.decode(ValueCodec.readBytes(in)));
             case TRANSACTION -> {
                 Head head = readHead(in);
                 yield new Command.Transaction(
@@ -375,8 +378,7 @@ public final class CommandCodec {
         Long rowid = (flags & HAS_ROWID) != 0 ? in.readLong() : null;
         long changes = (flags & HAS_CHANGES) != 0 ? in.readLong() : 0;
         Settings settings = (flags & HAS_SETTINGS) != 0 ? new Settings(ValueCodec.readCount(in)) : null;
-        IdempotencyKey key =
-                (flags & HAS_KEY) != 0 ? new IdempotencyKey(ValueCodec.readText(in), ValueCodec.readText(in)) : null;
+        IdempotencyKey key = (flags & HAS_KEY) != 0 ? readKey(in) : null;
         return new Head(flags, new SessionValues(rowid, changes, settings), key);
     }
 
@@ -396,6 +398,10 @@ public final class CommandCodec {
     private static RecordedStatement readRecorded(DataInputStream in) throws IOException {
         Moment moment = readMoment(in);
         return new RecordedStatement(readStatement(in), moment);
+    }
+
+    private static IdempotencyKey readKey(DataInputStream in) throws IOException {
+        return new IdempotencyKey(ValueCodec.readText(in), ValueCodec.readText(in));
     }
 
     private static UUID readId(DataInputStream in) throws IOException {

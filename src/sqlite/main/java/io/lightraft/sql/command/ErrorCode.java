@@ -23,10 +23,11 @@ public enum ErrorCode {
     NODE_STOPPED(7),
     STALE_READ(8);
 
-    /** Greater than any general code. */
+    /** Greater than any general code. A refined code is the general one, moved away from zero by a multiple of this. */
     private static final int UNIT = 1 << 16;
 
-    private static final int PRIMARY_BITS = 0xFF;
+    private static final String KEY_REUSED_NAME = "IDEMPOTENCY_KEY_REUSED";
+    private static final String RESULT_NOT_KEPT_NAME = "RESULT_NOT_KEPT";
 
     private final int number;
 
@@ -76,10 +77,12 @@ public enum ErrorCode {
         if (cause != null) {
             return cause.name();
         }
-        return switch (general(code)) {
-            case SqlErrors.KEY_REUSED -> "IDEMPOTENCY_KEY_REUSED";
-            case SqlErrors.RESULT_NOT_KEPT -> "RESULT_NOT_KEPT";
-            default -> general(code) > PRIMARY_BITS ? SqlErrors.name(general(code)) : generalNameOf(code);
+        int general = general(code);
+        boolean isExtended = general > SqlErrors.PRIMARY_BITS;
+        return switch (general) {
+            case SqlErrors.KEY_REUSED -> KEY_REUSED_NAME;
+            case SqlErrors.RESULT_NOT_KEPT -> RESULT_NOT_KEPT_NAME;
+            default -> isExtended ? SqlErrors.name(general) : generalNameOf(code);
         };
     }
 
@@ -91,7 +94,7 @@ public enum ErrorCode {
             case SqlErrors.OUTCOME_UNKNOWN -> "OUTCOME_UNKNOWN";
             case SqlErrors.TIMED_OUT -> SqlErrors.name(SqlErrors.INTERRUPT);
             case SqlErrors.RANGE -> "ARGS_INVALID";
-            default -> SqlErrors.name(code > 0 ? code & PRIMARY_BITS : SqlErrors.ERROR);
+            default -> SqlErrors.name(code > 0 ? code & SqlErrors.PRIMARY_BITS : SqlErrors.ERROR);
         };
     }
 
@@ -104,7 +107,12 @@ public enum ErrorCode {
             case "OUTCOME_UNKNOWN" -> SqlErrors.OUTCOME_UNKNOWN;
             case "SQLITE_INTERRUPT" -> SqlErrors.TIMED_OUT;
             case "ARGS_INVALID" -> SqlErrors.RANGE;
-            default -> parseOfSqlite(generalName, name);
+            default ->
+                switch (name) {
+                    case KEY_REUSED_NAME -> SqlErrors.KEY_REUSED;
+                    case RESULT_NOT_KEPT_NAME -> SqlErrors.RESULT_NOT_KEPT;
+                    default -> parseOfSqlite(generalName, name);
+                };
         };
         for (ErrorCode cause : values()) {
             if (cause.name().equals(name)) {
@@ -114,6 +122,7 @@ public enum ErrorCode {
         return general;
     }
 
+    /** Returns SQLite's code with the specific name, or else with the general one, or else {@link SqlErrors#ERROR}. */
     private static int parseOfSqlite(String generalName, String name) {
         int code = SqlErrors.ERROR;
         for (SQLiteErrorCode known : SQLiteErrorCode.values()) {
@@ -123,10 +132,6 @@ public enum ErrorCode {
                 code = known.code;
             }
         }
-        return switch (name) {
-            case "IDEMPOTENCY_KEY_REUSED" -> SqlErrors.KEY_REUSED;
-            case "RESULT_NOT_KEPT" -> SqlErrors.RESULT_NOT_KEPT;
-            default -> code;
-        };
+        return code;
     }
 }

@@ -19,6 +19,12 @@ public record IdempotencyKey(String text, String requestHash) {
 
     private static final int HASH_BYTES = 16;
 
+    /** The request hash of a transaction's key, as it is logged and stored. That of a write is never empty. */
+    private static final String NO_REQUEST = "";
+
+    /** Comes before the number in the text of a {@link #numbered} key. */
+    private static final String NUMBER_SEPARATOR = "\0";
+
     /**
      * Creates the key for a request.
      *
@@ -39,7 +45,7 @@ public record IdempotencyKey(String text, String requestHash) {
      */
     public static IdempotencyKey ofCommit(String text) {
         check(text);
-        return new IdempotencyKey(text, "");
+        return new IdempotencyKey(text, NO_REQUEST);
     }
 
     private static void check(String text) {
@@ -54,15 +60,16 @@ public record IdempotencyKey(String text, String requestHash) {
 
     /** Returns the key under which the fate of an interactive transaction can be looked up. */
     public static IdempotencyKey ofTransaction(UUID transaction) {
-        return new IdempotencyKey(transaction.toString(), "");
+        return new IdempotencyKey(transaction.toString(), NO_REQUEST);
     }
 
+    /** Whether this key comes from {@link #ofCommit} or {@link #ofTransaction}, and so identifies no statements. */
     public boolean isOfTransaction() {
-        return requestHash.isEmpty();
+        return requestHash.equals(NO_REQUEST);
     }
 
     /** Returns the key for one entry of a request that takes several entries. Entry 0 uses this key itself. */
     public IdempotencyKey numbered(int number) {
-        return number == 0 ? this : new IdempotencyKey(text + "\0" + number, requestHash);
+        return number == 0 ? this : new IdempotencyKey(text + NUMBER_SEPARATOR + number, requestHash);
     }
 }

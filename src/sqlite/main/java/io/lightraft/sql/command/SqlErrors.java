@@ -29,46 +29,48 @@ public final class SqlErrors {
     /** Lightraft's own code: the command must run as a transaction instead. Never shown to a client. */
     public static final int TOO_HEAVY = -20;
 
+    // SQLite's primary codes.
     public static final int ERROR = 1;
-
     /** SQLITE_ABORT. A full-text table also reports it when a statement writes to it while reading its vocabulary. */
     public static final int ABORT = 4;
 
     public static final int BUSY = 5;
+    /** A statement reads a table while it writes to it or drops it. */
+    static final int LOCKED = 6;
+
     public static final int NO_MEMORY = 7;
     public static final int READONLY = 8;
     public static final int INTERRUPT = 9;
     public static final int IO_ERROR = 10;
     public static final int CORRUPT = 11;
     public static final int FULL = 13;
-    static final int IOERR_SHMSIZE = 4874;
     public static final int TOO_BIG = 18;
     public static final int CONSTRAINT = 19;
-
-    /** A foreign key is violated. A deferred one reports that at COMMIT. */
-    public static final int FOREIGN_KEY = 787;
-
-    static final int NOT_A_DATABASE = 26;
     public static final int MISMATCH = 20;
-    public static final int RANGE = 25;
-
-    /** Reported for misuse of full-text search. Despite its name, it is an ordinary error. */
-    static final int CORRUPT_VTAB = 267;
-
-    /** An index doesn't match its table, which REINDEX repairs. The fault came with the data, so every node has it. */
-    static final int CORRUPT_INDEX = 779;
-
     /** Reported by full-text search when one of its own tables has an index or a trigger. */
     static final int MISUSE = 21;
 
-    /** A statement reads a table while it writes to it or drops it. */
-    static final int LOCKED = 6;
+    public static final int RANGE = 25;
+    static final int NOT_A_DATABASE = 26;
 
-    /** A statement reads an R-tree while it writes to it. */
-    static final int LOCKED_VTAB = 518;
-
+    // SQLite's extended codes.
+    /** Reported for misuse of full-text search. Despite its name, it is an ordinary error. */
+    static final int CORRUPT_VTAB = 267;
     /** A transaction wants to write, but its snapshot is stale. */
     public static final int BUSY_SNAPSHOT = 517;
+    /** A statement reads an R-tree while it writes to it. */
+    static final int LOCKED_VTAB = 518;
+    /** An index doesn't match its table, which REINDEX repairs. The fault came with the data, so every node has it. */
+    static final int CORRUPT_INDEX = 779;
+    /** A foreign key is violated. A deferred one reports that at COMMIT. */
+    public static final int FOREIGN_KEY = 787;
+    /** The index of the write-ahead log can't be enlarged. */
+    static final int IOERR_SHMSIZE = 4874;
+
+    /** The bits of an extended code that hold its primary code. */
+    static final int PRIMARY_BITS = 0xFF;
+
+    private static final int OF_DRIVER = -1;
 
     /** The primary codes of errors that depend only on the statement and the data. */
     private static final Set<Integer> RESULTS = Set.of(ERROR, TOO_BIG, CONSTRAINT, MISMATCH, RANGE);
@@ -81,12 +83,16 @@ public final class SqlErrors {
     private static final Set<Integer> EXACT_RESULTS =
             Set.of(ABORT, BUSY, LOCKED, LOCKED_VTAB, CORRUPT_VTAB, CORRUPT_INDEX, MISUSE);
 
+    /** Extended codes that depend on the connection's state, although their primary code is in {@link #RESULTS}. */
     private static final Set<Integer> NEVER_RESULTS =
             Set.of(SQLiteErrorCode.SQLITE_ERROR_RETRY.code, SQLiteErrorCode.SQLITE_ERROR_SNAPSHOT.code);
 
     private SqlErrors() {}
 
-    /** Whether the error is Lightraft's own, not SQLite's. Later statements may then depend on work that is missing. */
+    /**
+     * Whether the error is Lightraft's own, not SQLite's. Later statements may then depend on work that is missing.
+     * {@link #KEY_REUSED} and {@link #RESULT_NOT_KEPT} don't count: they answer a whole write, not one statement.
+     */
     public static boolean isOfLightraft(int code) {
         return code <= REFUSED;
     }
@@ -99,17 +105,17 @@ public final class SqlErrors {
 
     /** Returns SQLite's extended result code, or -1 for an error that comes from the driver. */
     public static int code(SQLException e) {
-        return e instanceof SQLiteException sqlite ? sqlite.getResultCode().code : -1;
+        return e instanceof SQLiteException sqlite ? sqlite.getResultCode().code : OF_DRIVER;
     }
 
     /** Whether an extended result code is that of a violated constraint, or of RAISE in a trigger. */
     public static boolean isConstraint(int code) {
-        return code > 0 && (code & 0xFF) == CONSTRAINT;
+        return code > 0 && (code & PRIMARY_BITS) == CONSTRAINT;
     }
 
     public static boolean isPrimary(SQLException e, int primaryCode) {
         int code = code(e);
-        return code >= 0 && (code & 0xFF) == primaryCode;
+        return code >= 0 && (code & PRIMARY_BITS) == primaryCode;
     }
 
     /** Returns SQLite's own message, without the text that the driver puts around it. */
@@ -127,7 +133,8 @@ public final class SqlErrors {
     /** Whether every node gets this error from the same statement on the same data. */
     public static boolean isDeterministic(SQLException e) {
         int code = code(e);
-        boolean isResultByPrimaryCode = code >= 0 && RESULTS.contains(code & 0xFF) && !NEVER_RESULTS.contains(code);
+        boolean isResultByPrimaryCode =
+                code >= 0 && RESULTS.contains(code & PRIMARY_BITS) && !NEVER_RESULTS.contains(code);
         return EXACT_RESULTS.contains(code) || isResultByPrimaryCode;
     }
 

@@ -29,6 +29,11 @@ final class ValueCodec {
     private static final byte TEXT = 3;
     private static final byte BLOB = 4;
 
+    // Each byte of a varint holds seven bits of the number, lowest first, and a flag for whether more follow.
+    private static final int VARINT_BITS = 7;
+    private static final int VARINT_MASK = 0x7F;
+    private static final int VARINT_CONTINUES = 0x80;
+
     private ValueCodec() {}
 
     interface Encoder {
@@ -36,6 +41,8 @@ final class ValueCodec {
     }
 
     /**
+     * Returns what an encoder writes.
+     *
      * @throws IllegalArgumentException for text that is not valid Unicode, or a value of a type that SQLite lacks
      */
     static byte[] bytes(Encoder writing) {
@@ -54,7 +61,11 @@ final class ValueCodec {
         T read() throws IOException;
     }
 
-    /** @throws IllegalArgumentException when the bytes end too early */
+    /**
+     * Runs a decoder, and makes its exceptions unchecked.
+     *
+     * @throws IllegalArgumentException when the bytes end too early
+     */
     static <T> T reading(Decoder<T> reading) {
         try {
             return reading.read();
@@ -155,9 +166,9 @@ final class ValueCodec {
 
     static void writeVarint(DataOutputStream out, int value) throws IOException {
         int rest = value;
-        while (rest >>> 7 != 0) {
-            out.writeByte(rest & 0x7F | 0x80);
-            rest >>>= 7;
+        while (rest >>> VARINT_BITS != 0) {
+            out.writeByte((rest & VARINT_MASK) | VARINT_CONTINUES);
+            rest >>>= VARINT_BITS;
         }
         out.writeByte(rest);
     }
@@ -165,10 +176,10 @@ final class ValueCodec {
     /** Reads a length or a count, written as a varint. */
     static int readCount(DataInputStream in) throws IOException {
         long value = 0;
-        for (int shift = 0; shift < 35; shift += 7) {
+        for (int shift = 0; shift < Integer.SIZE; shift += VARINT_BITS) {
             byte b = in.readByte();
-            value |= (long) (b & 0x7F) << shift;
-            if (b >= 0) {
+            value |= (long) (b & VARINT_MASK) << shift;
+            if ((b & VARINT_CONTINUES) == 0) {
                 if (value > Integer.MAX_VALUE) {
                     break;
                 }
