@@ -23,12 +23,6 @@ public final class ResultCodec {
 
     private ResultCodec() {}
 
-    /** Encodes results. Returns null if they take more than {@code maxBytes}. */
-    public static byte @Nullable [] encode(List<StatementResult> results, int maxBytes) {
-        byte[] bytes = encode(results);
-        return bytes.length > maxBytes ? null : bytes;
-    }
-
     public static byte[] encode(List<StatementResult> results) {
         return ValueCodec.bytes(out -> {
             out.writeByte(FORMAT_VERSION);

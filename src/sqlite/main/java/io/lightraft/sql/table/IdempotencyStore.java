@@ -47,6 +47,10 @@ public final class IdempotencyStore {
 
     private static final int MAX_TRANSACTIONS = 10_000;
 
+    // The limits of a new cluster, which its database then keeps.
+    private static final int INITIAL_MAX_KEYS = 65_536;
+    private static final int INITIAL_MAX_RESULT_BYTES = 8_192;
+
     /**
      * An entry advances the log's clock by at most the key lifetime divided by this, so that one wrong clock can't
      * expire all keys.
@@ -87,7 +91,11 @@ public final class IdempotencyStore {
     static void create(WriteConnection writer) throws SQLException {
         createTable(writer, OF_CLIENTS);
         writer.execute(CREATE_LIMITS);
-        writer.execute("INSERT INTO _lightraft_key_limits VALUES(1, 0, 65536, 8192)");
+        // The lifetime is set afterwards, with the cluster's other settings.
+        writer.execute(
+                "INSERT INTO _lightraft_key_limits(id, lifetime_millis, max_keys, max_result_bytes) VALUES(1, 0, ?, ?)",
+                INITIAL_MAX_KEYS,
+                INITIAL_MAX_RESULT_BYTES);
     }
 
     /** Makes the table of short-lived keys, which came with version 4 of the rules. */
@@ -150,22 +158,21 @@ public final class IdempotencyStore {
                     expired);
             writer.execute("DELETE FROM _lightraft_keys WHERE key = ? AND clock_millis <= ?", key.text(), expired);
         }
-        return find(writer, key, hasShortLived);
+        return readIfPresent(writer, key, tables(key, hasShortLived));
     }
 
     /** Finds the results of a key in a transaction's snapshot, where nothing expires. */
     public static @Nullable List<StatementResult> find(WriteConnection writer, IdempotencyKey key, Rules rules)
             throws SQLException {
-        return find(writer, key, rules.storesShortLivedKeys());
+        return readIfPresent(writer, key, tables(key, rules.storesShortLivedKeys()));
     }
 
-    private static @Nullable List<StatementResult> find(
-            WriteConnection writer, IdempotencyKey key, boolean hasShortLived) throws SQLException {
-        List<String> tables = tables(key, hasShortLived);
+    private static @Nullable List<StatementResult> readIfPresent(
+            WriteConnection writer, IdempotencyKey key, List<String> tables) throws SQLException {
         // Nearly all keys are new, and this query stays prepared.
         boolean exists =
                 writer.number(EXISTS_QUERIES.computeIfAbsent(tables, IdempotencyStore::existsQuery), key.text()) > 0;
-        return exists ? find(writer.connection(), key, tables) : null;
+        return exists ? read(writer.connection(), key, tables) : null;
     }
 
     private static String existsQuery(List<String> tables) {
@@ -176,10 +183,10 @@ public final class IdempotencyStore {
 
     /** Finds the results of a key in a reader's snapshot, where nothing expires. */
     public static @Nullable List<StatementResult> find(Connection connection, IdempotencyKey key) throws SQLException {
-        return find(connection, key, tables(key, hasShortLived(connection)));
+        return read(connection, key, tables(key, hasShortLived(connection)));
     }
 
-    private static @Nullable List<StatementResult> find(Connection connection, IdempotencyKey key, List<String> tables)
+    private static @Nullable List<StatementResult> read(Connection connection, IdempotencyKey key, List<String> tables)
             throws SQLException {
         for (String table : tables) {
             try (PreparedStatement select = connection.prepareStatement(
@@ -196,17 +203,17 @@ public final class IdempotencyStore {
     }
 
     private static List<StatementResult> results(IdempotencyKey key, ResultSet row) throws SQLException {
-        if (!row.getString(1).equals(key.requestHash())) {
+        if (!row.getString("request_hash").equals(key.requestHash())) {
             return List.of(new StatementResult.Failed(
                     SqlErrors.KEY_REUSED,
                     "the idempotency key \"" + key.text()
                             + "\" was already used for a different request. Nothing was done; send this"
                             + " request with a new key."));
         }
-        byte[] results = row.getBytes(2);
+        byte[] results = row.getBytes("results");
         return results != null
                 ? ResultCodec.decode(results)
-                : List.of(new StatementResult.Failed(SqlErrors.RESULT_NOT_KEPT, row.getString(3)));
+                : List.of(new StatementResult.Failed(SqlErrors.RESULT_NOT_KEPT, row.getString("summary")));
     }
 
     /**
@@ -217,19 +224,22 @@ public final class IdempotencyStore {
     public static boolean remembersSince(Connection connection, IdempotencyKey key, long clockMillis)
             throws SQLException {
         for (String table : tables(key, hasShortLived(connection))) {
-            // The clock never goes back, so no forgotten key is younger than the oldest remaining one.
-            String young = "SELECT ? > clock_millis OR number = 1 FROM " + table + " ORDER BY number LIMIT 1";
-            String alive = "SELECT ? > log_clock_millis - lifetime_millis FROM _lightraft_state, _lightraft_key_limits";
-            if (!holds(connection, young, clockMillis)) {
+            // The clock never goes back, so no forgotten key is younger than the oldest remaining one. If that has the
+            // number 1, none was forgotten.
+            String notEvicted = "SELECT ? > clock_millis OR number = 1 FROM " + table + " ORDER BY number LIMIT 1";
+            String notExpired =
+                    "SELECT ? > log_clock_millis - lifetime_millis FROM _lightraft_state, _lightraft_key_limits";
+            if (!holds(connection, notEvicted, clockMillis)) {
                 return false;
             }
-            if (table.equals(OF_CLIENTS) && !holds(connection, alive, clockMillis)) {
+            if (table.equals(OF_CLIENTS) && !holds(connection, notExpired, clockMillis)) {
                 return false;
             }
         }
         return true;
     }
 
+    /** Runs a query for a condition on a time. Without a row, the condition holds. */
     private static boolean holds(Connection connection, String condition, long clockMillis) throws SQLException {
         try (PreparedStatement select = connection.prepareStatement(condition)) {
             select.setLong(1, clockMillis);
@@ -245,18 +255,22 @@ public final class IdempotencyStore {
      */
     public void remember(IdempotencyKey key, List<StatementResult> results, boolean atomic, long logClockMillis)
             throws SQLException {
-        byte[] encoded = ResultCodec.encode(results, maxResultBytes);
+        byte[] encoded = ResultCodec.encode(results);
+        boolean fits = encoded.length <= maxResultBytes;
         String table = tables(key, hasShortLived).get(0);
         boolean isShortLived = table.equals(ShortLivedKeys.TABLE);
         long number = isShortLived ? shortLived.nextNumber() : writer.number("SELECT max(number) FROM " + table) + 1;
+        byte[] keptResults = fits ? encoded : null;
+        String summary = fits ? null : summary(results, atomic);
         writer.execute(
                 "INSERT INTO " + table + " VALUES(?, ?, ?, ?, ?, ?)",
                 key.text(),
                 number,
                 key.requestHash(),
                 logClockMillis,
-                encoded,
-                encoded == null ? summary(results, atomic) : null);
+                keptResults,
+                summary);
+
         if (isShortLived) {
             shortLived.expire(logClockMillis);
         } else {
@@ -266,19 +280,24 @@ public final class IdempotencyStore {
         }
     }
 
+    /** Returns the message that is stored in place of results that are too large. */
     private static String summary(List<StatementResult> results, boolean atomic) {
+        return "this write came before with the same idempotency key and was not repeated; its result was too large to"
+                + " be kept, but " + outcome(results, atomic);
+    }
+
+    private static String outcome(List<StatementResult> results, boolean atomic) {
         List<StatementResult.Failed> failures = results.stream()
                 .filter(StatementResult.Failed.class::isInstance)
                 .map(StatementResult.Failed.class::cast)
                 .toList();
-        String fate = "it was done";
-        if (!failures.isEmpty()) {
-            fate = (atomic
-                            ? "nothing was done, as a statement failed: "
-                            : failures.size() + " of its " + results.size() + " statements failed, the first with: ")
-                    + StringUtils.truncate(failures.get(0).message(), MAX_MESSAGE_CHARS);
+        if (failures.isEmpty()) {
+            return "it was done";
         }
-        return "this write came before with the same idempotency key and was not repeated; its result was too large to"
-                + " be kept, but " + fate;
+        String first = StringUtils.truncate(failures.get(0).message(), MAX_MESSAGE_CHARS);
+        if (atomic) {
+            return "nothing was done, as a statement failed: " + first;
+        }
+        return failures.size() + " of its " + results.size() + " statements failed, the first with: " + first;
     }
 }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -23,6 +24,16 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * last_insert_rowid() is not affected.
  */
 public final class InternalTables {
+
+    // The versions of the rules that added tables.
+    private static final int WITH_COMMAND_PARTS = 2;
+    private static final int WITH_REGISTRY = 3;
+    private static final int WITH_SHORT_LIVED_KEYS = 4;
+    private static final int WITH_FEED = 5;
+    private static final int WITH_TRIMMED_TABLES = 6;
+
+    /** No new cluster has ever gone back further than to this version. */
+    private static final int OLDEST_DOWNGRADE = 3;
 
     private static final String CREATE_STATE = """
             CREATE TABLE _lightraft_state(
@@ -57,9 +68,11 @@ public final class InternalTables {
             // Each beginning of the cluster: the first, and each time one node went on alone after losing the others.
             "CREATE TABLE _lightraft_recoveries(entry_index INTEGER PRIMARY KEY,"
                     + " entry_term INTEGER NOT NULL, lineage TEXT NOT NULL) STRICT");
-    private static final String INSERT =
+    /** The state before the first entry. Its parameters are the format version and the Raft configuration. */
+    private static final String INSERT_STATE =
             "INSERT INTO _lightraft_state VALUES(1, ?, 0, 0, ?, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)";
-    private static final String UPDATE =
+
+    private static final String UPDATE_STATE =
             "UPDATE _lightraft_state SET applied_index=?, applied_term=?, conf_state=?, log_clock_millis=?,"
                     + " last_insert_rowid=?, rows_affected=?, last_sql_index=?, outcome_hash=? WHERE id=1";
 
@@ -109,12 +122,8 @@ public final class InternalTables {
             writer.execute(table);
         }
         IdempotencyStore.create(writer);
-        createNewIn2(writer);
-        createNewIn3(writer);
-        createNewIn4(writer);
-        FeedTables.create(writer);
-        FeedTables.createTrimmed(writer);
-        writer.execute(INSERT, Rules.NEWEST.version(), ConfStateText.format(ConfState.EMPTY));
+        createAddedTables(writer, 1, Rules.NEWEST.version());
+        writer.execute(INSERT_STATE, Rules.NEWEST.version(), ConfStateText.format(ConfState.EMPTY));
         change(writer, limits.seed().settingsByName());
         writer.commit();
     }
@@ -142,22 +151,7 @@ public final class InternalTables {
      * database. Call it within a transaction.
      */
     public static void raise(WriteConnection writer, int version) throws SQLException {
-        int before = version(writer.jdbc());
-        if (before < 2 && version >= 2) {
-            createNewIn2(writer);
-        }
-        if (before < 3 && version >= 3) {
-            createNewIn3(writer);
-        }
-        if (before < 4 && version >= 4) {
-            createNewIn4(writer);
-        }
-        if (before < 5 && version >= 5) {
-            FeedTables.create(writer);
-        }
-        if (before < 6 && version >= 6) {
-            FeedTables.createTrimmed(writer);
-        }
+        createAddedTables(writer, version(writer.jdbc()), version);
         writer.execute("UPDATE _lightraft_state SET format_version = max(format_version, ?)", version);
     }
 
@@ -166,32 +160,42 @@ public final class InternalTables {
      * releases. Call it for the cluster's first command, within a transaction.
      */
     public static void downgradeForNewCluster(WriteConnection writer, int version) throws SQLException {
-        if (version == 3 && version(writer.jdbc()) > 3) {
+        int present = version(writer.jdbc());
+        IntPredicate isUndone = added -> version < added && added <= present;
+        if (version >= OLDEST_DOWNGRADE && isUndone.test(WITH_SHORT_LIVED_KEYS)) {
             IdempotencyStore.dropShortLived(writer);
         }
-        if (version < 6 && version(writer.jdbc()) >= 6) {
+        if (isUndone.test(WITH_TRIMMED_TABLES)) {
             FeedTables.dropTrimmed(writer);
         }
-        if (version < 5 && version(writer.jdbc()) >= 5) {
+        if (isUndone.test(WITH_FEED)) {
             FeedTables.drop(writer);
         }
-        // No new cluster has ever gone back further than to version 3.
-        writer.execute(
-                "UPDATE _lightraft_state SET format_version = min(format_version, ?)", version < 3 ? 4 : version);
+        // For a still older version the table of short-lived keys stays, and so does the version that added it.
+        int lowered = version >= OLDEST_DOWNGRADE ? version : WITH_SHORT_LIVED_KEYS;
+        writer.execute("UPDATE _lightraft_state SET format_version = min(format_version, ?)", lowered);
     }
 
-    private static void createNewIn2(WriteConnection writer) throws SQLException {
-        CommandParts.create(writer);
-        IdempotencyStore.createTable(writer, IdempotencyStore.OF_TRANSACTIONS);
-    }
-
-    private static void createNewIn3(WriteConnection writer) throws SQLException {
-        writer.execute("CREATE TABLE _lightraft_registry(name TEXT PRIMARY KEY, value TEXT NOT NULL)"
-                + " STRICT, WITHOUT ROWID");
-    }
-
-    private static void createNewIn4(WriteConnection writer) throws SQLException {
-        IdempotencyStore.createShortLived(writer);
+    /** Creates the tables that were added after one version of the rules, up to and including another. */
+    private static void createAddedTables(WriteConnection writer, int from, int to) throws SQLException {
+        IntPredicate isNew = added -> from < added && added <= to;
+        if (isNew.test(WITH_COMMAND_PARTS)) {
+            CommandParts.create(writer);
+            IdempotencyStore.createTable(writer, IdempotencyStore.OF_TRANSACTIONS);
+        }
+        if (isNew.test(WITH_REGISTRY)) {
+            writer.execute("CREATE TABLE _lightraft_registry(name TEXT PRIMARY KEY, value TEXT NOT NULL)"
+                    + " STRICT, WITHOUT ROWID");
+        }
+        if (isNew.test(WITH_SHORT_LIVED_KEYS)) {
+            IdempotencyStore.createShortLived(writer);
+        }
+        if (isNew.test(WITH_FEED)) {
+            FeedTables.create(writer);
+        }
+        if (isNew.test(WITH_TRIMMED_TABLES)) {
+            FeedTables.createTrimmed(writer);
+        }
     }
 
     /** Stores or removes a text in the registry; see {@link io.lightraft.sql.command.Command.Register}. */
@@ -205,7 +209,7 @@ public final class InternalTables {
     /** Returns all texts in the registry, by name. */
     public static Map<String, String> registry(JdbcTemplate jdbc) {
         Map<String, String> registry = new TreeMap<>();
-        if (version(jdbc) >= 3) {
+        if (version(jdbc) >= WITH_REGISTRY) {
             jdbc.query("SELECT name, value FROM _lightraft_registry", row -> {
                 registry.put(row.getString(1), row.getString(2));
             });
@@ -248,6 +252,7 @@ public final class InternalTables {
                         row.getBoolean("foreign_keys")));
     }
 
+    /** Stores settings by their names in lightraft.toml. Ignores those that the database has no column for. */
     public static void change(WriteConnection writer, Map<String, Long> settings) throws SQLException {
         for (Map.Entry<String, Long> setting : settings.entrySet()) {
             SettingColumn column = COLUMNS.get(setting.getKey());
@@ -263,7 +268,7 @@ public final class InternalTables {
 
     public static void write(WriteConnection writer, AppliedState state) throws SQLException {
         writer.execute(
-                UPDATE,
+                UPDATE_STATE,
                 state.index(),
                 state.term(),
                 ConfStateText.format(state.confState()),
@@ -294,11 +299,11 @@ public final class InternalTables {
                 "SELECT node_id, client_address, rpc_address, http_address, stays_learner FROM _lightraft_members"
                         + " ORDER BY node_id",
                 (row, number) -> new Member(
-                        NodeId.of(row.getInt(1)),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getString(4),
-                        row.getBoolean(5)));
+                        NodeId.of(row.getInt("node_id")),
+                        row.getString("client_address"),
+                        row.getString("rpc_address"),
+                        row.getString("http_address"),
+                        row.getBoolean("stays_learner")));
         return new AppliedPosition(state.index(), state.term(), state.confState(), members);
     }
 }

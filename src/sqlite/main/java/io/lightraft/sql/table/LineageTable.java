@@ -18,6 +18,9 @@ public final class LineageTable {
     /** Matches a UUID of version 3, which is a hash of a name. */
     private static final String NAME_BASED = "\\p{XDigit}{8}-\\p{XDigit}{4}-3.*";
 
+    /** The lineage of a cluster that an older release started, without recording one. */
+    private static final String ORIGINAL = "original";
+
     private LineageTable() {}
 
     /** Records the lineage of the cluster that begins with this state. */
@@ -60,6 +63,6 @@ public final class LineageTable {
     public static String latest(JdbcTemplate jdbc) {
         List<String> latest = jdbc.queryForList(
                 "SELECT lineage FROM _lightraft_recoveries ORDER BY entry_index DESC LIMIT 1", String.class);
-        return latest.isEmpty() ? "original" : latest.get(0);
+        return latest.isEmpty() ? ORIGINAL : latest.get(0);
     }
 }

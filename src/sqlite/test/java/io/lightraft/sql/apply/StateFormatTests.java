@@ -97,7 +97,7 @@ class StateFormatTests {
         Map<String, String> now = new TreeMap<>();
         now.put("old-write", Golden.hex(CommandCodec.encode(oldWrite())));
         COMMANDS.forEach((name, command) -> now.put(name, Golden.hex(CommandCodec.encode(command))));
-        now.put("results", Golden.hex(ResultCodec.encode(RESULTS, 1000)));
+        now.put("results", Golden.hex(ResultCodec.encode(RESULTS)));
         now.put(
                 "conf-state",
                 ConfStateText.format(new ConfState(List.of(1L, 2L), List.of(4L), List.of(3L), List.of(5L), true)));

@@ -74,7 +74,7 @@ public final class TransactionCodec {
     }
 
     public byte[] encode(TransactionReply reply) {
-        byte[] results = Objects.requireNonNull(ResultCodec.encode(reply.results(), Integer.MAX_VALUE));
+        byte[] results = ResultCodec.encode(reply.results());
         String message = reply.committing() ? COMMITTING : reply.message();
         return LargeJson.MAPPER.writeValueAsBytes(
                 new Reply(reply.status(), message, results, reply.term(), reply.index(), reply.committing()));
