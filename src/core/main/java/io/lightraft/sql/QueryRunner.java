@@ -8,6 +8,7 @@ import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.Cursor;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.connection.Prepared;
+import io.lightraft.sql.connection.ResultColumns;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.function.DateFunctions;
@@ -119,7 +120,7 @@ final class QueryRunner implements AutoCloseable {
     List<Column> columns(String sql) throws SQLException {
         followSchema();
         try (PreparedStatement prepared = connection.prepareStatement(sql)) {
-            return Cursor.describe(prepared);
+            return ResultColumns.withTables(prepared);
         }
     }
 

@@ -24,7 +24,6 @@ import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -401,10 +400,10 @@ final class StatementRunner implements AutoCloseable {
     }
 
     private StatementResult result(Statement statement, SqlHead head, Cursor cursor) throws SQLException {
-        List<List<@Nullable Object>> rows = cursor.all(returnableBytes);
-        returnableBytes -= cursor.bytes();
+        Cursor.Fetched fetched = cursor.fetch(returnableBytes);
+        returnableBytes -= fetched.bytes();
         textLimits.restore();
-        if (rows == null) {
+        if (!fetched.complete()) {
             return new StatementResult.Failed(
                     SqlErrors.TOO_BIG,
                     "the rows returned within a write or a transaction are more than " + limits.maxReturnedBytes()
@@ -422,7 +421,7 @@ final class StatementRunner implements AutoCloseable {
         // ALTER TABLE ADD CHECK reports the column of a query that it runs internally.
         boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();
         return answers
-                ? new StatementResult.Rows(cursor.columns(), rows, counts.rowsAffected(), counts.rowid())
+                ? new StatementResult.Rows(cursor.columns(), fetched.rows(), counts.rowsAffected(), counts.rowid())
                 : changed;
     }
 

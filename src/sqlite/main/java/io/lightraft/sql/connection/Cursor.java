@@ -3,7 +3,6 @@ package io.lightraft.sql.connection;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.function.OverridingFunction;
 import java.nio.charset.StandardCharsets;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,19 +10,27 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.core.Codes;
-import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
-import org.sqlite.core.SafeStmtPtr;
 
 /** A running query: its columns, and its rows one by one, each computed when asked for. */
 public final class Cursor implements AutoCloseable {
+
+    /**
+     * Rows that were read at once.
+     *
+     * @param bytes the {@link #size} of all that was read, including a row that exceeded the limit
+     * @param complete false if reading stopped at the limit
+     */
+    public record Fetched(List<List<@Nullable Object>> rows, long bytes, boolean complete) {}
+
+    /** What each value counts in a row's {@link #size}, besides the content of a text or blob. */
+    private static final int BYTES_PER_VALUE = 8;
 
     private final Prepared prepared;
     private final List<Column> columns;
     private final Prepared.RowReader<@Nullable Object[]> rowReader = this::values;
     private boolean hasRow;
     private boolean isFirstRow = true;
-    private long bytes;
 
     /** Runs a statement up to its first row, or to its end if it has no columns. */
     public Cursor(Prepared prepared) throws SQLException {
@@ -38,12 +45,7 @@ public final class Cursor implements AutoCloseable {
         } catch (SQLException e) {
             throw OverridingFunction.restoreInterruption(e);
         }
-        List<Column> known = sameSchema ? prepared.columns : null;
-        if (known == null) {
-            known = prepared.hasColumns() ? Collections.unmodifiableList(columns(prepared)) : List.of();
-            prepared.columns = known;
-        }
-        columns = known;
+        columns = prepared.resultColumns(sameSchema);
     }
 
     public List<Column> columns() {
@@ -80,35 +82,27 @@ public final class Cursor implements AutoCloseable {
         return utf8 == null ? "" : new String(utf8, StandardCharsets.UTF_8);
     }
 
-    /**
-     * Reads all remaining rows.
-     *
-     * @return null if they take more than {@code maxBytes}
-     */
-    public @Nullable List<List<@Nullable Object>> all(long maxBytes) throws SQLException {
-        List<List<@Nullable Object>> all = new ArrayList<>();
+    /** Reads the remaining rows, but stops once they take more than {@code maxBytes}. */
+    public Fetched fetch(long maxBytes) throws SQLException {
+        List<List<@Nullable Object>> rows = new ArrayList<>();
+        long bytes = 0;
         for (@Nullable Object[] row = next(); row != null; row = next()) {
             bytes += size(row);
             if (bytes > maxBytes) {
-                return null;
+                return new Fetched(rows, bytes, false);
             }
-            all.add(Collections.unmodifiableList(Arrays.asList(row)));
+            rows.add(Collections.unmodifiableList(Arrays.asList(row)));
         }
-        return all;
-    }
-
-    /** The size in bytes of the rows that {@link #all} has read. */
-    public long bytes() {
-        return bytes;
+        return new Fetched(rows, bytes, true);
     }
 
     /** Returns roughly how much memory a row takes. */
     public static long size(@Nullable Object[] row) {
         long bytes = 0;
         for (Object value : row) {
-            bytes += 8;
+            bytes += BYTES_PER_VALUE;
             if (value instanceof String text) {
-                bytes += 2L * text.length();
+                bytes += (long) Character.BYTES * text.length();
             } else if (value instanceof byte[] blob) {
                 bytes += blob.length;
             }
@@ -119,34 +113,5 @@ public final class Cursor implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         prepared.stop();
-    }
-
-    /** The columns of a statement, with the tables that they are from. It need not have run. */
-    public static List<Column> describe(PreparedStatement prepared) throws SQLException {
-        SafeStmtPtr pointer = ((CoreStatement) prepared).pointer;
-        List<Column> columns = columns(prepared);
-        for (int i = 0; i < columns.size(); i++) {
-            int column = i;
-            Column known = columns.get(i);
-            @Nullable
-            String table =
-                    pointer.<@Nullable String, SQLException>safeRun((db, ptr) -> db.column_table_name(ptr, column));
-            columns.set(i, new Column(known.name(), known.declaredType(), table));
-        }
-        return columns;
-    }
-
-    private static List<Column> columns(PreparedStatement prepared) throws SQLException {
-        SafeStmtPtr pointer = ((CoreStatement) prepared).pointer;
-        int count = pointer.<SQLException>safeRunInt(DB::column_count);
-        List<Column> columns = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            int column = i;
-            String name = pointer.<String, SQLException>safeRun((db, ptr) -> db.column_name(ptr, column));
-            @Nullable
-            String type = pointer.<@Nullable String, SQLException>safeRun((db, ptr) -> db.column_decltype(ptr, column));
-            columns.add(new Column(name, type));
-        }
-        return columns;
     }
 }

@@ -3,6 +3,7 @@ package io.lightraft.sql.connection;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
@@ -25,8 +26,7 @@ public final class Prepared extends JDBC4PreparedStatement {
     private boolean running;
 
     /** The columns at the last execution; null before the first. */
-    @Nullable
-    List<Column> columns;
+    private @Nullable List<Column> columns;
 
     Prepared(SQLiteConnection connection, CachedStatement entry) throws SQLException {
         super(connection, entry.sql());
@@ -40,6 +40,18 @@ public final class Prepared extends JDBC4PreparedStatement {
 
     boolean hasColumns() {
         return columnCount > 0;
+    }
+
+    /**
+     * Returns the columns of the current execution.
+     *
+     * @param sameSchema whether the schema is that of the last execution, whose columns then still hold
+     */
+    List<Column> resultColumns(boolean sameSchema) throws SQLException {
+        if (columns == null || !sameSchema) {
+            columns = hasColumns() ? Collections.unmodifiableList(ResultColumns.of(this)) : List.of();
+        }
+        return columns;
     }
 
     /** Runs the statement up to its first row, and returns whether there is one. */
