@@ -356,7 +356,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         } else if (served.holdsOthersUp() && gone.contains(served.origin)) {
             return "the node that its client uses became unreachable while other writers were waiting";
         }
-        return served.overdue(nowNanos, limits, machine.writeGate()::isAwaited);
+        return served.overdue(nowNanos, limits, machine.writeGate()::isApplierWaiting);
     }
 
     /** A forgotten transaction is never appended; its session's node relies on that. */

@@ -21,6 +21,7 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 import org.sqlite.SQLiteOpenMode;
+import org.sqlite.jdbc4.JDBC4Connection;
 
 /**
  * Opens connections to the database file, and pins every option that could change what a statement does. Users' SQL
@@ -43,13 +44,17 @@ public final class SqliteConnections {
     /** The row size that Lightraft's own tables need, to hold one part of a long command. */
     private static final int MAX_INTERNAL_BYTES = Command.PART_BYTES + 1_000;
 
-    private static final String MAX_DEFINITION_BYTES = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
+    /**
+     * The query for {@link #longestDefinition}. It counts generously: the name twice, and 100 bytes for the row's other
+     * columns and its header.
+     */
+    private static final String LONGEST_DEFINITION = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
             + " + octet_length(tbl_name)), 0) + 100 FROM sqlite_schema";
 
     private SqliteConnections() {}
 
     static SQLiteConnection openWriter(Path file, ClusterLimits limits) throws SQLException {
-        return set(
+        return configure(
                 open(file.toString(), new SQLiteConfig()),
                 limits,
                 "encoding='UTF-8'",
@@ -62,7 +67,7 @@ public final class SqliteConnections {
 
     /** Opens a file that is being built and is useless if that fails, so nothing is synced to disk meanwhile. */
     public static SQLiteConnection openNew(Path file, ClusterLimits limits) throws SQLException {
-        return set(
+        return configure(
                 open(file.toString(), new SQLiteConfig()),
                 limits,
                 "encoding='UTF-8'",
@@ -72,7 +77,7 @@ public final class SqliteConnections {
     }
 
     public static SQLiteConnection openReader(Path file, ClusterLimits limits) throws SQLException {
-        return reading(set(readOnly(file), limits), limits);
+        return asReader(configure(readOnly(file), limits), limits);
     }
 
     /**
@@ -80,11 +85,11 @@ public final class SqliteConnections {
      * leaves out of the schema of a file that is opened read-only.
      */
     public static SQLiteConnection openChecker(Path file, ClusterLimits limits) throws SQLException {
-        return reading(set(open(file.toString(), new SQLiteConfig()), limits, "query_only=ON"), limits);
+        return asReader(configure(open(file.toString(), new SQLiteConfig()), limits, "query_only=ON"), limits);
     }
 
-    private static SQLiteConnection reading(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
-        limitToRead(connection, limits);
+    private static SQLiteConnection asReader(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
+        setReaderLengthLimit(connection, limits);
         NodeFunctions.replaceOnReader(connection);
         return connection;
     }
@@ -132,8 +137,7 @@ public final class SqliteConnections {
         config.setGetGeneratedKeys(false);
         config.setOpenMode(SQLiteOpenMode.NOMUTEX); // the driver locks the connection around each call
         config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
-        SQLiteConnection connection =
-                new org.sqlite.jdbc4.JDBC4Connection("jdbc:sqlite:" + file, file, config.toProperties());
+        SQLiteConnection connection = new JDBC4Connection("jdbc:sqlite:" + file, file, config.toProperties());
         try {
             // The driver's default of a million bytes is too low: one longer definition makes the schema unreadable.
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH, Integer.MAX_VALUE);
@@ -145,7 +149,8 @@ public final class SqliteConnections {
         }
     }
 
-    private static SQLiteConnection set(SQLiteConnection connection, ClusterLimits limits, String... pragmas)
+    /** Runs the given pragmas, and then sets the options that all connections share. Closes it if that fails. */
+    private static SQLiteConnection configure(SQLiteConnection connection, ClusterLimits limits, String... pragmas)
             throws SQLException {
         try {
             for (String pragma : pragmas) {
@@ -159,7 +164,7 @@ public final class SqliteConnections {
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 0);
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_WORKER_THREADS, 0);
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_TRIGGER_DEPTH, MAX_TRIGGER_DEPTH);
-            limit(connection, limits);
+            setLengthLimits(connection, limits);
             // With auto-commit on, the driver tries a BEGIN after every statement. Transactions are made by hand here.
             connection.setAutoCommit(false);
             execute(connection, "ROLLBACK");
@@ -174,29 +179,28 @@ public final class SqliteConnections {
      * Sets SQLite's length limits. They never go below the longest definition in the schema, which may date from higher
      * limits: a node that can't read its schema never starts again.
      */
-    static void limit(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
-        int schema = longestDefinition(connection);
-        connection.setLimit(
-                SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH,
-                Math.max(Math.max(limits.maxStatementBytes(), ClusterLimits.DEFAULT.maxStatementBytes()), schema));
-        connection.setLimit(
-                SQLiteLimits.SQLITE_LIMIT_LENGTH,
-                Math.max(Math.max(limits.maxValueBytes(), MAX_INTERNAL_BYTES), schema));
+    static void setLengthLimits(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
+        int definitionBytes = longestDefinition(connection);
+        int statementBytes = Math.max(limits.maxStatementBytes(), ClusterLimits.DEFAULT.maxStatementBytes());
+        int valueBytes = Math.max(limits.maxValueBytes(), MAX_INTERNAL_BYTES);
+        connection.setLimit(SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH, Math.max(statementBytes, definitionBytes));
+        connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, Math.max(valueBytes, definitionBytes));
     }
 
     /** Sets a reader's length limit to at least the default, so values stored before it was lowered stay readable. */
-    static void limitToRead(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
-        connection.setLimit(
-                SQLiteLimits.SQLITE_LIMIT_LENGTH,
-                Math.max(
-                        Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes()),
-                        longestDefinition(connection)));
+    private static void setReaderLengthLimit(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
+        int definitionBytes = longestDefinition(connection);
+        int valueBytes = Math.max(limits.maxValueBytes(), ClusterLimits.DEFAULT.maxValueBytes());
+        connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, Math.max(valueBytes, definitionBytes));
     }
 
-    /** Returns the size of the longest row in the schema table: a definition and its names. */
+    /**
+     * Returns the size of the longest row in the schema table: a definition and its names. To read that, it lifts the
+     * length limit, which the caller must set again.
+     */
     private static int longestDefinition(SQLiteConnection connection) throws SQLException {
         connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, Integer.MAX_VALUE);
-        try (PreparedStatement select = ((Connection) connection).prepareStatement(MAX_DEFINITION_BYTES);
+        try (PreparedStatement select = ((Connection) connection).prepareStatement(LONGEST_DEFINITION);
                 ResultSet row = select.executeQuery()) {
             return row.next() ? row.getInt(1) : 0;
         }
@@ -262,7 +266,7 @@ public final class SqliteConnections {
         }
     }
 
-    /** A step of SQLite's program for a statement. */
+    /** A step of SQLite's program for a statement, with the operands as EXPLAIN names them. */
     public record Instruction(String opcode, int p3, String p4, int p5) {}
 
     public static List<Instruction> program(SQLiteConnection connection, String sql) throws SQLException {
@@ -270,6 +274,9 @@ public final class SqliteConnections {
                 connection,
                 "EXPLAIN " + sql,
                 row -> new Instruction(
-                        row.getString("opcode"), row.getInt("p3"), "" + row.getString("p4"), row.getInt("p5")));
+                        row.getString("opcode"),
+                        row.getInt("p3"),
+                        String.valueOf(row.getString("p4")),
+                        row.getInt("p5")));
     }
 }

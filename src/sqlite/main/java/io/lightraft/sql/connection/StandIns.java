@@ -19,6 +19,9 @@ import org.sqlite.SQLiteConnection;
  */
 public final class StandIns implements AutoCloseable {
 
+    private static final int ANY_ARGUMENTS = -1;
+
+    /** SQLite names what is missing only in its message. */
     private static final Pattern MISSING =
             Pattern.compile("(?s)(?:unknown|no such) (?<what>function|collation sequence): (?<name>.*?)(\\(\\))?");
 
@@ -67,8 +70,7 @@ public final class StandIns implements AutoCloseable {
                 action.run();
                 return;
             } catch (SQLException e) {
-                Matcher missing = MISSING.matcher(SqlErrors.message(e));
-                if (!isMissing(e) || !missing.matches() || !define(missing.group("what"), missing.group("name"))) {
+                if (!defineMissing(e)) {
                     throw e;
                 }
             }
@@ -85,8 +87,14 @@ public final class StandIns implements AutoCloseable {
         }
     }
 
-    private boolean define(String what, String name) throws SQLException {
-        return what.equals("function") ? defineFunction(name) : defineCollation(name);
+    /** Defines what a statement lacked. Returns false if it failed for another reason, or that was defined before. */
+    private boolean defineMissing(SQLException e) throws SQLException {
+        Matcher missing = MISSING.matcher(SqlErrors.message(e));
+        if (!SqlErrors.isPrimary(e, SqlErrors.ERROR) || !missing.matches()) {
+            return false;
+        }
+        String name = missing.group("name");
+        return missing.group("what").equals("function") ? defineFunction(name) : defineCollation(name);
     }
 
     private boolean defineFunction(String name) throws SQLException {
@@ -103,8 +111,9 @@ public final class StandIns implements AutoCloseable {
                 }
             }
         };
-        Function.create(connection, name, placeholder, -1, Function.FLAG_DETERMINISTIC);
-        return functions.add(name);
+        Function.create(connection, name, placeholder, ANY_ARGUMENTS, Function.FLAG_DETERMINISTIC);
+        functions.add(name);
+        return true;
     }
 
     private boolean defineCollation(String name) throws SQLException {
@@ -117,7 +126,8 @@ public final class StandIns implements AutoCloseable {
                 return behavior == Behavior.COPY ? -1 : stored.compareTo(added);
             }
         });
-        return collations.add(name);
+        collations.add(name);
+        return true;
     }
 
     /** Removes the placeholders, so that later statements can't use them unnoticed. */

@@ -28,12 +28,25 @@ public final class WriteAheadLog {
     private static final int BATCHES_PER_CHECK = 32;
     private static final int TIMEOUT_MILLIS = 50;
 
+    // The columns of PRAGMA wal_checkpoint, counted from 0.
+    private static final int BUSY = 0;
+    private static final int COMMITTED = 1;
+    private static final int CHECKPOINTED = 2;
+
+    /** How many frames the log has, and how many of them are in the database file too. */
     private record Frames(long committed, long checkpointed) {
+        /** What SQLite itself reports if it can't count them. */
         static final Frames UNKNOWN = new Frames(-1, -1);
+
+        boolean areKnown() {
+            return committed >= 0;
+        }
     }
 
     private final File log;
-    private long nextBytes = LONG_BYTES;
+    /** The length of the log from which on it is truncated. */
+    private long truncateAtBytes = LONG_BYTES;
+
     private int batches;
 
     public WriteAheadLog(Path database) {
@@ -60,7 +73,7 @@ public final class WriteAheadLog {
         return Boolean.TRUE.equals(writer.jdbc()
                 .queryForObject(
                         "PRAGMA wal_checkpoint(PASSIVE)",
-                        (row, number) -> row.getInt(1) == 0 && row.getInt(2) == row.getInt(3)));
+                        (row, number) -> row.getInt("busy") == 0 && row.getInt("log") == row.getInt("checkpointed")));
     }
 
     /**
@@ -90,9 +103,10 @@ public final class WriteAheadLog {
         }
         try {
             long version = writer.number("PRAGMA data_version");
-            long frames = frames(writer).committed;
-            long end = HEADER_BYTES + frames * (writer.number("PRAGMA page_size") + FRAME_HEADER_BYTES);
-            if (frames < 0 || log.length() - end < MIN_DISCARDED_BYTES) {
+            Frames frames = frames(writer);
+            long frameBytes = writer.number("PRAGMA page_size") + FRAME_HEADER_BYTES;
+            long end = HEADER_BYTES + frames.committed * frameBytes;
+            if (!frames.areKnown() || log.length() - end < MIN_DISCARDED_BYTES) {
                 return 0;
             }
             writer.begin();
@@ -107,8 +121,10 @@ public final class WriteAheadLog {
 
     private static Frames frames(WriteConnection writer) throws SQLException {
         Frames counted = writer.cache().firstRow("PRAGMA wal_checkpoint(NOOP)", (database, row) -> {
-            boolean isBusy = database.column_int(row, 0) != 0;
-            return isBusy ? Frames.UNKNOWN : new Frames(database.column_long(row, 1), database.column_long(row, 2));
+            boolean isBusy = database.column_int(row, BUSY) != 0;
+            return isBusy
+                    ? Frames.UNKNOWN
+                    : new Frames(database.column_long(row, COMMITTED), database.column_long(row, CHECKPOINTED));
         });
         return Objects.requireNonNullElse(counted, Frames.UNKNOWN);
     }
@@ -124,7 +140,7 @@ public final class WriteAheadLog {
 
     /** Called after each batch, outside of transactions. */
     public void afterBatch(WriteConnection writer) throws SQLException {
-        if (++batches % BATCHES_PER_CHECK != 0 || log.length() < nextBytes) {
+        if (++batches % BATCHES_PER_CHECK != 0 || log.length() < truncateAtBytes) {
             return;
         }
         writer.connection().setBusyTimeout(TIMEOUT_MILLIS);
@@ -133,6 +149,6 @@ public final class WriteAheadLog {
         } finally {
             writer.connection().setBusyTimeout(SqliteConnections.BUSY_TIMEOUT_MILLIS);
         }
-        nextBytes = log.length() + LONG_BYTES; // if truncating failed, don't try again at once
+        truncateAtBytes = log.length() + LONG_BYTES; // if truncating failed, don't try again at once
     }
 }

@@ -56,7 +56,7 @@ public final class WriteConnection implements AutoCloseable {
     public void use(ClusterLimits newLimits) throws SQLException {
         limits = newLimits;
         cache.clear();
-        SqliteConnections.limit(connection, limits);
+        SqliteConnections.setLengthLimits(connection, limits);
     }
 
     public ConnectionSettings settings() {

@@ -33,7 +33,9 @@ public final class WriteGate implements FileUser {
     }
 
     @Override
-    public void suspend() {}
+    public void suspend() {
+        // The gate itself has no connection to close.
+    }
 
     /** Begins a generation for the file that has replaced the old one. */
     @Override
@@ -51,6 +53,7 @@ public final class WriteGate implements FileUser {
         onWanted = listener;
     }
 
+    /** Takes the lock for the apply worker, however long that takes. */
     public void enterToApply() {
         applierWaits = true;
         beginToWait();
@@ -79,7 +82,8 @@ public final class WriteGate implements FileUser {
 
     private void beginToWait() {
         waiting.incrementAndGet();
-        if (permit.availablePermits() == 0 || waiting.get() > 1) {
+        boolean mustWait = permit.availablePermits() == 0 || waiting.get() > 1;
+        if (mustWait) {
             onWanted.run();
         }
     }
@@ -90,7 +94,7 @@ public final class WriteGate implements FileUser {
     }
 
     /** Whether the apply worker is waiting. The holder of the cluster's write lock has to end then. */
-    public boolean isAwaited() {
+    public boolean isApplierWaiting() {
         return applierWaits;
     }
 
