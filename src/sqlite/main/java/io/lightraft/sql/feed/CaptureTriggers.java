@@ -46,19 +46,18 @@ final class CaptureTriggers {
         Map<String, String> bodies = new TreeMap<>();
         if (table.resetsOnly) {
             for (String verb : List.of("INSERT", "UPDATE", "DELETE")) {
-                bodies.put("BEFORE " + verb, calls(Event.UNLISTED, id, "", List.of("NULL")));
+                bodies.put("BEFORE " + verb, calls(Event.UNLISTED, id, "", List.of(WatchedTable.NO_ROWID)));
             }
         } else {
             String old = calls(Event.OLD_ROW, id, "old.", table.identity);
             String stored = calls(Event.STORED, id, "new.", table.identity);
-            bodies.put("BEFORE INSERT", calls(Event.INSERTING, id, "new.", table.reported));
+            bodies.put("BEFORE INSERT", calls(Event.INSERTING, id, "new.", table.conflicts.reported()));
             bodies.put("AFTER INSERT", stored);
-            bodies.put("BEFORE UPDATE", old + ", " + calls(Event.UPDATING, id, "new.", table.reported));
+            bodies.put("BEFORE UPDATE", old + ", " + calls(Event.UPDATING, id, "new.", table.conflicts.reported()));
             bodies.put("BEFORE DELETE", old);
             if (table.keyHasDefault) {
-                bodies.put(
-                        "AFTER UPDATE OF " + String.join(", ", table.identity.subList(1, table.identity.size())),
-                        stored);
+                List<String> key = table.identity.subList(1, table.identity.size()); // without the rowid
+                bodies.put("AFTER UPDATE OF " + String.join(", ", key), stored);
             }
         }
         Map<String, String> triggers = new TreeMap<>();
@@ -71,6 +70,11 @@ final class CaptureTriggers {
         return triggers;
     }
 
+    /**
+     * Returns the calls that report an event with the values of some columns.
+     *
+     * @param row the prefix of each column: {@code old.} or {@code new.}
+     */
     @SuppressWarnings("EnumOrdinal") // the triggers last only as long as their connection
     private static String calls(Event event, int id, String row, List<String> columns) {
         StringJoiner calls = new StringJoiner(", ");
@@ -78,7 +82,9 @@ final class CaptureTriggers {
             int end = Math.min(first + VALUES_PER_CALL, columns.size());
             Event own = end < columns.size() ? Event.VALUES : event;
             StringJoiner call = new StringJoiner(", ", FUNCTION + "(" + own.ordinal() + ", " + id + ", ", ")");
-            columns.subList(first, end).forEach(column -> call.add(column.equals("NULL") ? column : row + column));
+            for (String column : columns.subList(first, end)) {
+                call.add(column.equals(WatchedTable.NO_ROWID) ? column : row + column);
+            }
             calls.add(call.toString());
         }
         return calls.toString();

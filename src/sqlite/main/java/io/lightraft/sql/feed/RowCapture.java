@@ -87,7 +87,7 @@ final class RowCapture extends Function {
         }
         Watch watch = schema.get(value_int(1));
         WatchedTable table = Objects.requireNonNull(watch.table);
-        int wanted = mayReplace ? table.reported.size() : table.identity.size();
+        int wanted = mayReplace ? table.conflicts.reported().size() : table.identity.size();
         for (int i = 2; i < args() && reported.size() < wanted; i++) {
             reported.add(argument(i));
         }
@@ -118,23 +118,29 @@ final class RowCapture extends Function {
         } else if (event != Event.INSERTING) {
             save(watch.id, table, reported);
         }
-        if (mayReplace && (event == Event.INSERTING || event == Event.UPDATING)) {
-            for (int index : table.unpredictable) {
-                watch.needsReset |= reported.get(index) == null;
-            }
-            watch.needsReset |= event == Event.INSERTING && table.needsUnknownRowid(reported);
-            for (WatchedTable.ConflictQuery query : table.conflicts) {
-                List<@Nullable Object> identity = findConflict(query);
-                if (identity != null) {
-                    save(watch.id, table, identity);
-                }
-            }
+        boolean hasNewValues = event == Event.INSERTING || event == Event.UPDATING;
+        if (mayReplace && hasNewValues) {
+            saveConflictingRows(event, watch, table);
         }
-        // The feed could never hold that much, so spare the disk.
+
+    // The feed could never hold that much, so spare the disk.
         watch.needsReset |= saved.fileBytes() > writer.limits().changeBytes();
     }
 
-    private @Nullable List<@Nullable Object> findConflict(WatchedTable.ConflictQuery query) throws SQLException {
+    /** Saves the rows that REPLACE may delete. If they can't be known, the table gets a reset. */
+    private void saveConflictingRows(Event event, Watch watch, WatchedTable table) throws SQLException {
+        watch.needsReset |= table.conflicts.needsUnknownDefault(reported);
+        watch.needsReset |= event == Event.INSERTING && table.conflicts.needsUnknownRowid(reported);
+        for (ConflictQueries.Query query : table.conflicts.queries()) {
+            List<@Nullable Object> identity = findConflict(query);
+            if (identity != null) {
+                save(watch.id, table, identity);
+            }
+        }
+    }
+
+    /** Returns the identity of the row that the reported values conflict with, or null if there is none. */
+    private @Nullable List<@Nullable Object> findConflict(ConflictQueries.Query query) throws SQLException {
         List<@Nullable Object> values = new ArrayList<>();
         query.arguments().forEach(index -> values.add(reported.get(index)));
         try {

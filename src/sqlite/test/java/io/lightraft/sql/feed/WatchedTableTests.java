@@ -21,7 +21,8 @@ class WatchedTableTests {
             SqliteConnections.execute(connection, "CREATE UNIQUE INDEX i ON t(" + terms + ")");
             WatchedTable table = WatchedTable.describe(connection, "t", Rules.NEWEST);
 
-            String query = "EXPLAIN QUERY PLAN " + table.conflicts.get(1).sql();
+            String query =
+                    "EXPLAIN QUERY PLAN " + table.conflicts.queries().get(1).sql();
 
             assertThat(Queries.list(connection, query, row -> row.getString("detail")))
                     .anyMatch(step -> step.matches("SEARCH .* INDEX i \\(.*<expr>=\\?\\)"));
