@@ -7,7 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +30,19 @@ final class ChangeLog {
     /** One transaction may take this fraction of the feed's size. */
     private static final int TRANSACTION_DIVISOR = 4;
 
-    private static final String APPEND = "INSERT INTO main._lightraft_changes VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String APPEND = """
+            INSERT INTO main._lightraft_changes(number, seed, entry_index, time_millis, log_millis, total_bytes,
+              transaction_start, op, layout, old_row, new_row)
+            VALUES(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+
+    /** Reads the fields that {@link #load} sets, in that order. */
     private static final String STATE = """
             SELECT coalesce(c.number, trimmed_number), coalesce(c.total_bytes, trimmed_bytes),
               trimmed_number, trimmed_bytes,
               coalesce((SELECT log_millis FROM main._lightraft_changes ORDER BY number LIMIT 1), 0)
             FROM main._lightraft_feed
             LEFT JOIN (SELECT number, total_bytes FROM main._lightraft_changes ORDER BY number DESC LIMIT 1) AS c""";
+
     private static final String OLDEST =
             "SELECT number, seed, log_millis, total_bytes FROM main._lightraft_changes ORDER BY number";
 
@@ -49,6 +55,7 @@ final class ChangeLog {
     private final WriteConnection writer;
     private final RawStatements statements;
     private final Map<Change.Layout, Long> layouts = new HashMap<>();
+    /** The connection's count of rollbacks when the fields were read; -1 before they first are. */
     private long loadedAtRollback = -1;
 
     private long newestNumber;
@@ -71,20 +78,21 @@ final class ChangeLog {
     /** Call this before anything else, in each entry. */
     void load() throws SQLException {
         if (loadedAtRollback != writer.rollbacks()) {
-            List<@Nullable Object> state = Objects.requireNonNull(statements.run(STATE));
-            newestNumber = number(state, 0);
-            totalBytes = number(state, 1);
-            trimmedNumber = number(state, 2);
-            trimmedBytes = number(state, 3);
-            oldestMillis = number(state, 4);
+            Iterator<@Nullable Object> state =
+                    Objects.requireNonNull(statements.run(STATE)).iterator();
+            newestNumber = nextNumber(state);
+            totalBytes = nextNumber(state);
+            trimmedNumber = nextNumber(state);
+            trimmedBytes = nextNumber(state);
+            oldestMillis = nextNumber(state);
             consumedNumber = null;
             layouts.clear();
             loadedAtRollback = writer.rollbacks();
         }
     }
 
-    private static long number(@Nullable List<@Nullable Object> row, int column) {
-        return (Long) Objects.requireNonNull(Objects.requireNonNull(row).get(column));
+    private static long nextNumber(Iterator<@Nullable Object> row) {
+        return (Long) Objects.requireNonNull(row.next());
     }
 
     long newestNumber() {
@@ -133,12 +141,17 @@ final class ChangeLog {
                 totalBytes,
                 numberBeforeTransaction + 1,
                 op.code(),
-                id(layout),
-                before.length == 0 ? null : before,
-                after.length == 0 ? null : after);
+                layoutId(layout),
+                nullIfAbsent(before),
+                nullIfAbsent(after));
     }
 
-    private long id(Change.Layout layout) throws SQLException {
+    private static byte @Nullable [] nullIfAbsent(byte[] row) {
+        return row.length == 0 ? null : row;
+    }
+
+    /** Returns the id of a layout, which is stored first if it is new. */
+    private long layoutId(Change.Layout layout) throws SQLException {
         Long id = layouts.get(layout);
         if (id == null) {
             byte[] key = RowCodec.encodeNames(layout.key());
@@ -147,7 +160,7 @@ final class ChangeLog {
             if (statements.run(find, names) == null) {
                 statements.run("INSERT INTO main._lightraft_layouts VALUES(NULL, ?, ?, ?)", names);
             }
-            id = number(statements.run(find, names), 0);
+            id = writer.number(find, names);
             layouts.put(layout, id);
         }
         return id;
@@ -198,16 +211,16 @@ final class ChangeLog {
         try (PreparedStatement select = ((Connection) writer.connection()).prepareStatement(OLDEST);
                 ResultSet change = select.executeQuery()) {
             while (change.next()) {
-                oldestMillis = change.getLong(3);
+                oldestMillis = change.getLong("log_millis");
                 boolean due = totalBytes - trimmedBytes > keptBytes
                         || isExpired(trimmedNumber + 1, oldestMillis, expiredBefore);
                 boolean hasDoneItsShare = trimmedNumber >= lastNumber && trimmedBytes >= lastBytes;
                 if (!due || hasDoneItsShare) {
                     break;
                 }
-                trimmedNumber = change.getLong(1);
-                seed = change.getInt(2);
-                trimmedBytes = change.getLong(4);
+                trimmedNumber = change.getLong("number");
+                seed = change.getInt("seed");
+                trimmedBytes = change.getLong("total_bytes");
             }
         }
         return seed;
@@ -218,9 +231,8 @@ final class ChangeLog {
             return false;
         }
         if (consumedNumber == null) {
-            consumedNumber = number(
-                    statements.run("SELECT coalesce(min(number), ?) FROM main._lightraft_consumers", Long.MAX_VALUE),
-                    0);
+            consumedNumber =
+                    writer.number("SELECT coalesce(min(number), ?) FROM main._lightraft_consumers", Long.MAX_VALUE);
         }
         return number <= consumedNumber;
     }

@@ -98,7 +98,8 @@ public final class ChangeRecorder implements AutoCloseable {
         if (DEFINITIONS.contains(head.verb()) || head.isSchemaTable()) {
             schema.invalidate();
         }
-        // They would block DROP COLUMN, and follow a renamed table. DROP TABLE needs them, as its cascades are changes.
+        // The capture triggers would block DROP COLUMN, and follow a renamed table. DROP TABLE needs them, as its
+        // cascades are changes.
         if (head.verb().equals("ALTER") && head.table() != null) {
             CaptureTriggers.drop(writer.connection(), head.table());
         }
@@ -113,10 +114,10 @@ public final class ChangeRecorder implements AutoCloseable {
     public StatementResult afterStatement(SqlHead head, StatementResult result) throws SQLException {
         capture.checkFault();
         boolean hasDefined = DEFINITIONS.contains(head.verb()) && !(result instanceof StatementResult.Failed);
-        if (hasDefined && isWatching() && commands.checkTriggers() instanceof StatementResult.Failed refusal) {
-            return refusal;
+        if (!hasDefined || !isWatching()) {
+            return result;
         }
-        return result;
+        return commands.checkTriggers() instanceof StatementResult.Failed refusal ? refusal : result;
     }
 
     /** Whether this is one of the pragmas for {@link #run}. Under older rules SQLite gets them, and ignores them. */
@@ -157,23 +158,19 @@ public final class ChangeRecorder implements AutoCloseable {
         List<Watch> affected = schema.affected();
         log.beginTransaction();
         appendTableEvents(current, affected);
-        boolean fits = capture.forEachChange((layout, before, after) -> {
-            log.append(current, operation(before, after), layout, before, after);
+        boolean fits = capture.forEachChange((op, layout, before, after) -> {
+            log.append(current, op, layout, before, after);
             return !log.isTransactionOversized();
         });
         if (!fits) {
+            // Readers get a reset for each table instead of its rows.
             log.undoTransaction();
-            affected.forEach(watch -> watch.needsReset |= watch.rowsTouched);
+            for (Watch watch : affected) {
+                watch.needsReset |= watch.rowsTouched;
+            }
             appendTableEvents(current, affected);
         }
         forgetTransaction();
-    }
-
-    private static Change.Op operation(byte[] before, byte[] after) {
-        if (before.length == 0) {
-            return Change.Op.CREATE;
-        }
-        return after.length == 0 ? Change.Op.DELETE : Change.Op.UPDATE;
     }
 
     private void appendTableEvents(Entry current, List<Watch> affected) throws SQLException {

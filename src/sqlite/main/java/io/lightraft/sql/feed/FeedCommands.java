@@ -14,6 +14,8 @@ import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlText;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the pragmas that write. Each returns a failure, or {@link StatementResult#NOTHING} on success. */
@@ -21,6 +23,7 @@ final class FeedCommands {
 
     private static final int MAX_NAME_CHARS = 1_000;
     private static final String NO_POSITION = "-";
+    private static final Pattern CONSUMED = Pattern.compile("(?<name>\\S++)\\s++(?<from>\\S++)\\s++(?<to>\\S++)");
 
     private final WriteConnection writer;
     private final WatchedSchema schema;
@@ -46,8 +49,8 @@ final class FeedCommands {
         if (name.length() > MAX_NAME_CHARS) {
             return refused("can't watch a table whose name has more than " + MAX_NAME_CHARS + " characters; rename it");
         }
-        if (AsciiCase.lower(name).startsWith(SqlText.RESERVED_PREFIX)
-                || !WatchedTable.isOrdinary(writer.connection(), found)) {
+        boolean isInternal = AsciiCase.lower(name).startsWith(SqlText.RESERVED_PREFIX);
+        if (isInternal || !WatchedTable.isOrdinary(writer.connection(), found)) {
             return refused("can't watch " + name + ": only ordinary tables can be watched, not views, virtual tables"
                     + " or internal tables; watch the table that has the rows");
         }
@@ -90,15 +93,15 @@ final class FeedCommands {
 
     /** Moves a consumer from one position to another, or removes it. */
     StatementResult consumed(String argument, long timeMillis) throws SQLException {
-        String[] words = argument.strip().split("\\s+", 4);
-        if (words.length != 3 || !FeedPragma.isConsumerName(words[0])) {
+        Matcher words = CONSUMED.matcher(argument.strip());
+        if (!words.matches() || !FeedPragma.isConsumerName(words.group("name"))) {
             return refused("invalid PRAGMA consumed; use PRAGMA consumed='NAME FROM TO', with - as FROM for a new name."
                     + " A name has 1 to 100 letters, digits and _.:-");
         }
         try {
-            return move(words[0], position(words[1]), position(words[2]), timeMillis);
-        } catch (IllegalArgumentException e) {
-            return refused(String.valueOf(e.getMessage()));
+            return move(words.group("name"), position(words.group("from")), position(words.group("to")), timeMillis);
+        } catch (IllegalArgumentException invalidPosition) {
+            return refused(String.valueOf(invalidPosition.getMessage()));
         }
     }
 
@@ -106,6 +109,12 @@ final class FeedCommands {
         return word.equals(NO_POSITION) ? null : Position.parse(word);
     }
 
+    /**
+     * Stores a consumer's position, if it still has the expected one.
+     *
+     * @param from null for a new consumer
+     * @param to null removes the consumer
+     */
     private StatementResult move(String name, @Nullable Position from, @Nullable Position to, long timeMillis)
             throws SQLException {
         StoredChanges.Consumer consumer = stored.consumer(name);
@@ -130,15 +139,9 @@ final class FeedCommands {
                     to.check(),
                     timeMillis);
         } else {
-            return refused(
-                    ErrorCode.POSITION_UNAVAILABLE,
-                    String.valueOf(new StoredChanges.PositionUnavailable(to).getMessage()));
+            return refused(ErrorCode.POSITION_UNAVAILABLE, StoredChanges.PositionUnavailable.message(to));
         }
         return StatementResult.NOTHING;
-    }
-
-    private Failed refused(ErrorCode cause, String message) {
-        return rules.codeConsumerFailures() ? new Failed(cause.refine(SqlErrors.REFUSED), message) : refused(message);
     }
 
     /** Other tables may have turned the feed over while the consumer was at work. Its next read tells what it missed. */
@@ -147,6 +150,10 @@ final class FeedCommands {
                 && from != null
                 && from.number() < to.number()
                 && to.number() < stored.oldest().number();
+    }
+
+    private Failed refused(ErrorCode cause, String message) {
+        return rules.codeConsumerFailures() ? new Failed(cause.refine(SqlErrors.REFUSED), message) : refused(message);
     }
 
     private static Failed refused(String message) {

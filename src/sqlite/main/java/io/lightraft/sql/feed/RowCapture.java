@@ -15,19 +15,52 @@ import org.sqlite.core.Codes;
 
 /**
  * The function that the triggers call. It saves each row as it was when a transaction first touched it, and finds the
- * net changes at the end. A saved key is the watch's id, whether the rowid stands in for the key, and the key's values.
+ * net changes at the end.
  */
 final class RowCapture extends Function {
 
-    /** Receives a changed row, empty where it is absent, and returns whether it wants more. */
+    /** Receives a changed row, with no bytes on the side where it is absent, and returns whether it wants more. */
     interface Handler {
-        boolean accept(Change.Layout layout, byte[] before, byte[] after) throws SQLException;
+        boolean accept(Change.Op op, Change.Layout layout, byte[] before, byte[] after) throws SQLException;
     }
 
-    /** SQLITE_UTF8 and SQLITE_DIRECTONLY. Of all definitions, only temporary ones may call such a function. */
-    private static final int FLAGS = 0x80001;
+    /** What a saved row is found by. */
+    private record SavedKey(int watchId, boolean byRowid, List<@Nullable Object> values) {
 
+        static SavedKey of(int watchId, WatchedTable table, List<@Nullable Object> identity) {
+            boolean byRowid = table.isKeyedByRowid(identity);
+            return new SavedKey(watchId, byRowid, table.keyOf(identity, byRowid));
+        }
+
+        /** The first value holds the watch's id, and {@code byRowid} in its lowest bit. */
+        byte[] encode() {
+            List<@Nullable Object> all = new ArrayList<>();
+            all.add(2L * watchId + (byRowid ? 1 : 0));
+            all.addAll(values);
+            return RowCodec.encode(all);
+        }
+
+        static SavedKey decode(byte[] encoded) {
+            List<@Nullable Object> all = RowCodec.decode(encoded);
+            long first = (Long) Objects.requireNonNull(all.get(0));
+            return new SavedKey((int) (first / 2), first % 2 == 1, all.subList(1, all.size()));
+        }
+    }
+
+    private static final int SQLITE_UTF8 = 1;
+    /** Of all definitions, only temporary ones may call a function with this flag. */
+    private static final int SQLITE_DIRECTONLY = 0x80000;
+
+    private static final int ANY_ARGUMENTS = -1;
+
+    // The arguments of a call; see CaptureTriggers.Event.
+    private static final int EVENT_ARGUMENT = 0;
+    private static final int WATCH_ARGUMENT = 1;
+    private static final int FIRST_VALUE_ARGUMENT = 2;
+
+    /** Stands for a row that does not exist. No encoded row is empty. */
     private static final byte[] ABSENT = RawStatements.NO_BYTES;
+
     private static final Event[] EVENTS = Event.values();
 
     private final WriteConnection writer;
@@ -46,7 +79,7 @@ final class RowCapture extends Function {
         this.budget = budget;
         this.records = records;
         statements = new RawStatements(writer.cache());
-        create(writer.connection(), CaptureTriggers.FUNCTION, this, -1, FLAGS);
+        create(writer.connection(), CaptureTriggers.FUNCTION, this, ANY_ARGUMENTS, SQLITE_UTF8 | SQLITE_DIRECTONLY);
     }
 
     /** @param replaces whether the statement may delete rows by REPLACE, for which SQLite fires no trigger */
@@ -72,7 +105,7 @@ final class RowCapture extends Function {
     protected void xFunc() throws SQLException {
         try {
             if (records) {
-                report(EVENTS[value_int(0)]);
+                report(EVENTS[value_int(EVENT_ARGUMENT)]);
             }
         } catch (Throwable e) {
             fault = e;
@@ -85,10 +118,10 @@ final class RowCapture extends Function {
             reported.clear();
             return;
         }
-        Watch watch = schema.get(value_int(1));
+        Watch watch = schema.get(value_int(WATCH_ARGUMENT));
         WatchedTable table = Objects.requireNonNull(watch.table);
         int wanted = mayReplace ? table.conflicts.reported().size() : table.identity.size();
-        for (int i = 2; i < args() && reported.size() < wanted; i++) {
+        for (int i = FIRST_VALUE_ARGUMENT; i < args() && reported.size() < wanted; i++) {
             reported.add(argument(i));
         }
         if (event == Event.VALUES) {
@@ -114,7 +147,7 @@ final class RowCapture extends Function {
 
     private void saveFor(Event event, Watch watch, WatchedTable table) throws SQLException {
         if (event == Event.STORED) {
-            saved.save(key(watch.id, table, reported), ABSENT);
+            saved.save(SavedKey.of(watch.id, table, reported).encode(), ABSENT);
         } else if (event != Event.INSERTING) {
             save(watch.id, table, reported);
         }
@@ -122,8 +155,7 @@ final class RowCapture extends Function {
         if (mayReplace && hasNewValues) {
             saveConflictingRows(event, watch, table);
         }
-
-    // The feed could never hold that much, so spare the disk.
+        // The feed could never hold that much, so spare the disk.
         watch.needsReset |= saved.fileBytes() > writer.limits().changeBytes();
     }
 
@@ -154,28 +186,21 @@ final class RowCapture extends Function {
     }
 
     private void save(int id, WatchedTable table, List<@Nullable Object> identity) throws SQLException {
-        byte[] key = key(id, table, identity);
-        if (!saved.has(key)) {
-            boolean byRowid = table.isKeyedByRowid(identity);
-            saved.save(key, read(id, table, byRowid, table.keyOf(identity, byRowid), key));
+        SavedKey key = SavedKey.of(id, table, identity);
+        byte[] encoded = key.encode();
+        if (!saved.has(encoded)) {
+            saved.save(encoded, read(table, key, encoded));
         }
     }
 
-    private static byte[] key(int id, WatchedTable table, List<@Nullable Object> identity) {
-        boolean byRowid = table.isKeyedByRowid(identity);
-        List<@Nullable Object> key = new ArrayList<>();
-        key.add(2L * id + (byRowid ? 1 : 0));
-        key.addAll(table.keyOf(identity, byRowid));
-        return RowCodec.encode(key);
-    }
-
     /** Returns the row with exactly this key: 'a' is not 'A', and 1 is not 1.0, even if the table takes them as one. */
-    private byte[] read(int id, WatchedTable table, boolean byRowid, List<@Nullable Object> values, byte[] key)
-            throws SQLException {
-        List<@Nullable Object> row = query(table.select(byRowid), values);
-        return row == null || !Arrays.equals(key, key(id, table, table.identityOf(row)))
-                ? ABSENT
-                : RowCodec.encodeRow(table.valuesOf(row, byRowid));
+    private byte[] read(WatchedTable table, SavedKey key, byte[] encodedKey) throws SQLException {
+        List<@Nullable Object> row = query(table.select(key.byRowid), key.values);
+        if (row == null) {
+            return ABSENT;
+        }
+        byte[] foundKey = SavedKey.of(key.watchId, table, table.identityOf(row)).encode();
+        return Arrays.equals(encodedKey, foundKey) ? RowCodec.encodeRow(table.valuesOf(row, key.byRowid)) : ABSENT;
     }
 
     /** Runs a query outside the entry's budget: a cached statement counts its steps differently on each node. */
@@ -192,18 +217,24 @@ final class RowCapture extends Function {
 
     /** Passes on each saved row that differs from the present one. Returns whether the handler took them all. */
     boolean forEachChange(Handler handler) throws SQLException {
-        return saved.forEach((key, before) -> {
-            List<@Nullable Object> values = RowCodec.decode(key);
-            long first = (Long) Objects.requireNonNull(values.get(0));
-            Watch watch = schema.get((int) (first / 2));
+        return saved.forEach((encoded, before) -> {
+            SavedKey key = SavedKey.decode(encoded);
+            Watch watch = schema.get(key.watchId);
             if (watch.isReset()) {
                 return true;
             }
             WatchedTable table = Objects.requireNonNull(watch.table);
-            boolean byRowid = first % 2 == 1;
-            byte[] after = read(watch.id, table, byRowid, values.subList(1, values.size()), key);
-            return Arrays.equals(before, after) || handler.accept(table.layout(byRowid), before, after);
+            byte[] after = read(table, key, encoded);
+            return Arrays.equals(before, after)
+                    || handler.accept(operation(before, after), table.layout(key.byRowid), before, after);
         });
+    }
+
+    private static Change.Op operation(byte[] before, byte[] after) {
+        if (Arrays.equals(before, ABSENT)) {
+            return Change.Op.CREATE;
+        }
+        return Arrays.equals(after, ABSENT) ? Change.Op.DELETE : Change.Op.UPDATE;
     }
 
     void forgetTransaction() throws SQLException {

@@ -45,9 +45,13 @@ public final class StoredChanges {
     /** Thrown for a position that was trimmed, or that this cluster never had. */
     public static final class PositionUnavailable extends RuntimeException {
         PositionUnavailable(Position position) {
-            super("position is no longer available: " + position
+            super(message(position));
+        }
+
+        static String message(Position position) {
+            return "position is no longer available: " + position
                     + " was trimmed from the feed, or is from another database or"
-                    + " from before a restore. Read the tables again, and continue from the present.");
+                    + " from before a restore. Read the tables again, and continue from the present.";
         }
     }
 
@@ -83,9 +87,9 @@ public final class StoredChanges {
     }
 
     public boolean isAvailable(Position position) throws SQLException {
-        return positions("SELECT number, seed FROM main._lightraft_changes WHERE number = ?", position.number())
-                        .contains(position)
-                || position.equals(oldest());
+        List<Position> stored =
+                positions("SELECT number, seed FROM main._lightraft_changes WHERE number = ?", position.number());
+        return stored.contains(position) || position.equals(oldest());
     }
 
     /**
@@ -178,23 +182,32 @@ public final class StoredChanges {
         try (PreparedStatement select = connection.prepareStatement(CHANGES + filter + " ORDER BY number")) {
             select.setLong(1, after.number());
             try (ResultSet row = select.executeQuery()) {
-                boolean more = row.next();
-                while (more) {
-                    Position position = new Position(row.getLong(1), row.getInt(2));
-                    long index = row.getLong(3);
-                    long millis = row.getLong(4);
-                    long transaction = row.getLong(5);
-                    Change.Op op = Change.Op.of(row.getString(6));
-                    Change.Layout layout = Objects.requireNonNull(layouts.get(row.getLong(7)));
-                    List<@Nullable Object> oldRow = values(row.getBytes(8));
-                    List<@Nullable Object> newRow = values(row.getBytes(9));
-                    more = row.next();
-                    boolean last = !more || row.getLong(5) != transaction;
-                    if (!handler.accept(new Change(position, index, millis, last, op, layout, oldRow, newRow))
-                            && more) {
-                        return position;
-                    }
-                }
+                return passChanges(row, layouts, handler, newest);
+            }
+        }
+    }
+
+    /** Passes on the rows of {@link #CHANGES}. It looks one row ahead, to see where a transaction ends. */
+    private static <E extends Exception> Position passChanges(
+            ResultSet row, Map<Long, Change.Layout> layouts, ChangeHandler<E> handler, Position newest)
+            throws SQLException, E {
+        boolean hasNext = row.next();
+        while (hasNext) {
+            Position position = new Position(row.getLong("number"), row.getInt("seed"));
+            long index = row.getLong("entry_index");
+            long millis = row.getLong("time_millis");
+            long transaction = row.getLong("transaction_start");
+            Change.Op op = Change.Op.of(row.getString("op"));
+            Change.Layout layout = Objects.requireNonNull(layouts.get(row.getLong("layout")));
+            List<@Nullable Object> oldRow = values(row.getBytes("old_row"));
+            List<@Nullable Object> newRow = values(row.getBytes("new_row"));
+
+            hasNext = row.next();
+            boolean endsTransaction = !hasNext || row.getLong("transaction_start") != transaction;
+            Change change = new Change(position, index, millis, endsTransaction, op, layout, oldRow, newRow);
+            boolean wantsMore = handler.accept(change);
+            if (hasNext && !wantsMore) {
+                return position;
             }
         }
         return newest;
@@ -204,9 +217,11 @@ public final class StoredChanges {
         Set<String> wanted = tables.stream().map(AsciiCase::lower).collect(Collectors.toSet());
         Map<Long, Change.Layout> layouts = new HashMap<>();
         Queries.forEach(connection, "SELECT id, name, key_names, column_names FROM main._lightraft_layouts", row -> {
-            String table = row.getString(2);
+            String table = row.getString("name");
             if (wanted.isEmpty() || wanted.contains(AsciiCase.lower(table))) {
-                layouts.put(row.getLong(1), new Change.Layout(table, names(row.getBytes(3)), names(row.getBytes(4))));
+                List<String> key = names(row.getBytes("key_names"));
+                List<String> columns = names(row.getBytes("column_names"));
+                layouts.put(row.getLong("id"), new Change.Layout(table, key, columns));
             }
         });
         return layouts;

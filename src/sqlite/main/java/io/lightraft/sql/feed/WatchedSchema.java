@@ -32,7 +32,8 @@ final class WatchedSchema {
     /** Those that the current transaction has affected. */
     private final Set<Watch> affected = new HashSet<>();
 
-    private boolean mentionsReplace;
+    private boolean definitionsMentionReplace;
+    /** Whether a statement has changed the schema or the watched names since they were read. */
     private boolean stale;
     /** The schemas' versions at the last refresh; null while nothing has changed on this connection. */
     private @Nullable List<Long> versions;
@@ -50,6 +51,7 @@ final class WatchedSchema {
         forgetTransaction();
     }
 
+    /** Whether no name has ever been watched on this connection, even one that is yet to be read. */
     boolean isEmpty() {
         return watches.isEmpty() && !stale;
     }
@@ -60,7 +62,7 @@ final class WatchedSchema {
 
     /** Whether a statement, a constraint or a trigger may resolve conflicts by REPLACE. */
     boolean mayReplace(String statement) {
-        return mentionsReplace || mentionsReplace(statement);
+        return definitionsMentionReplace || mentionsReplace(statement);
     }
 
     private boolean mentionsReplace(String sql) {
@@ -91,19 +93,20 @@ final class WatchedSchema {
         if (stale || hasOtherVersions()) {
             read();
             stale = false;
-            versions = versions();
+            versions = readVersions();
         }
     }
 
     private boolean hasOtherVersions() throws SQLException {
-        return versions != null && !versions.equals(versions());
+        return versions != null && !versions.equals(readVersions());
     }
 
+    /** Whether anything has been changed on this connection. A rollback may then undo it at any time. */
     boolean mayNeedRefresh() {
         return stale || versions != null;
     }
 
-    private List<Long> versions() throws SQLException {
+    private List<Long> readVersions() throws SQLException {
         return List.of(writer.number("PRAGMA main.schema_version"), writer.number("PRAGMA temp.schema_version"));
     }
 
@@ -120,7 +123,7 @@ final class WatchedSchema {
         }
         try (LiftedLimits limits = new LiftedLimits(writer.connection())) {
             CurrentSchema schema = new CurrentSchema(writer.connection());
-            mentionsReplace = schema.all().stream().anyMatch(object -> mentionsReplace(object.sql()));
+            definitionsMentionReplace = schema.all().stream().anyMatch(object -> mentionsReplace(object.sql()));
             Map<String, String> definitions = definitionsByTable(schema.main().objects());
             Map<String, String> triggers = new TreeMap<>();
             for (Watch watch : watches) {
@@ -146,7 +149,8 @@ final class WatchedSchema {
             return;
         }
         WatchedTable now = isWatched ? WatchedTable.describe(writer.connection(), watch.name, rules) : null;
-        if (isWatched != watch.isWatched || (before == null) != (now == null)) {
+        boolean wasCreatedOrDropped = (before == null) != (now == null);
+        if (isWatched != watch.isWatched || wasCreatedOrDropped) {
             affect(watch).needsReset = true;
         } else if (before != null && now != null && !before.columnNames().equals(now.columnNames())) {
             // After two changes the names no longer tell what became of the values: DROP COLUMN a, ADD COLUMN a.
