@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.core.DB;
 
 /**
  * libSQL's vector functions, with the same formats, results and errors: {@code vector32('[1, 2, 3]')}, {@code
@@ -31,13 +32,16 @@ public final class VectorFunctions {
             "vectorb16", VectorFormat.FLOATB16);
 
     /** The longest text of a vector, with 32 characters for each number. */
-    private static final int MAX_TEXT = VectorFormat.MAX_NUMBERS << 5;
+    private static final int MAX_TEXT = VectorFormat.MAX_NUMBERS * 32;
 
     private static final Pattern SPACE = Pattern.compile("[ \t\n\u000B\f\r]+");
     private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
 
     /** The precision of C's {@code %g}. */
     private static final MathContext SIX_DIGITS = new MathContext(6, RoundingMode.HALF_UP);
+
+    /** Below this power of ten, {@code %g} writes an exponent. */
+    private static final int MIN_PLAIN_EXPONENT = -4;
 
     private record Vector(VectorFormat format, double[] numbers) {}
 
@@ -71,8 +75,8 @@ public final class VectorFunctions {
                 "vector_extract",
                 1,
                 given -> functions.text(functions.vector(given.get(0), VectorFormat.FLOAT32)));
-        define(connection, "vector_distance_cos", 2, given -> functions.distance(given, true));
-        define(connection, "vector_distance_l2", 2, given -> functions.distance(given, false));
+        define(connection, "vector_distance_cos", 2, given -> functions.distance(given, VectorMetric.COSINE));
+        define(connection, "vector_distance_l2", 2, given -> functions.distance(given, VectorMetric.EUCLIDEAN));
     }
 
     private static void define(SQLiteConnection connection, String name, int arguments, OverridingFunction.Body body)
@@ -81,7 +85,7 @@ public final class VectorFunctions {
             try {
                 return body.answer(given);
             } catch (IllegalArgumentException e) {
-                throw org.sqlite.core.DB.newSQLException(SqlErrors.ERROR, e.getMessage());
+                throw DB.newSQLException(SqlErrors.ERROR, e.getMessage());
             }
         });
     }
@@ -121,7 +125,7 @@ public final class VectorFunctions {
 
     private static double[] parse(String text) throws SQLException {
         if (text.length() > MAX_TEXT) {
-            throw org.sqlite.core.DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");
+            throw DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");
         }
         String list = SPACE.matcher(text).replaceAll("");
         int end = list.indexOf(']');
@@ -171,12 +175,12 @@ public final class VectorFunctions {
         }
         BigDecimal rounded = new BigDecimal(number).round(SIX_DIGITS).stripTrailingZeros();
         int exponent = rounded.precision() - rounded.scale() - 1;
-        return exponent < -4 || exponent >= SIX_DIGITS.getPrecision()
+        return exponent < MIN_PLAIN_EXPONENT || exponent >= SIX_DIGITS.getPrecision()
                 ? rounded.movePointLeft(exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent)
                 : rounded.toPlainString();
     }
 
-    private double distance(OverridingFunction.Arguments given, boolean cosine) throws SQLException {
+    private double distance(OverridingFunction.Arguments given, VectorMetric metric) throws SQLException {
         Vector a = vector(given.get(0), VectorFormat.FLOAT32);
         Vector b = vector(given.get(1), VectorFormat.FLOAT32);
         if (a.format != b.format) {
@@ -187,74 +191,6 @@ public final class VectorFunctions {
             throw new IllegalArgumentException("vector_distance: vectors must have the same length: " + a.numbers.length
                     + " != " + b.numbers.length);
         }
-        return switch (a.format) {
-            case FLOAT1BIT -> hammingDistance(a.numbers, b.numbers, cosine);
-            case FLOAT64 -> (float) doubleDistance(a.numbers, b.numbers, cosine);
-            default -> floatDistance(a.numbers, b.numbers, cosine);
-        };
-    }
-
-    private static double doubleDistance(double[] a, double[] b, boolean cosine) {
-        return cosine ? cosineDistance(a, b) : euclideanDistance(a, b);
-    }
-
-    private static float floatDistance(double[] a, double[] b, boolean cosine) {
-        return cosine ? floatCosineDistance(a, b) : floatEuclideanDistance(a, b);
-    }
-
-    /** Counts the numbers whose signs differ. */
-    private static double hammingDistance(double[] a, double[] b, boolean cosine) {
-        if (!cosine) {
-            throw new IllegalArgumentException("vector_distance: l2 distance is not supported for float1bit vectors");
-        }
-        int different = 0;
-        for (int i = 0; i < a.length; i++) {
-            different += a[i] == b[i] ? 0 : 1;
-        }
-        return different;
-    }
-
-    private static double cosineDistance(double[] a, double[] b) {
-        double product = 0;
-        double ofA = 0;
-        double ofB = 0;
-        for (int i = 0; i < a.length; i++) {
-            product += a[i] * b[i];
-            ofA += a[i] * a[i];
-            ofB += b[i] * b[i];
-        }
-        return 1 - product / Math.sqrt(ofA * ofB);
-    }
-
-    /** Computes the cosine distance in floats, so that the last digits match libSQL's. */
-    private static float floatCosineDistance(double[] a, double[] b) {
-        float product = 0;
-        float ofA = 0;
-        float ofB = 0;
-        for (int i = 0; i < a.length; i++) {
-            float x = (float) a[i];
-            float y = (float) b[i];
-            product += x * y;
-            ofA += x * x;
-            ofB += y * y;
-        }
-        return (float) (1 - product / Math.sqrt(ofA * ofB));
-    }
-
-    private static double euclideanDistance(double[] a, double[] b) {
-        double squares = 0;
-        for (int i = 0; i < a.length; i++) {
-            squares += (a[i] - b[i]) * (a[i] - b[i]);
-        }
-        return Math.sqrt(squares);
-    }
-
-    private static float floatEuclideanDistance(double[] a, double[] b) {
-        float squares = 0;
-        for (int i = 0; i < a.length; i++) {
-            float difference = (float) a[i] - (float) b[i];
-            squares += difference * difference;
-        }
-        return (float) Math.sqrt(squares);
+        return metric.distance(a.format, a.numbers, b.numbers);
     }
 }
