@@ -5,6 +5,7 @@ import io.lightraft.sql.command.SqlErrors;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.core.DB;
 
 /**
  * Replaces the SQLite functions that would return a different result on each node. The replacements use the clock and
@@ -15,6 +16,9 @@ public final class DeterministicFunctions implements AutoCloseable {
 
     private static final int DATE_END = "YYYY-MM-DD".length();
     private static final int SECONDS_END = "YYYY-MM-DD HH:MM:SS".length();
+
+    /** No flags: to SQLite these functions aren't deterministic, as their results change between calls or entries. */
+    private static final int NOT_CONSTANT = 0;
 
     private final int maxBlobBytes;
     private final Rules rules;
@@ -41,14 +45,16 @@ public final class DeterministicFunctions implements AutoCloseable {
         } else {
             uuids = null;
         }
-        OverridingFunction.define(writer, "random", 0, 0, arguments -> random.nextLong());
-        OverridingFunction.define(writer, "randomblob", 1, 0, this::randomBlob);
-        OverridingFunction.define(
-                writer, "current_timestamp", 0, 0, arguments -> dates.now().substring(0, SECONDS_END));
-        OverridingFunction.define(
-                writer, "current_date", 0, 0, arguments -> dates.now().substring(0, DATE_END));
-        OverridingFunction.define(
-                writer, "current_time", 0, 0, arguments -> dates.now().substring(DATE_END + 1, SECONDS_END));
+        define(writer, "random", 0, arguments -> random.nextLong());
+        define(writer, "randomblob", 1, this::randomBlob);
+        define(writer, "current_timestamp", 0, arguments -> dates.now().substring(0, SECONDS_END));
+        define(writer, "current_date", 0, arguments -> dates.now().substring(0, DATE_END));
+        define(writer, "current_time", 0, arguments -> dates.now().substring(DATE_END + 1, SECONDS_END));
+    }
+
+    private static void define(SQLiteConnection writer, String name, int argumentCount, OverridingFunction.Body body)
+            throws SQLException {
+        OverridingFunction.define(writer, name, argumentCount, NOT_CONSTANT, body);
     }
 
     /** Sets the clock and the random seed for the next statement. */
@@ -71,10 +77,10 @@ public final class DeterministicFunctions implements AutoCloseable {
 
     private byte[] randomBlob(OverridingFunction.Arguments arguments) throws SQLException {
         // Before version 4 of the rules, any text argument counted as 1.
-        boolean counts = rules.convertsRandomBlobLength() || arguments.get(0) instanceof Number;
-        long bytes = counts ? Math.max(1, arguments.integer(0)) : 1;
+        boolean usesArgument = rules.convertsRandomBlobLength() || arguments.get(0) instanceof Number;
+        long bytes = usesArgument ? Math.max(1, arguments.integer(0)) : 1;
         if (bytes > maxBlobBytes) {
-            throw org.sqlite.core.DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");
+            throw DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");
         }
         byte[] blob = new byte[(int) bytes];
         random.nextBytes(blob);

@@ -20,13 +20,20 @@ public final class StepBudget extends ProgressHandler {
 
     public static final long UNLIMITED = Long.MAX_VALUE;
 
+    /** How many steps SQLite takes between two calls of {@link #progress}. */
     private static final int STRIDE = 1_000;
 
-    /** The share of an entry's maximum that it gets regardless of its size, and the least that this amounts to. */
+    /** An entry gets its maximum divided by this, regardless of its size. */
     private static final int BASE_DIVISOR = 500;
 
+    /** The least that an entry gets regardless of its size. */
     private static final int MIN_BASE = 10_000;
+
     private static final int STEPS_PER_TOKEN = 50;
+
+    // The answers of a progress handler.
+    private static final int CONTINUE = 0;
+    private static final int INTERRUPT = 1;
 
     /** The statements whose tokens have not been added to the budget yet. Few entries ever need that. */
     private final Deque<LongSupplier> uncredited = new ArrayDeque<>();
@@ -90,11 +97,18 @@ public final class StepBudget extends ProgressHandler {
         if (counting) {
             left -= STRIDE;
         }
-        while (left < 0 && !uncredited.isEmpty()) {
+        creditAsNeeded();
+        if (!counting) {
+            return CONTINUE;
+        }
+        return exceeded() || stop.getAsBoolean() ? INTERRUPT : CONTINUE;
+    }
+
+    private void creditAsNeeded() {
+        while (exceeded() && !uncredited.isEmpty()) {
             long steps = Math.min(reserve, STEPS_PER_TOKEN * uncredited.remove().getAsLong());
             reserve -= steps;
             left += steps;
         }
-        return counting && (left < 0 || stop.getAsBoolean()) ? 1 : 0;
     }
 }

@@ -7,9 +7,11 @@ import java.util.regex.Pattern;
 /** Translates the escapes for a code point that sqlite3, Python and PostgreSQL have, and RE2 lacks. */
 public final class UnicodeEscapes {
 
-    private static final int PAIR = 1;
-    private static final int SHORT = 3;
-    private static final int LONG = 4;
+    // The groups of ESCAPE.
+    private static final int HIGH_SURROGATE = 1;
+    private static final int LOW_SURROGATE = 2;
+    private static final int FOUR_DIGITS = 3;
+    private static final int EIGHT_DIGITS = 4;
 
     /** Matches quoted text and all other escapes too, so that their characters are not taken for the start of one. */
     private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(?:Q.*?(?:\\\\E|\\z)"
@@ -24,12 +26,12 @@ public final class UnicodeEscapes {
     }
 
     private static String translate(MatchResult escape) {
-        if (escape.group(PAIR) != null) {
-            char high = (char) Integer.parseInt(escape.group(PAIR), 16);
-            char low = (char) Integer.parseInt(escape.group(PAIR + 1), 16);
+        if (escape.group(HIGH_SURROGATE) != null) {
+            char high = (char) Integer.parseInt(escape.group(HIGH_SURROGATE), 16);
+            char low = (char) Integer.parseInt(escape.group(LOW_SURROGATE), 16);
             return "\\x{" + Integer.toHexString(Character.toCodePoint(high, low)) + "}";
         }
-        String digits = escape.group(SHORT) != null ? escape.group(SHORT) : escape.group(LONG);
+        String digits = escape.group(FOUR_DIGITS) != null ? escape.group(FOUR_DIGITS) : escape.group(EIGHT_DIGITS);
         return digits == null ? escape.group() : "\\x{" + digits + "}";
     }
 }
