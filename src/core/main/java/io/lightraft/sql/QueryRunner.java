@@ -147,7 +147,7 @@ final class QueryRunner implements AutoCloseable {
 
     /** Whether a query has replaced SQLite's functions by slower ones, so that the connection should not be reused. */
     boolean hasReplacedFunctions() {
-        return texts.isReplaced();
+        return texts.isAltered();
     }
 
     @Override

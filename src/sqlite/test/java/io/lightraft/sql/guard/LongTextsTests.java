@@ -29,7 +29,7 @@ class LongTextsTests {
         SELECT 1 -- trim(a, b)              | none
         """)
     void knowsWhichCallsLongTextsAreNotGoodFor(String sql, Integer shortest) {
-        assertThat(LongTexts.callLimit(sql)).isEqualTo(shortest == null ? LongTexts.NO_LIMIT : shortest);
+        assertThat(SlowCalls.REPLACEABLE.limitOf(sql)).isEqualTo(shortest == null ? SlowCalls.NO_LIMIT : shortest);
     }
 
     @ParameterizedTest
