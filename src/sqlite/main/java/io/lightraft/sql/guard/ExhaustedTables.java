@@ -86,18 +86,19 @@ final class ExhaustedTables {
     @Nullable
     String needingRowid(Set<String> tables, Statement statement) throws SQLException {
         boolean givesValues = givesValues(statement);
-        boolean picks = false;
-        String previous = "";
+        boolean picksRowid = false; // for the next Insert
+        String previous = ""; // the opcode before this step
         for (Instruction step : SqliteConnections.program(writer.connection(), statement.sql())) {
             if (step.opcode().equals("Init") && !previous.isEmpty()) {
                 givesValues = false; // a trigger's program begins, whose values are its own
             } else if (step.opcode().equals("NewRowid")) {
-                picks = !(previous.equals("NotNull") && givesValues); // NotNull skips it if a rowid is given
+                boolean isSkipped = previous.equals("NotNull") && givesValues; // NotNull jumps if a rowid is given
+                picksRowid = !isSkipped;
             } else if (step.opcode().equals("Insert")) {
-                if (picks && tables.contains(step.p4())) {
+                if (picksRowid && tables.contains(step.p4())) {
                     return step.p4();
                 }
-                picks = false;
+                picksRowid = false;
             }
             previous = step.opcode();
         }
@@ -106,9 +107,10 @@ final class ExhaustedTables {
 
     /** Whether there are only literals and non-null parameters after VALUES. */
     private static boolean givesValues(Statement statement) {
-        if (Stream.of(statement.positional(), statement.named().values())
+        boolean bindsNull = Stream.of(statement.positional(), statement.named().values())
                 .flatMap(Collection::stream)
-                .anyMatch(value -> value == null || value.equals(Double.NaN))) { // SQLite binds NaN as NULL
+                .anyMatch(value -> value == null || value.equals(Double.NaN)); // SQLite binds NaN as NULL
+        if (bindsNull) {
             return false;
         }
         List<Token> values = SqlLexer.tokens(statement.sql()).stream()
@@ -132,10 +134,12 @@ final class ExhaustedTables {
         return "+-*/%".indexOf(token.source().charAt(token.start())) >= 0;
     }
 
+    /** Returns a query that has a row if the table has the largest rowid. */
     static String probe(String table, String rowid) {
         return "SELECT 1 FROM " + table + " WHERE " + rowid + " = " + Long.MAX_VALUE;
     }
 
+    /** Whether a {@link #probe} has a row. */
     static boolean finds(WriteConnection writer, String probe) throws SQLException {
         try {
             return writer.number(probe) > 0;

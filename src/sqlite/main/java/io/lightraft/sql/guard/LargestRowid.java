@@ -58,19 +58,19 @@ public final class LargestRowid {
      * The virtual tables, those that may have AUTOINCREMENT, and those whose names are not ASCII. Read before a statement
      * runs, because its failure may roll back the creation of its tables.
      */
-    private final CurrentSchema.Fact<Map<Table, SchemaObject>> special;
+    private final CurrentSchema.Fact<Map<Table, SchemaObject>> unusualTables;
 
     private @Nullable Watch watch;
 
     public LargestRowid(WriteConnection writer, CurrentSchema current, Rules rules) {
 
         exhausted = new ExhaustedTables(writer, current);
-        special = current.fact(() -> findSpecial(current));
+        unusualTables = current.fact(() -> findUnusualTables(current));
         writer.addUpdateListener((type, schema, table, rowid) -> {
             if (watch != null && type != SQLiteUpdateListener.Type.DELETE) {
                 watch.written(type == SQLiteUpdateListener.Type.INSERT, schema, table, rowid);
-                if (rowid > Rowids.MAX_IN_SYSTEM_TABLES && table.startsWith("sqlite_") && rules.limitSystemRowids()) {
-                    watch.systemTable = table;
+                if (rules.limitSystemRowids()) {
+                    watch.checkSystemTable(table, rowid);
                 }
             }
         });
@@ -86,9 +86,9 @@ public final class LargestRowid {
         Set<String> tables = exhausted.now();
         String table = tables.isEmpty() ? null : exhausted.needingRowid(tables, statement);
         if (table != null) {
-            return alreadyIn(table);
+            return alreadyHasLargest(table);
         }
-        watch = new Watch(statement, tables, special.get());
+        watch = new Watch(statement, tables, unusualTables.get());
         return null;
     }
 
@@ -109,24 +109,24 @@ public final class LargestRowid {
                 + " at random, differently on each node; use a smaller one, or declare the key AUTOINCREMENT";
     }
 
-    private static String alreadyIn(String table) {
+    private static String alreadyHasLargest(String table) {
         return "table \"" + table + "\" has a row with the rowid " + Long.MAX_VALUE
                 + ": after it SQLite picks rowids at random, differently on each node; give that row another"
                 + " rowid first: UPDATE \"" + table + "\" SET rowid = ... WHERE rowid = " + Long.MAX_VALUE;
     }
 
-    private static Map<Table, SchemaObject> findSpecial(CurrentSchema current) throws SQLException {
+    private static Map<Table, SchemaObject> findUnusualTables(CurrentSchema current) throws SQLException {
         Map<Table, SchemaObject> found = new LinkedHashMap<>();
         current.main().objects().stream()
-                .filter(LargestRowid::isSpecial)
+                .filter(LargestRowid::isUnusual)
                 .forEach(table -> found.put(new Table("main", table.name()), table));
         current.temporary().stream()
-                .filter(LargestRowid::isSpecial)
+                .filter(LargestRowid::isUnusual)
                 .forEach(table -> found.put(new Table("temp", table.name()), table));
         return found;
     }
 
-    private static boolean isSpecial(SchemaObject object) {
+    private static boolean isUnusual(SchemaObject object) {
         if (!object.isStoredTable()) {
             return object.isVirtualTable();
         }
@@ -142,7 +142,7 @@ public final class LargestRowid {
     private static final class Watch {
         private final Statement statement;
         private final Set<String> exhaustedBefore;
-        private final Map<Table, SchemaObject> special;
+        private final Map<Table, SchemaObject> unusualTables;
 
         /** The tables that got the largest rowid or a random one. Only the first is sure to be alike on all nodes. */
         private final Set<Table> suspects = new LinkedHashSet<>();
@@ -153,10 +153,16 @@ public final class LargestRowid {
         /** One of SQLite's own tables that got too large a rowid. The hook misses the rows that SQLite adds to those. */
         private @Nullable String systemTable;
 
-        Watch(Statement statement, Set<String> exhaustedBefore, Map<Table, SchemaObject> special) {
+        Watch(Statement statement, Set<String> exhaustedBefore, Map<Table, SchemaObject> unusualTables) {
             this.statement = statement;
             this.exhaustedBefore = exhaustedBefore;
-            this.special = special;
+            this.unusualTables = unusualTables;
+        }
+
+        void checkSystemTable(String table, long rowid) {
+            if (rowid > Rowids.MAX_IN_SYSTEM_TABLES && table.startsWith("sqlite_")) {
+                systemTable = table;
+            }
         }
 
         void written(boolean inserted, String schema, String name, long rowid) {
@@ -164,15 +170,15 @@ public final class LargestRowid {
                 return;
             }
             Table reported = new Table(schema, name);
-            List<Table> meant = special.keySet().stream()
+            List<Table> meant = unusualTables.keySet().stream()
                     .filter(table -> table.mayBe(reported))
                     .toList();
             for (Table table : meant.isEmpty() ? List.of(reported) : meant) {
-                written(inserted, table, rowid);
+                check(inserted, table, rowid);
             }
         }
 
-        private void written(boolean inserted, Table table, long rowid) {
+        private void check(boolean inserted, Table table, long rowid) {
             if (rowid == Long.MAX_VALUE) {
                 if (!wasExhausted(table) && !table.name.equals(ROWID_TABLE)) {
                     suspects.add(table);
@@ -219,11 +225,11 @@ public final class LargestRowid {
                 return null;
             }
             Table first = suspects.iterator().next();
-            return wasExhausted(first) ? alreadyIn(nameForUsers(first)) : cantBeUsedIn(nameForUsers(first));
+            return wasExhausted(first) ? alreadyHasLargest(nameForUsers(first)) : cantBeUsedIn(nameForUsers(first));
         }
 
         private boolean hasAutoincrement(Table table) {
-            SchemaObject definition = special.get(table);
+            SchemaObject definition = unusualTables.get(table);
             return definition != null && definition.hasAutoincrement();
         }
 
@@ -233,7 +239,7 @@ public final class LargestRowid {
                 return table.name;
             }
             String owner = table.name.substring(0, table.name.lastIndexOf('_'));
-            SchemaObject definition = special.get(new Table(table.schema, owner));
+            SchemaObject definition = unusualTables.get(new Table(table.schema, owner));
             return definition != null && definition.isVirtualTable() ? owner : table.name;
         }
     }

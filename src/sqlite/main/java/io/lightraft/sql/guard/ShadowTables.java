@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public final class ShadowTables {
         if (!needsCheck(head, ordinary)) {
             return null;
         }
-        String violation = violation(connection, sql, head);
+        String violation = findViolation(connection, sql, head);
         if (violation == null && !head.changesSchema()) {
             ordinary.add(head.table());
         }
@@ -58,22 +59,26 @@ public final class ShadowTables {
 
     /** Whether {@link #violation(Connection, String, SqlHead, Set)} would have to ask SQLite. */
     public static boolean needsCheck(SqlHead head, Set<String> ordinary) {
-        return isSuspect(head) && (head.changesSchema() || !ordinary.contains(head.table()));
+        if (!isSuspect(head)) {
+            return false;
+        }
+        return head.changesSchema() || !ordinary.contains(head.table());
     }
 
     /**
      * Checks a statement that is about to write. Returns an error message if it touches a shadow table, or else null.
      */
     public static @Nullable String violation(Connection connection, String sql) throws SQLException {
-        return violation(connection, sql, SqlHead.of(sql));
+        return findViolation(connection, sql, SqlHead.of(sql));
     }
 
-    private static @Nullable String violation(Connection connection, String sql, SqlHead head) throws SQLException {
+    private static @Nullable String findViolation(Connection connection, String sql, SqlHead head) throws SQLException {
         if (!isSuspect(head)) {
             return null;
         }
         boolean defines = head.verb().equals("CREATE");
-        Set<String> written = new LinkedHashSet<>(defines ? WrittenTables.of(sql) : Set.of("" + head.table()));
+        Set<String> written =
+                new LinkedHashSet<>(defines ? WrittenTables.of(sql) : Set.of(Objects.requireNonNull(head.table())));
         written.removeIf(table -> !isSuspect(table));
         if (written.isEmpty()) {
             return null;
@@ -96,7 +101,8 @@ public final class ShadowTables {
      */
     public static @Nullable String violationOfNew(Connection connection, String table) throws SQLException {
         Set<String> shadows = names(connection);
-        shadows.removeIf(name -> !name.regionMatches(true, 0, table + "_", 0, table.length() + 1));
+        String prefix = table + "_";
+        shadows.removeIf(name -> !name.regionMatches(true, 0, prefix, 0, prefix.length()));
         if (shadows.isEmpty()) {
             return null;
         }
