@@ -29,6 +29,7 @@ public final class SchemaReader {
     }
 
     private static final String OBJECTS = "SELECT type, name, tbl_name, rootpage, coalesce(sql, '') FROM ";
+    private static final List<String> OBJECT_COLUMNS = List.of("type", "name", "tbl_name", "rootpage", "sql");
 
     private static final String COLUMN_NAMES = """
             SELECT t.name, c.name FROM %1$s.sqlite_schema t, pragma_table_info(t.name, '%1$s') c
@@ -60,7 +61,7 @@ public final class SchemaReader {
         }
     }
 
-    /** A row of a pragma. A {@link Source} returns only the values. */
+    /** A row of a pragma or a query. A {@link Source} returns only the values. */
     private record Row(List<String> columns, List<@Nullable Object> values) {
         String text(String column) {
             return SchemaReader.text(values, columns.indexOf(column));
@@ -210,8 +211,14 @@ public final class SchemaReader {
 
     private List<SchemaObject> objects(String clauses, Object... parameters) throws SQLException {
         List<SchemaObject> objects = new ArrayList<>();
-        for (List<@Nullable Object> row : source.rows(OBJECTS + schemaTable() + " " + clauses, parameters)) {
-            objects.add(new SchemaObject(type(text(row, 0)), text(row, 1), text(row, 2), number(row, 3), text(row, 4)));
+        for (List<@Nullable Object> values : source.rows(OBJECTS + schemaTable() + " " + clauses, parameters)) {
+            Row row = new Row(OBJECT_COLUMNS, values);
+            objects.add(new SchemaObject(
+                    type(row.text("type")),
+                    row.text("name"),
+                    row.text("tbl_name"),
+                    row.number("rootpage"),
+                    row.text("sql")));
         }
         return objects;
     }
@@ -312,17 +319,21 @@ public final class SchemaReader {
     }
 
     public List<ForeignKey> foreignKeys(String table) throws SQLException {
-        Map<Integer, ForeignKey> keys = new TreeMap<>();
+        Map<Integer, List<Row>> rowsByKey = new TreeMap<>();
         for (Row row : pragma(Pragma.FOREIGN_KEY_LIST, table)) {
-            ForeignKey key = keys.computeIfAbsent(
-                    row.number("id"), id -> new ForeignKey(new ArrayList<>(), row.text("table"), new ArrayList<>()));
-            key.columns().add(row.text("from"));
-            String parentColumn = row.textOrNull("to");
-            if (parentColumn != null) {
-                key.parentColumns().add(parentColumn);
-            }
+            rowsByKey.computeIfAbsent(row.number("id"), id -> new ArrayList<>()).add(row);
         }
-        return List.copyOf(keys.values());
+        return rowsByKey.values().stream().map(SchemaReader::foreignKey).toList();
+    }
+
+    /** Builds a foreign key from its rows, one for each of its columns. */
+    private static ForeignKey foreignKey(List<Row> rows) {
+        List<String> columns = rows.stream().map(row -> row.text("from")).toList();
+        List<String> parentColumns = rows.stream()
+                .filter(row -> row.textOrNull("to") != null)
+                .map(row -> row.text("to"))
+                .toList();
+        return new ForeignKey(columns, rows.get(0).text("table"), parentColumns);
     }
 
     /** Returns the tables whose changes cascade to this one, once for each column that refers to them. */

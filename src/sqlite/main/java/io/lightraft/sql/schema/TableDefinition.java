@@ -71,7 +71,11 @@ public record TableDefinition(
     public boolean isStrict() {
         boolean strict = false;
         for (Token token : SqlLexer.tokens(sql)) {
-            strict = !token.isOther(')') && (strict || token.isWord("STRICT")); // options follow the last parenthesis
+            if (token.isOther(')')) {
+                strict = false; // the table's options follow the last parenthesis
+            } else if (token.isWord("STRICT")) {
+                strict = true;
+            }
         }
         return strict;
     }
@@ -83,7 +87,8 @@ public record TableDefinition(
         int depth = 0; // of the parentheses after AS
         for (int i = 1; i < tokens.size(); i++) {
             Token token = tokens.get(i);
-            if (token.isOther('(') && (depth > 0 || tokens.get(i - 1).isWord("AS"))) {
+            boolean belongsToExpression = depth > 0 || tokens.get(i - 1).isWord("AS");
+            if (token.isOther('(') && belongsToExpression) {
                 depth++;
             } else if (depth > 0 && token.isOther(')')) {
                 depth--;
