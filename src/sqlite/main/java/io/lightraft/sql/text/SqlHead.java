@@ -55,22 +55,27 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
 
     /** Reads on from the verb to the name of the object that is written to or defined. */
     private static SqlHead readTarget(SqlLexer lexer, String verb, boolean mistakesNames) {
-        boolean temporary = false;
-        String word = "";
-        Token name = lexer.next();
-        boolean nameFollowsVerb = verb.equals("UPDATE") || verb.equals("ANALYZE");
-        if (!nameFollowsVerb) {
-            while (name != null && !precedesName(name)) {
-                temporary |= name.isWord("TEMP") || name.isWord("TEMPORARY");
+        if (verb.equals("UPDATE") || verb.equals("ANALYZE")) {
+            Token name = lexer.next();
+            if (name != null && name.isWord("OR")) {
+                lexer.next(); // the conflict resolution, such as IGNORE
                 name = lexer.next();
             }
-            word = name == null ? "" : upperCase(name);
-            name = lexer.next();
-        } else if (name != null && name.isWord("OR")) {
-            lexer.next(); // the conflict resolution, such as IGNORE
-            name = lexer.next();
+            return new SqlHead(verb, "", null, false).withName(name, lexer, mistakesNames);
         }
+        boolean temporary = false;
+        Token keyword = lexer.next();
+        while (keyword != null && !precedesName(keyword)) {
+            temporary |= keyword.isWord("TEMP") || keyword.isWord("TEMPORARY");
+            keyword = lexer.next();
+        }
+        String word = keyword == null ? "" : upperCase(keyword);
+        return new SqlHead(verb, word, null, temporary).withName(lexer.next(), lexer, mistakesNames);
+    }
 
+    /** Completes a head with {@code [IF [NOT] EXISTS] [schema.]name}, whose first token has been read. */
+    private SqlHead withName(@Nullable Token first, SqlLexer lexer, boolean mistakesNames) {
+        Token name = first;
         Token next = lexer.next();
         boolean mayHaveCondition = mistakesNames || verb.equals("CREATE") || verb.equals("DROP");
         if (mayHaveCondition && next != null && beginsCondition(name, next)) {
@@ -81,8 +86,8 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
             next = lexer.next();
         }
         if (name != null && next != null && next.isOther('.')) {
-            temporary |= name.text().equalsIgnoreCase("temp");
-            name = lexer.next();
+            boolean isInTemp = name.text().equalsIgnoreCase("temp");
+            return new SqlHead(verb, word, asName(lexer.next()), temporary || isInTemp);
         }
         return new SqlHead(verb, word, asName(name), temporary);
     }
@@ -113,7 +118,8 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
         int depth = 0;
         boolean afterParenthesis = false;
         for (Token token = lexer.next(); token != null; token = lexer.next()) {
-            boolean mayBeVerb = depth <= 0 && (afterParenthesis || mistakesNames) && token.kind() == Token.Kind.WORD;
+            boolean mayEndClause = afterParenthesis || mistakesNames;
+            boolean mayBeVerb = depth <= 0 && mayEndClause && token.kind() == Token.Kind.WORD;
             if (mayBeVerb && AFTER_WITH.contains(upperCase(token))) {
                 return token;
             }

@@ -3,6 +3,7 @@ package io.lightraft.sql.text;
 import io.lightraft.sql.text.Token.Kind;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +41,21 @@ public record StatementShape(String sql, boolean whole) {
     /** Builds the shape in one pass over the text. */
     private static final class Writer {
 
+        /** The depth of a clause that is not open. */
+        private static final int OUTSIDE = -1;
+
+        /** Two or more placeholders in parentheses. */
+        private static final Pattern PLACEHOLDERS = Pattern.compile("\\(\\s*\\?(?:\\s*,\\s*\\?)++\\s*\\)");
+
         private final String text;
         private final SqlLexer lexer;
         private final StringBuilder shape = new StringBuilder();
         private @Nullable Token before;
         private int depth;
-        /** The depth of the current ORDER BY or GROUP BY, where numbers mean columns; -1 outside of one. */
-        private int byDepth = -1;
-        /** The depth of the current VALUES or IN, which lists follow; -1 outside of one. */
-        private int listDepth = -1;
+        /** The depth of the current ORDER BY or GROUP BY, where numbers mean columns. */
+        private int byDepth = OUTSIDE;
+        /** The depth of the current VALUES or IN, which lists follow. */
+        private int listDepth = OUTSIDE;
         /** Whether the last token was the FROM of IS DISTINCT FROM, which a value follows and no table. */
         private boolean afterDistinctFrom;
 
@@ -59,23 +66,13 @@ public record StatementShape(String sql, boolean whole) {
 
         String shape() {
             for (Token token = lexer.next(); token != null; token = lexer.next()) {
-                Token last = before;
-                int start = token.start();
-                Token end = token;
-                if (isNumber(token)) {
-                    end = exponent(token);
+                Token end = isNumber(token) ? skipExponent(token) : token;
+                append(token, end);
+                trackClauses(token);
+                if (closesList(token)) {
+                    collapseList();
                 }
-                boolean constant = isConstant(token);
-                if (constant && last != null && last.isOther('.') && last.end() == start) {
-                    shape.setLength(shape.length() - 1); // .5
-                }
-                if (last != null && last.end() < start && !shape.isEmpty()) {
-                    shape.append(' ');
-                }
-                shape.append(constant ? "?" : text.substring(start, end.end()));
-                follow(token);
-                collapse(token);
-                afterDistinctFrom = token.isWord("FROM") && last != null && last.isWord("DISTINCT");
+                afterDistinctFrom = token.isWord("FROM") && before != null && before.isWord("DISTINCT");
                 before = end;
                 if (shape.length() > 2 * MAX_CHARACTERS) {
                     break;
@@ -84,36 +81,56 @@ public record StatementShape(String sql, boolean whole) {
             return shape.toString();
         }
 
+        /** Appends the text from one token to another, or a placeholder if that is a constant. */
+        private void append(Token first, Token end) {
+            Token last = before;
+            boolean constant = isConstant(first);
+            boolean followsPoint = last != null && last.isOther('.') && last.end() == first.start();
+            if (constant && followsPoint) {
+                shape.setLength(shape.length() - 1); // the point belongs to the number, as in .5
+            }
+            boolean followsGap = last != null && last.end() < first.start();
+            if (followsGap && !shape.isEmpty()) {
+                shape.append(' ');
+            }
+            shape.append(constant ? "?" : text.substring(first.start(), end.end()));
+        }
+
         /** Returns the last token of a number. The lexer splits a number at the sign of its exponent. */
-        private Token exponent(Token number) {
+        private Token skipExponent(Token number) {
             int end = number.end();
-            boolean open = "eE".indexOf(text.charAt(end - 1)) >= 0
-                    && !text.startsWith("0x", number.start())
-                    && !text.startsWith("0X", number.start())
-                    && end + 1 < text.length()
+            boolean isHex = text.startsWith("0x", number.start()) || text.startsWith("0X", number.start());
+            boolean endsWithE = "eE".indexOf(text.charAt(end - 1)) >= 0;
+            boolean signedDigitFollows = end + 1 < text.length()
                     && "+-".indexOf(text.charAt(end)) >= 0
                     && Character.isDigit(text.charAt(end + 1));
-            if (!open) {
+            if (isHex || !endsWithE || !signedDigitFollows) {
                 return number;
             }
-            lexer.next();
+            lexer.next(); // the sign
             Token rest = lexer.next();
             return rest == null ? number : rest;
         }
 
-        private void follow(Token token) {
+        private void trackClauses(Token token) {
             if (token.isOther('(')) {
                 depth++;
             } else if (token.isOther(')')) {
                 depth--;
-                byDepth = byDepth > depth ? -1 : byDepth;
+                if (byDepth > depth) {
+                    byDepth = OUTSIDE;
+                }
             } else if (token.isWord("BY")) {
                 byDepth = depth;
             } else if (token.isWord("VALUES") || token.isWord("IN")) {
                 listDepth = depth;
             } else if (!token.isOther(',')) {
-                listDepth = listDepth == depth ? -1 : listDepth;
-                byDepth = token.isWord("LIMIT") || token.isWord("HAVING") ? -1 : byDepth;
+                if (listDepth == depth) {
+                    listDepth = OUTSIDE;
+                }
+                if (token.isWord("LIMIT") || token.isWord("HAVING")) {
+                    byDepth = OUTSIDE;
+                }
             }
         }
 
@@ -140,7 +157,10 @@ public record StatementShape(String sql, boolean whole) {
 
         private boolean isColumnNumber() {
             Token last = before;
-            return last != null && byDepth == depth && (last.isWord("BY") || last.isOther(','));
+            if (last == null || byDepth != depth) {
+                return false;
+            }
+            return last.isWord("BY") || last.isOther(',');
         }
 
         /** Whether a double-quoted token is a value, as in {@code a = "Bob"}, but not in {@code a = "t"."b"}. */
@@ -150,11 +170,10 @@ public record StatementShape(String sql, boolean whole) {
             if (last == null || isQualifier) {
                 return false;
             }
-            boolean inList = listDepth >= 0 && depth == listDepth + 1 && (last.isOther('(') || last.isOther(','));
-            return inList
-                    || afterDistinctFrom
-                    || follows(BEFORE_VALUES)
-                    || "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
+            boolean beginsElement = last.isOther('(') || last.isOther(',');
+            boolean inList = listDepth >= 0 && depth == listDepth + 1 && beginsElement;
+            boolean followsOperator = "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
+            return inList || afterDistinctFrom || follows(BEFORE_VALUES) || followsOperator;
         }
 
         private boolean follows(Set<String> words) {
@@ -164,22 +183,21 @@ public record StatementShape(String sql, boolean whole) {
                     && words.contains(last.text().toUpperCase(Locale.ROOT));
         }
 
+        private boolean closesList(Token token) {
+            return listDepth >= 0 && depth == listDepth && token.isOther(')');
+        }
+
         /** Shortens {@code IN (?, ?, ?)} to one value, and {@code VALUES (?, ?), (?, ?)} to one row. */
-        private void collapse(Token token) {
-            if (listDepth < 0 || depth != listDepth || !token.isOther(')')) {
-                return;
-            }
+        private void collapseList() {
             int open = shape.lastIndexOf("(");
             String list = shape.substring(open);
-            if (list.matches("\\(\\s*\\?(?:\\s*,\\s*\\?)++\\s*\\)") && endsWithWord(open, "IN")) {
+            if (PLACEHOLDERS.matcher(list).matches() && endsWithWord(open, "IN")) {
                 shape.setLength(open);
                 shape.append("(?)");
             }
-            String upToHere = shape.toString();
-            String same = upToHere.substring(open);
-            String earlier = upToHere.substring(0, open).stripTrailing();
-            if (earlier.endsWith(",")
-                    && earlier.substring(0, earlier.length() - 1).endsWith(same)) {
+            String row = shape.substring(open);
+            String earlier = shape.substring(0, open).stripTrailing();
+            if (earlier.endsWith(row + ",")) {
                 shape.setLength(earlier.length() - 1);
             }
         }
