@@ -41,12 +41,13 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
             "POST /actuator/lightraft/verify",
             "POST /actuator/lightraft/skip",
             "docs/embedded.md#without-a-majority",
-            "",
-            "",
-            "\"%s\"");
+            /* automaticJoin= */ "",
+            /* lowerCount= */ "",
+            /* listFormat= */ "\"%s\"");
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_ADDRESSES = "0.0.0.0";
+    private static final int ANY_PORT = 0;
     private static final int MAX_PORT = 65_535;
 
     /** Short timings for a single node. It has no peers to wait for, and should not delay the application's start. */
@@ -55,17 +56,14 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     static EmbeddedCluster of(LightraftProperties properties) {
         List<HostPort> addresses = addresses(properties.nodes());
         boolean alone = addresses.isEmpty();
-        String node = properties.node() == null || properties.node().isBlank() ? null : properties.node();
-        if (alone && node != null && !node.equals("0")) {
-            throw new StartupException(
-                    "lightraft.node is set to " + node + ", but lightraft.nodes is not set. Set both or neither");
-        }
-        int own = alone ? 0 : index(node, addresses, ThisMachine.find());
+        int own = ownIndex(properties, addresses);
         checkSecret(properties, addresses);
+        List<HostPort> members = alone ? List.of(new HostPort(LOOPBACK, ANY_PORT)) : addresses;
         List<NodeConfig> nodes = new ArrayList<>();
-        for (int i = 0; i < Math.max(1, addresses.size()); i++) {
-            nodes.add(node(i, alone ? new HostPort(LOOPBACK, 0) : addresses.get(i), properties));
+        for (int i = 0; i < members.size(); i++) {
+            nodes.add(node(i, members.get(i), properties));
         }
+
         ClusterConfig config = new ClusterConfig(
                 "lightraft.nodes",
                 ClusterConfig.EMBEDDED_NAME,
@@ -75,10 +73,32 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 alone ? ALONE : RaftTimings.DEFAULT,
                 limits(properties.limits()),
                 HttpConfig.DEFAULT,
-                new SecurityConfig(
-                        null, text(properties.secretFile()), false, null, text(properties.adminPasswordFile()), false),
+                security(properties),
                 backup(properties.backup()));
         return new EmbeddedCluster(config, nodes.get(own), ports(properties, alone));
+    }
+
+    private static int ownIndex(LightraftProperties properties, List<HostPort> addresses) {
+        String node = properties.node() == null || properties.node().isBlank() ? null : properties.node();
+        if (!addresses.isEmpty()) {
+            return index(node, addresses, ThisMachine.find());
+        }
+        if (node != null && !node.equals("0")) {
+            throw new StartupException(
+                    "lightraft.node is set to " + node + ", but lightraft.nodes is not set. Set both or neither");
+        }
+        return 0;
+    }
+
+    /** An embedded node has no TLS, and no way to open its ports without a secret or password. */
+    private static SecurityConfig security(LightraftProperties properties) {
+        return new SecurityConfig(
+                /* peerTls= */ null,
+                text(properties.secretFile()),
+                /* insecurePeers= */ false,
+                /* clientTls= */ null,
+                text(properties.adminPasswordFile()),
+                /* insecureClients= */ false);
     }
 
     private static Limits limits(LightraftProperties.@Nullable Limits given) {
@@ -207,17 +227,25 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     private static NodeConfig node(int index, HostPort address, LightraftProperties properties) {
         // Listen on all addresses: the machine may not be able to resolve its own name yet, as in a new pod.
         HostPort rpc = new HostPort(address.isLoopback() ? address.host() : ALL_ADDRESSES, address.port());
-        HostPort http = port(properties, properties.httpPort(), "lightraft.http-port");
+        HostPort http = listenAddress(properties, properties.httpPort(), "lightraft.http-port");
         HostPort advertisedHttp = new HostPort(http.isWildcard() ? address.host() : http.host(), http.port());
         return new NodeConfig(
-                index, port(properties, properties.ncPort(), "lightraft.nc-port"), rpc, http, address, advertisedHttp);
+                index,
+                listenAddress(properties, properties.ncPort(), "lightraft.nc-port"),
+                rpc,
+                http,
+                address,
+                advertisedHttp);
     }
 
-    private static HostPort port(LightraftProperties properties, @Nullable Integer port, String name) {
-        if (port != null && (port < 0 || port > MAX_PORT)) {
+    private static HostPort listenAddress(LightraftProperties properties, @Nullable Integer port, String name) {
+        if (port == null) {
+            return new HostPort(LOOPBACK, ANY_PORT);
+        }
+        if (port < 0 || port > MAX_PORT) {
             throw new StartupException(name + " is " + port + ", but a port must be between 1 and " + MAX_PORT);
         }
-        boolean open = port != null && properties.adminPasswordFile() != null;
-        return new HostPort(open ? ALL_ADDRESSES : LOOPBACK, port == null ? 0 : port);
+        boolean hasPassword = properties.adminPasswordFile() != null;
+        return new HostPort(hasPassword ? ALL_ADDRESSES : LOOPBACK, port);
     }
 }

@@ -26,6 +26,7 @@ final class LocalReply extends ReplyReader implements StepSink {
     /** How long to spin before parking. A short statement is done faster than a thread can be parked and woken. */
     private static final long SPIN_NANOS = 50_000;
 
+    // The parts of a batch are these records, and rows as plain arrays.
     private record Begin(int step, List<Column> columns) {}
 
     private record Done(long changedRows, @Nullable Long insertedRowid) {}
@@ -43,12 +44,13 @@ final class LocalReply extends ReplyReader implements StepSink {
     private volatile @Nullable List<Object> ready;
 
     private volatile boolean cutOff;
+    // The program's thread and the node's, while they wait for each other.
     private volatile @Nullable Thread reader;
     private volatile @Nullable Thread writer;
 
     // Used only by the program's thread.
     private List<Object> batch = List.of();
-    private int next;
+    private int position;
 
     // Used only by the node's thread.
     private List<Object> collected = new ArrayList<>();
@@ -80,9 +82,8 @@ final class LocalReply extends ReplyReader implements StepSink {
     public void row(@Nullable Object[] values) throws IOException {
         collected.add(values);
         bytes += bytesOf(values);
-        if (cutOff) {
-            throw new IOException("the result set was closed");
-        } else if (bytes > BATCH_BYTES && !whole) {
+        checkNotCutOff();
+        if (bytes > BATCH_BYTES && !whole) {
             handOver();
         }
     }
@@ -113,12 +114,17 @@ final class LocalReply extends ReplyReader implements StepSink {
         }
     }
 
+    private void checkNotCutOff() throws IOException {
+        if (cutOff) {
+            throw new IOException("the result set was closed");
+        }
+    }
+
+    /** Passes the collected batch to the program, once that has taken the previous one. */
     private void handOver() throws IOException {
         writer = Thread.currentThread();
         while (ready != null) {
-            if (cutOff) {
-                throw new IOException("the result set was closed");
-            }
+            checkNotCutOff();
             LockSupport.park(this);
         }
         writer = null;
@@ -131,20 +137,20 @@ final class LocalReply extends ReplyReader implements StepSink {
     /** Waits for the first batch. An answer that never begins counts as lost. */
     void awaitBegin() throws IOException {
         try {
-            take();
+            takeBatch();
         } catch (IOException e) {
             throw stream.failure(e, call);
         }
     }
 
-    private Object next() throws IOException {
-        if (next == batch.size()) {
-            take();
+    private Object nextPart() throws IOException {
+        if (position == batch.size()) {
+            takeBatch();
         }
-        return batch.get(next++);
+        return batch.get(position++);
     }
 
-    private void take() throws IOException {
+    private void takeBatch() throws IOException {
         long begin = System.nanoTime();
         List<Object> taken = ready;
         while (taken == null && !cutOff && System.nanoTime() - begin < SPIN_NANOS) {
@@ -152,16 +158,16 @@ final class LocalReply extends ReplyReader implements StepSink {
             taken = ready;
         }
         if (taken == null) {
-            taken = sleep();
+            taken = awaitBatch();
         }
         ready = null;
         LockSupport.unpark(writer);
         batch = taken;
-        next = 0;
+        position = 0;
     }
 
     /** Waits for the next batch. An interrupt is deferred, since giving up would leave the outcome unknown. */
-    private List<Object> sleep() throws IOException {
+    private List<Object> awaitBatch() throws IOException {
         boolean interrupted = false;
         reader = Thread.currentThread();
         try {
@@ -169,8 +175,10 @@ final class LocalReply extends ReplyReader implements StepSink {
                 List<Object> taken = ready;
                 if (taken != null) {
                     return taken;
-                } else if (cutOff || deadline.hasPassed()) {
-                    throw new IOException(cutOff ? "the session was closed" : "timed out waiting for the response");
+                } else if (cutOff) {
+                    throw new IOException("the session was closed");
+                } else if (deadline.hasPassed()) {
+                    throw new IOException("timed out waiting for the response");
                 }
                 LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(deadline.remainingMillis()));
                 interrupted |= Thread.interrupted();
@@ -192,7 +200,7 @@ final class LocalReply extends ReplyReader implements StepSink {
 
     @Override
     protected Part readPart() throws IOException {
-        Object part = next();
+        Object part = nextPart();
         if (part instanceof Begin begin) {
             step = begin.step;
             columns = begin.columns;
@@ -213,7 +221,7 @@ final class LocalReply extends ReplyReader implements StepSink {
 
     @Override
     protected @Nullable Object @Nullable [] readRow() throws IOException {
-        Object part = next();
+        Object part = nextPart();
         if (part instanceof Object[] row) {
             return row;
         } else if (part instanceof Done done) {

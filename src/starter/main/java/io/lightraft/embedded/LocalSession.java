@@ -23,6 +23,7 @@ final class LocalSession {
     private final ClientStream stream;
     private final SqlThreads threads;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    // Guarded by this.
     private boolean running;
     private boolean ending;
 
@@ -76,12 +77,12 @@ final class LocalSession {
             refusal = stream.error(new IllegalStateException(e));
         }
         boolean inTransaction = stream.hasOpenTransaction();
-        boolean last;
+        boolean wasEnded;
         synchronized (this) {
             running = false;
-            last = ending;
+            wasEnded = ending;
         }
-        if (last) {
+        if (wasEnded) {
             finish();
         }
         reply.end(refusal, inTransaction);
@@ -99,21 +100,27 @@ final class LocalSession {
 
     /** Ends the session, and rolls back an open transaction. A request that is under way is cancelled. */
     CompletableFuture<Void> end() {
-        boolean busy;
-        boolean now;
+        boolean wasRunning;
+        boolean wasEnding;
         synchronized (this) {
-            busy = running;
-            now = !running && !ending;
+            wasRunning = running;
+            wasEnding = ending;
             ending = true;
         }
-        if (busy) {
-            stream.abandon(); // an earlier cancel() may have come before the statement started
-        }
-        if (now && stream.isInTransaction()) {
-            threads.run(this::finish);
-        } else if (now) {
-            ended.complete(null);
+        if (wasRunning) {
+            // The request finishes the session. An earlier cancel() may have come before its statement started.
+            stream.abandon();
+        } else if (!wasEnding) {
+            endIdle();
         }
         return ended;
+    }
+
+    private void endIdle() {
+        if (stream.isInTransaction()) {
+            threads.run(this::finish);
+        } else {
+            ended.complete(null);
+        }
     }
 }

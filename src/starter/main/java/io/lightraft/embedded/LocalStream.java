@@ -32,7 +32,8 @@ final class LocalStream implements HranaStream {
     private volatile @Nullable LocalSession session;
     private volatile @Nullable LocalReply reply;
     private boolean ready;
-    private boolean left;
+    /** Whether the node has failed since it was last found ready. */
+    private boolean failedOver;
 
     LocalStream(EmbeddedDriverNode node, String level) {
         this.node = node;
@@ -49,11 +50,12 @@ final class LocalStream implements HranaStream {
 
     private void awaitReady(Call call) throws NodeException {
         long leaderlessMillis = node.changesSchema() ? MIGRATION_NO_LEADER_TIMEOUT_MILLIS : NO_LEADER_TIMEOUT_MILLIS;
-        String impediment = node.awaitReady(left, Deadline.in(leaderlessMillis).or(call.deadline()));
-        if (impediment != null) {
-            throw new NodeException(Reason.NOT_SENT, impediment, null);
+        String whyNotReady =
+                node.awaitReady(failedOver, Deadline.in(leaderlessMillis).or(call.deadline()));
+        if (whyNotReady != null) {
+            throw new NodeException(Reason.NOT_SENT, whyNotReady, null);
         }
-        left = false;
+        failedOver = false;
         ready = true;
     }
 
@@ -69,23 +71,23 @@ final class LocalStream implements HranaStream {
     }
 
     private LocalSession session() throws NodeException {
-        LocalSession now = session;
-        if (now == null) {
-            now = node.open();
-            session = now;
+        LocalSession current = session;
+        if (current == null) {
+            current = node.open();
+            session = current;
         }
-        if (now == null) {
+        if (current == null) {
             ready = false;
             throw new NodeException(Reason.NOT_SENT, LocalNode.NOT_RUNNING, null);
         }
-        return now;
+        return current;
     }
 
     @Override
     public ReplyReader run(List<Step> steps, boolean whole, @Nullable String key, Call call) throws IOException {
-        LocalSession now = session();
+        LocalSession current = session();
         LocalReply answer = begin(call, whole);
-        now.run(steps, reading(call), key, answer);
+        current.run(steps, readOptions(call), key, answer);
         answer.awaitBegin();
         return answer;
     }
@@ -99,7 +101,7 @@ final class LocalStream implements HranaStream {
         return answer;
     }
 
-    private ReadOptions reading(Call call) {
+    private ReadOptions readOptions(Call call) {
         Deadline deadline = call.deadline();
         return deadline.isNone()
                 ? new ReadOptions(level, null, ReadOptions.DEFAULT.timeout(), false)
@@ -108,19 +110,19 @@ final class LocalStream implements HranaStream {
 
     @Override
     public List<Column> describe(String sql, Call call) throws IOException {
-        LocalSession now = session();
+        LocalSession current = session();
         LocalReply answer = begin(call, true);
-        now.describe(sql, reading(call), answer);
+        current.describe(sql, readOptions(call), answer);
         return answer.describedColumns();
     }
 
     @Override
     public void end(Call call) throws IOException {
-        LocalSession now = session;
+        LocalSession current = session;
         session = null;
-        if (now != null) {
+        if (current != null) {
             try {
-                now.end().get(call.deadline().remainingMillis(), TimeUnit.MILLISECONDS);
+                current.end().get(call.deadline().remainingMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 throw new IOException("the session did not close in time", e);
             } catch (InterruptedException e) {
@@ -137,29 +139,29 @@ final class LocalStream implements HranaStream {
 
     private void cancel() {
         LocalReply running = reply;
-        LocalSession now = session;
+        LocalSession current = session;
         if (running != null) {
             running.cutOff();
         }
-        if (now != null) {
-            now.cancel();
+        if (current != null) {
+            current.cancel();
         }
     }
 
     @Override
     public void failOver() {
         close();
-        left = true;
+        failedOver = true;
         ready = false;
     }
 
     @Override
     public void close() {
         cancel();
-        LocalSession now = session;
+        LocalSession current = session;
         session = null;
-        if (now != null) {
-            now.end();
+        if (current != null) {
+            current.end();
         }
     }
 }

@@ -29,8 +29,8 @@ final class SchemaChangeLock implements BeanPostProcessor {
     private static final String SCRIPTS = "org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer";
     private static final String HIBERNATE = "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean";
 
-    private static final Set<String> ALWAYS =
-            Set.of("org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer", LIQUIBASE);
+    private static final String FLYWAY_INITIALIZER =
+            "org.springframework.boot.flyway.autoconfigure.FlywayMigrationInitializer";
 
     /**
      * The name of Spring Boot's own script initializer. It always exists, but runs {@code schema.sql} only if told to.
@@ -40,14 +40,14 @@ final class SchemaChangeLock implements BeanPostProcessor {
     private final ConfigurableListableBeanFactory beans;
     private final ObjectProvider<EmbeddedNode> node;
     private final Set<String> lockedBeans = ConcurrentHashMap.newKeySet();
-    private final boolean schemaSqlChanges;
-    private final String liquibaseLock;
+    private final boolean runsSchemaSql;
+    private final String liquibaseLockTable;
 
     SchemaChangeLock(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         node = beans.getBeanProvider(EmbeddedNode.class);
-        schemaSqlChanges = environment.getProperty("spring.sql.init.mode", "").equalsIgnoreCase("always");
-        liquibaseLock =
+        runsSchemaSql = environment.getProperty("spring.sql.init.mode", "").equalsIgnoreCase("always");
+        liquibaseLockTable =
                 environment.getProperty("spring.liquibase.database-change-log-lock-table", "DATABASECHANGELOGLOCK");
     }
 
@@ -56,16 +56,16 @@ final class SchemaChangeLock implements BeanPostProcessor {
      * instances.
      */
     private boolean changesSchema(Object bean, String name) {
-        if (isOneOf(Set.of(SCRIPTS), bean)) {
-            return schemaSqlChanges || !name.equals(SCHEMA_SQL);
+        if (isInstance(bean, SCRIPTS)) {
+            return runsSchemaSql || !name.equals(SCHEMA_SQL);
         }
-        if (isOneOf(Set.of(FLYWAY), bean)) {
+        if (isInstance(bean, FLYWAY)) {
             return migratesByItself(name);
         }
-        if (isOneOf(Set.of(HIBERNATE), bean)) {
+        if (isInstance(bean, HIBERNATE)) {
             return new JpaSchemaChanges(bean).arePossible();
         }
-        return isOneOf(ALWAYS, bean);
+        return isInstance(bean, FLYWAY_INITIALIZER) || isInstance(bean, LIQUIBASE);
     }
 
     /**
@@ -77,9 +77,10 @@ final class SchemaChangeLock implements BeanPostProcessor {
                 && beans.getMergedBeanDefinition(name).getInitMethodName() != null;
     }
 
-    private static boolean isOneOf(Set<String> types, Object bean) {
+    /** Compares the names of classes, as the application may not have the library. */
+    private static boolean isInstance(Object bean, String className) {
         Class<?> type = bean.getClass();
-        while (type != null && !types.contains(type.getName())) {
+        while (type != null && !type.getName().equals(className)) {
             type = type.getSuperclass();
         }
         return type != null;
@@ -91,8 +92,8 @@ final class SchemaChangeLock implements BeanPostProcessor {
      */
     void freeLiquibase(EmbeddedNode node) {
         JdbcTemplate db = new JdbcTemplate(node.dataSource());
-        String table = Token.quoted(liquibaseLock);
-        boolean exists = db.execute((Connection connection) -> hasTable(connection, liquibaseLock));
+        String table = Token.quoted(liquibaseLockTable);
+        boolean exists = db.execute((Connection connection) -> hasTable(connection, liquibaseLockTable));
         if (exists
                 && !db.queryForList("SELECT ID FROM " + table + " WHERE LOCKED").isEmpty()) {
             db.update("UPDATE " + table + " SET LOCKED = 0, LOCKGRANTED = NULL, LOCKEDBY = NULL");
@@ -106,7 +107,7 @@ final class SchemaChangeLock implements BeanPostProcessor {
     }
 
     private void lock(EmbeddedNode running, Object bean, String name) {
-        boolean inBackground = isOneOf(Set.of(HIBERNATE), bean) && new JpaSchemaChanges(bean).lockInBackground(running);
+        boolean inBackground = isInstance(bean, HIBERNATE) && new JpaSchemaChanges(bean).lockInBackground(running);
         if (!inBackground) {
             running.beginSchemaChange();
             lockedBeans.add(name);
@@ -118,7 +119,7 @@ final class SchemaChangeLock implements BeanPostProcessor {
         if (changesSchema(bean, name)) {
             node.ifAvailable(running -> lock(running, bean, name));
         }
-        if (isOneOf(Set.of(LIQUIBASE), bean)) {
+        if (isInstance(bean, LIQUIBASE)) {
             node.ifAvailable(this::freeLiquibase);
         }
         return bean;
