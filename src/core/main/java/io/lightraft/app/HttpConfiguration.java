@@ -40,6 +40,12 @@ import org.springframework.context.annotation.Import;
 @Import({AccessConfiguration.class, ConsoleConfiguration.class})
 class HttpConfiguration {
 
+    /** The routes of {@link HttpApi}. */
+    record ApiRoutes(List<Route> routes) {}
+
+    /** All routes except those of {@code /actuator} and {@code /admin}, which the listener adds. */
+    record ClientRoutes(List<Route> routes) {}
+
     @Bean
     ClientWatch clientWatch() {
         return new ClientWatch();
@@ -67,17 +73,19 @@ class HttpConfiguration {
     }
 
     @Bean
+    HranaApi.Node hranaNode(NodeConfig node, Supplier<ReplicaStatus> status, Replicator<?> replicator) {
+        return new HranaApi.Node(node.id(), status, replicator::leadership);
+    }
+
+    @Bean
     HranaApi hranaApi(
-            NodeConfig node,
+            HranaApi.Node node,
             Database database,
-            Supplier<ReplicaStatus> status,
-            Replicator<?> replicator,
             BodyReader bodies,
             ClientWatch clients,
             NodeClient nodes,
             Login login) {
-        return new HranaApi(
-                new HranaApi.Node(node.id(), status, replicator::leadership), database, bodies, clients, nodes, login);
+        return new HranaApi(node, database, bodies, clients, nodes, login);
     }
 
     @Bean
@@ -99,31 +107,47 @@ class HttpConfiguration {
     }
 
     @Bean
-    HttpListener httpListener(
-            ClusterConfig cluster,
-            NodeConfig node,
+    ApiRoutes apiRoutes(
             Database database,
             Supplier<ReplicaStatus> status,
             BodyReader bodies,
+            ClientWatch clients,
+            Backups backups,
+            Loads loads) {
+        return new ApiRoutes(HttpApi.routes(database, status, bodies, clients, backups, loads));
+    }
+
+    @Bean
+    ClientRoutes clientRoutes(
+            Database database,
             Login login,
             ClientWatch clients,
             @Nullable ConsolePages console,
             HranaApi hrana,
-            Backups backups,
-            Loads loads,
-            @Nullable Tls clientTls)
-            throws IOException {
+            ApiRoutes api) {
         List<Route> routes = new ArrayList<>(console == null ? List.of() : console.routes());
         routes.add(new ChangesApi(database.changes(), login, clients).route());
         routes.addAll(hrana.routes());
-        routes.addAll(HttpApi.routes(database, status, bodies, clients, backups, loads));
-        BrowserGuard guard = new BrowserGuard(cluster.http().allowedOrigins(), cluster.httpHosts(), status);
-        return new HttpListener(
-                new HttpListener.Binding(node.http().host(), node.http().port(), clientTls),
-                node.id(),
-                guard,
-                login,
-                clients,
-                routes);
+        routes.addAll(api.routes());
+        return new ClientRoutes(routes);
+    }
+
+    @Bean
+    BrowserGuard browserGuard(ClusterConfig cluster, Supplier<ReplicaStatus> status) {
+        return new BrowserGuard(cluster.http().allowedOrigins(), cluster.httpHosts(), status);
+    }
+
+    @Bean
+    HttpListener httpListener(
+            NodeConfig node,
+            BrowserGuard guard,
+            Login login,
+            ClientWatch clients,
+            ClientRoutes routes,
+            @Nullable Tls clientTls)
+            throws IOException {
+        HttpListener.Binding binding =
+                new HttpListener.Binding(node.http().host(), node.http().port(), clientTls);
+        return new HttpListener(binding, node.id(), guard, login, clients, routes.routes());
     }
 }

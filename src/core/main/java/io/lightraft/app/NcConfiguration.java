@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The bean of the port for nc. */
+/** The beans of the port for nc. */
 @Configuration(proxyBeanMethods = false)
 @Import(AccessConfiguration.class)
 class NcConfiguration {
@@ -26,22 +26,26 @@ class NcConfiguration {
     private static final long CLIENT_WRITE_TIMEOUT_MILLIS = 600_000;
     private static final long SHUTDOWN_GRACE_MILLIS = 3_000;
 
+    @Bean
+    QueryListener.Binding queryBinding(NodeConfig node, @Nullable Tls clientTls) {
+        return new QueryListener.Binding(
+                node.client().host(),
+                node.client().port(),
+                clientTls == null ? null : clientTls.context().getSocketFactory());
+    }
+
     @Bean(destroyMethod = "stop")
     QueryListener queryListener(
             ClusterConfig cluster,
-            NodeConfig node,
+            QueryListener.Binding binding,
             Database database,
             RequestMemory memory,
             Replica<List<StatementResult>> replica,
-            Login login,
-            @Nullable Tls clientTls)
+            Login login)
             throws IOException {
         Limits limits = cluster.limits();
         return new QueryListener(
-                new QueryListener.Binding(
-                        node.client().host(),
-                        node.client().port(),
-                        clientTls == null ? null : clientTls.context().getSocketFactory()),
+                binding,
                 database,
                 memory,
                 replica::status,

@@ -67,28 +67,31 @@ class SqlConfiguration {
     }
 
     @Bean
-    Database database(
-            ClusterConfig cluster,
-            RequestLog requestLog,
+    TransactionClient transactionClient(
             NodeConfig node,
             Replica<List<StatementResult>> replica,
-            SqliteStateMachine stateMachine,
             ReaderPool readers,
             TransactionServer server,
             HttpTransport transport,
             ExecutorService transactionThreads) {
         PeerCalls peers = (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
-        TransactionClient transactions =
-                new TransactionClient(node.id(), replica, server, peers, transactionThreads, readers);
-        return new Database(
-                new Database.Cluster(
-                        replica,
-                        transactions,
-                        (peer, json, timeout) -> transport.call(peer, Claims.PATH, json, timeout),
-                        stateMachine.rules().inForce()),
-                readers,
-                cluster.limits().transactions(),
-                requestLog);
+        return new TransactionClient(node.id(), replica, server, peers, transactionThreads, readers);
+    }
+
+    @Bean
+    Database.Cluster databaseCluster(
+            Replica<List<StatementResult>> replica,
+            SqliteStateMachine stateMachine,
+            TransactionClient transactions,
+            HttpTransport transport) {
+        PeerCalls claims = (peer, json, timeout) -> transport.call(peer, Claims.PATH, json, timeout);
+        return new Database.Cluster(
+                replica, transactions, claims, stateMachine.rules().inForce());
+    }
+
+    @Bean
+    Database database(ClusterConfig config, Database.Cluster cluster, ReaderPool readers, RequestLog requestLog) {
+        return new Database(cluster, readers, config.limits().transactions(), requestLog);
     }
 
     @Bean
