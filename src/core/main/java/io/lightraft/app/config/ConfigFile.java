@@ -31,9 +31,12 @@ public final class ConfigFile {
     private static final List<String> BLOCKS =
             List.of("cluster", "nodes", "driver", "raft", "limits", "http", "peerTls", "clientTls", "backup");
     private static final Pattern BLOCK_OR_KEY =
-            Pattern.compile("\\s*(?:\\[\\[\\s*(?<many>\\w+)|\\[\\s*(?<one>\\w+)|(?<key>\\w+)\\s*=).*");
+            Pattern.compile("\\s*(?:\\[\\[\\s*(?<array>\\w+)|\\[\\s*(?<section>\\w+)|(?<key>\\w+)\\s*=).*");
 
     private static final Pattern ORIGIN = Pattern.compile("[a-z][a-z0-9+.-]*://[^/?#\\s\\p{Lu}]+");
+
+    /** Printable ASCII without spaces at either end, because the name is sent in HTTP headers. */
+    private static final Pattern CLUSTER_NAME = Pattern.compile("[\\x21-\\x7e]([\\x20-\\x7e]{0,62}[\\x21-\\x7e])?");
 
     private final TomlBlock root;
 
@@ -92,7 +95,11 @@ public final class ConfigFile {
                 lines.putIfAbsent(block.isEmpty() ? key : block + "." + key, number);
                 continue;
             }
-            block = found.group("one") != null ? found.group("one") : found.group("many") + "[" + nodes++ + "]";
+            block = found.group("section");
+            if (block == null) {
+                block = found.group("array") + "[" + nodes + "]";
+                nodes++;
+            }
             lines.putIfAbsent(block, number);
         }
         return lines;
@@ -100,11 +107,10 @@ public final class ConfigFile {
 
     private ClusterConfig cluster() {
         root.refuseUnknown(BLOCKS);
-        TomlBlock cluster = block("cluster");
-        ClusterBlock keys = cluster.read(new ClusterBlock("", null, false, null, false));
+        TomlBlock cluster = root.section("cluster");
+        ClusterBlock keys = cluster.read(new ClusterBlock("", null, false, null, false), "name");
         String name = keys.name();
-        // The name is sent in HTTP headers.
-        if (!name.matches("[\\x21-\\x7e]([\\x20-\\x7e]{0,62}[\\x21-\\x7e])?")) {
+        if (!CLUSTER_NAME.matcher(name).matches()) {
             throw cluster.wrong("name", "must be 1 to 64 printable ASCII characters");
         }
         NodeBlocks.Nodes nodes = new NodeBlocks(root).read();
@@ -115,15 +121,15 @@ public final class ConfigFile {
                 nodes.pattern(),
                 driver(),
                 timings(),
-                block("limits").read(Limits.DEFAULT),
+                root.section("limits").read(Limits.DEFAULT),
                 http(),
                 security(keys),
-                root.has("backup") ? block("backup").read(BackupConfig.DEFAULT) : null);
+                root.has("backup") ? root.section("backup").read(BackupConfig.DEFAULT, "to") : null);
     }
 
     private DriverConfig driver() {
-        TomlBlock block = block("driver");
-        DriverConfig driver = block.read(DriverConfig.DEFAULT);
+        TomlBlock block = root.section("driver");
+        DriverConfig driver = block.read(DriverConfig.DEFAULT, "name", "pathPrefix");
         if (!driver.name().equals("sqlite")) {
             throw block.wrong("name", "must be \"sqlite\", the only driver, but is \"" + driver.name() + "\"");
         }
@@ -136,7 +142,7 @@ public final class ConfigFile {
     }
 
     private RaftTimings timings() {
-        TomlBlock block = block("raft");
+        TomlBlock block = root.section("raft");
         RaftTimings raft = block.read(RaftTimings.DEFAULT);
         if (raft.electionTimeoutMs() < 2L * raft.heartbeatIntervalMs()) {
             throw block.wrong(
@@ -148,7 +154,7 @@ public final class ConfigFile {
     }
 
     private HttpConfig http() {
-        TomlBlock block = block("http");
+        TomlBlock block = root.section("http");
         HttpConfig http = block.read(HttpConfig.DEFAULT);
         for (String origin : http.allowedOrigins()) {
             if (!ORIGIN.matcher(origin).matches()) {
@@ -167,8 +173,8 @@ public final class ConfigFile {
     }
 
     private SecurityConfig security(ClusterBlock cluster) {
-        TlsFiles peers = root.has("peerTls") ? block("peerTls").read(new TlsFiles("", "", "")) : null;
-        TlsFiles clients = root.has("clientTls") ? block("clientTls").read(new TlsFiles("", "", null)) : null;
+        TlsFiles peers = tls("peerTls", "certificate", "privateKey", "ca");
+        TlsFiles clients = tls("clientTls", "certificate", "privateKey");
         if (peers != null && cluster.secretFile() != null) {
             throw root.wrong("cluster.secretFile", "cannot be combined with [peerTls]; remove one of them");
         }
@@ -181,15 +187,8 @@ public final class ConfigFile {
                 cluster.insecureClients());
     }
 
-    private TomlBlock block(String name) {
-        if (!root.has(name)) {
-            return new TomlBlock(root.file(), root.lines(), name, Map.of());
-        }
-        TomlBlock block = root.child(name, root.values().get(name));
-        if (block == null) {
-            throw root.wrong(name, "must be a section: [" + name + "]");
-        }
-        return block;
+    private @Nullable TlsFiles tls(String section, String... required) {
+        return root.has(section) ? root.section(section).read(new TlsFiles("", "", null), required) : null;
     }
 
     /** Counts the lines read. The parser's errors have no line number, but they are on the last line read. */

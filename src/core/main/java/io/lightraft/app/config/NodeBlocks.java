@@ -38,7 +38,7 @@ final class NodeBlocks {
     }
 
     Nodes read() {
-        Object values = root.values().get("nodes");
+        Object values = root.get("nodes");
         TomlBlock single = root.child("nodes", values);
         if (single != null && isPattern(single)) {
             return pattern(single);
@@ -81,7 +81,7 @@ final class NodeBlocks {
     }
 
     private Nodes pattern(TomlBlock block) {
-        PatternBlock keys = block.read(PatternBlock.DEFAULT);
+        PatternBlock keys = block.read(PatternBlock.DEFAULT, "count", "host", "clientBindPort", "rpcBindPort");
         checkHost(block, keys.host(), keys.count() - 1);
         NodePattern pattern = new NodePattern(
                 keys.host(),
@@ -116,7 +116,7 @@ final class NodeBlocks {
     }
 
     private NodeConfig node(TomlBlock block, int index, int nodes) {
-        NodeBlock keys = block.read(NodeBlock.defaults(index));
+        NodeBlock keys = block.read(NodeBlock.defaults(index), "clientBindPort", "rpcBindPort");
         HostPort client = bound(block, "clientBindAddress", keys.clientBindAddress(), keys.clientBindPort());
         HostPort rpc = bound(block, "rpcBindAddress", keys.rpcBindAddress(), keys.rpcBindPort());
         HostPort http = bound(block, "httpBindAddress", keys.httpBindAddress(), keys.httpBindPort());

@@ -12,14 +12,51 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * A block of {@code lightraft.toml}, which can be read into a record: each component is a key.
- *
- * @param file the file's name, for messages
- * @param lines the line number of each block and key in the file
- * @param name the block's name, such as {@code limits} or {@code nodes[1]}
- */
-record TomlBlock(String file, Map<String, Integer> lines, String name, Map<String, ?> values) {
+/** A block of {@code lightraft.toml}, which can be read into a record: each component is a key. */
+final class TomlBlock {
+
+    private final String file;
+    private final Map<String, Integer> lines;
+    private final String name;
+    private final Map<String, ?> values;
+
+    /**
+     * @param file the file's name, for messages
+     * @param lines the line number of each block and key in the file
+     * @param name the block's name, such as {@code limits} or {@code nodes[1]}; empty for the whole file
+     */
+    TomlBlock(String file, Map<String, Integer> lines, String name, Map<String, ?> values) {
+        this.file = file;
+        this.lines = lines;
+        this.name = name;
+        this.values = values;
+    }
+
+    String file() {
+        return file;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns a key's value as the parser gave it, or null if the key is left out. */
+    @Nullable
+    Object get(String key) {
+        return values.get(key);
+    }
+
+    /** Returns the section {@code [key]}. One that is left out is empty. */
+    TomlBlock section(String key) {
+        if (!has(key)) {
+            return new TomlBlock(file, lines, key, Map.of());
+        }
+        TomlBlock section = child(key, get(key));
+        if (section == null) {
+            throw wrong(key, "must be a section: [" + key + "]");
+        }
+        return section;
+    }
 
     /** Returns a block within this one, or null if the value is something else. */
     @Nullable
@@ -45,12 +82,15 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, Map<Strin
     /**
      * Reads and validates the block as a record of the same type as the defaults.
      *
-     * @param defaults the values for keys that are left out; a default of "" or 0 marks a key as required
+     * @param defaults the values for keys that are left out
+     * @param required the keys that must not be left out; their defaults are ignored
      */
-    <T extends Record> T read(T defaults) {
+    <T extends Record> T read(T defaults, String... required) {
         List<RecordComponent> keys = List.of(defaults.getClass().getRecordComponents());
         refuseUnknown(keys.stream().map(RecordComponent::getName).toList());
-        Object[] found = keys.stream().map(key -> value(key, defaults)).toArray();
+        Object[] found = keys.stream()
+                .map(key -> value(key, defaults, List.of(required)))
+                .toArray();
         @SuppressWarnings("unchecked")
         Class<T> type = (Class<T>) defaults.getClass();
         return BeanUtils.instantiateClass(BeanUtils.getResolvableConstructor(type), found);
@@ -71,32 +111,46 @@ record TomlBlock(String file, Map<String, Integer> lines, String name, Map<Strin
         return new StartupException(file + (line == null ? "" : ":" + line) + ": " + place + " " + what);
     }
 
-    private @Nullable Object value(RecordComponent component, Record defaults) {
+    private @Nullable Object value(RecordComponent component, Record defaults, List<String> required) {
         String key = component.getName();
         Object value = values.get(key);
-        if (value == null) {
-            ReflectionUtils.makeAccessible(component.getAccessor());
-            Object usual = ReflectionUtils.invokeMethod(component.getAccessor(), defaults);
-            if ("".equals(usual) || Integer.valueOf(0).equals(usual)) {
-                throw wrong(key, "is missing");
-            }
-            return usual;
+        if (value != null) {
+            return convert(component, value);
         }
-        if (component.getType() == int.class) {
+        if (required.contains(key)) {
+            throw wrong(key, "is missing");
+        }
+        ReflectionUtils.makeAccessible(component.getAccessor());
+        return ReflectionUtils.invokeMethod(component.getAccessor(), defaults);
+    }
+
+    private Object convert(RecordComponent component, Object value) {
+        String key = component.getName();
+        Class<?> type = component.getType();
+        if (type == int.class) {
             return number(key, value, component.getAnnotation(Range.class));
         }
-        if (component.getType() == boolean.class) {
-            if (!(value instanceof Boolean)) {
-                throw wrong(key, "must be true or false, but is " + shown(value));
-            }
-            return value;
+        if (type == boolean.class) {
+            return flag(key, value);
         }
-        if (component.getType() == List.class) {
-            if (!(value instanceof List<?> list) || !list.stream().allMatch(String.class::isInstance)) {
-                throw wrong(key, "must be a list of quoted strings, but is " + shown(value));
-            }
-            return List.copyOf(list);
+        return type == List.class ? texts(key, value) : text(key, value);
+    }
+
+    private boolean flag(String key, Object value) {
+        if (!(value instanceof Boolean flag)) {
+            throw wrong(key, "must be true or false, but is " + shown(value));
         }
+        return flag;
+    }
+
+    private List<?> texts(String key, Object value) {
+        if (!(value instanceof List<?> list) || !list.stream().allMatch(String.class::isInstance)) {
+            throw wrong(key, "must be a list of quoted strings, but is " + shown(value));
+        }
+        return List.copyOf(list);
+    }
+
+    private String text(String key, Object value) {
         boolean isText = value instanceof String || value instanceof Temporal;
         if (!isText || value.toString().isBlank()) {
             throw wrong(key, "must be a quoted string, but is " + shown(value));
