@@ -43,16 +43,16 @@ public final class NonUtf8Text {
             if (token.kind() != Token.Kind.STRING) {
                 return null;
             }
-            sql.append(withoutOldComments(characters.substring(copied, token.start())));
+            sql.append(decodeLeniently(characters.substring(copied, token.start())));
             // DEFAULT needs the parentheses
             sql.append('(').append(literal(token.text().getBytes(ISO_8859_1))).append(')');
             copied = token.end();
         }
-        return sql.append(withoutOldComments(characters.substring(copied))).toString();
+        return sql.append(decodeLeniently(characters.substring(copied))).toString();
     }
 
     /** Decodes the rest of a statement. Invalid bytes can only be in comments there, so they may be replaced. */
-    private static String withoutOldComments(String characters) {
+    private static String decodeLeniently(String characters) {
         return new String(characters.getBytes(ISO_8859_1), UTF_8);
     }
 }

@@ -81,13 +81,9 @@ public final class SqlDump {
         Predicate<String> wanted = name -> only.isEmpty() || names.stream().anyMatch(name::equalsIgnoreCase);
         line("PRAGMA foreign_keys=OFF;");
         line("BEGIN TRANSACTION;");
-        List<SchemaObject> tables = objects.stream()
-                .filter(object -> object.type() == SchemaObject.Type.TABLE && !SAMPLES.contains(object.name()))
-                .sorted(Comparator.comparing(table -> table.name().equals("sqlite_sequence")))
-                .toList();
-        for (SchemaObject table : tables) {
+        for (SchemaObject table : tablesInOrder(objects)) {
             if (wanted.test(table.name())) {
-                table(table);
+                writeTable(table);
             }
         }
         // These come after all rows, so that no trigger fires during the load, and in order: one may need another.
@@ -100,10 +96,18 @@ public final class SqlDump {
             line("PRAGMA writable_schema=OFF;");
         }
         if (only.isEmpty()) {
-            headerField("user_version");
-            headerField("application_id");
+            writeHeaderField("user_version");
+            writeHeaderField("application_id");
         }
         line("COMMIT;");
+    }
+
+    /** sqlite_sequence comes last, because inserting into the other tables changes it. */
+    private static List<SchemaObject> tablesInOrder(List<SchemaObject> objects) {
+        return objects.stream()
+                .filter(object -> object.type() == SchemaObject.Type.TABLE && !SAMPLES.contains(object.name()))
+                .sorted(Comparator.comparing(table -> table.name().equals("sqlite_sequence")))
+                .toList();
     }
 
     /** Checks that the tables exist, and adds those in which the virtual ones keep their data. */
@@ -123,7 +127,7 @@ public final class SqlDump {
         return names;
     }
 
-    private void table(SchemaObject table) throws SQLException, IOException {
+    private void writeTable(SchemaObject table) throws SQLException, IOException {
         String name = table.name();
         String sql = table.sql();
         if (table.isVirtualTable()) {
@@ -137,38 +141,44 @@ public final class SqlDump {
             return;
         }
         if (name.equals("sqlite_sequence")) {
-            if (column("SELECT 1 FROM sqlite_sequence LIMIT 1").isEmpty()) {
+            if (firstColumn("SELECT 1 FROM sqlite_sequence LIMIT 1").isEmpty()) {
                 return; // its AUTOINCREMENT tables may be gone, and it can't be created directly
             }
             line("DELETE FROM sqlite_sequence;");
+        } else if (name.startsWith("sqlite_stat")) {
+            line("ANALYZE sqlite_master;"); // creates the table, which CREATE may not
         } else {
-            line(name.startsWith("sqlite_stat") ? "ANALYZE sqlite_master;" : StatementScanner.terminated(sql));
+            line(StatementScanner.terminated(sql));
         }
-        rows(schema.table(table));
+        writeRows(schema.table(table));
     }
 
-    private void headerField(String pragma) throws SQLException, IOException {
-        String value = column("PRAGMA " + pragma).get(0);
+    private void writeHeaderField(String pragma) throws SQLException, IOException {
+        String value = firstColumn("PRAGMA " + pragma).get(0);
         if (!value.equals("0")) {
             line("PRAGMA " + pragma + "=" + value + ";");
         }
     }
 
-    private void rows(TableDefinition definition) throws SQLException, IOException {
+    private void writeRows(TableDefinition definition) throws SQLException, IOException {
         String table = definition.name();
         List<String> names = definition.columns().stream()
                 .filter(column -> !column.generated())
                 .map(column -> Token.quoted(column.name()))
                 .collect(Collectors.toCollection(ArrayList::new));
-        boolean named = names.size() < definition.columns().size();
+        boolean listsColumns = names.size() < definition.columns().size();
         String rowid = definition.separateRowid();
         if (rowid != null && !table.startsWith("sqlite_") && wouldRenumber(table, rowid)) {
-            named = true;
+            listsColumns = true;
             names.add(0, Token.quoted(rowid));
         }
-        byte[] insert = ("INSERT INTO " + Token.quoted(table) + (named ? "(" + String.join(",", names) + ")" : "")
-                        + " VALUES(")
-                .getBytes(UTF_8);
+        String columnList = listsColumns ? "(" + String.join(",", names) + ")" : "";
+        writeInserts(table, names, "INSERT INTO " + Token.quoted(table) + columnList + " VALUES(");
+    }
+
+    /** Writes a line for each row: the prefix, then the values of the named columns. */
+    private void writeInserts(String table, List<String> names, String prefix) throws SQLException, IOException {
+        byte[] insert = prefix.getBytes(UTF_8);
         String literals = names.stream().map(SqlLiterals::asLiteral).collect(Collectors.joining(", "));
         try (PreparedStatement select = connection.prepareStatement(
                         "SELECT " + literals + " FROM " + Token.quoted(table) + " NOT INDEXED");
@@ -186,7 +196,7 @@ public final class SqlDump {
 
     /** Whether inserting the table's rows in order would give them different rowids. */
     private boolean wouldRenumber(String table, String rowid) throws SQLException {
-        return !column("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
+        return !firstColumn("SELECT 1 FROM (SELECT count(*) AS n, min(" + rowid + ") AS low, max(" + rowid
                         + ") AS high FROM " + Token.quoted(table) + " NOT INDEXED) WHERE low < 1 OR high > n")
                 .isEmpty();
     }
@@ -195,7 +205,7 @@ public final class SqlDump {
         out.write((text + "\n").getBytes(UTF_8));
     }
 
-    private List<String> column(String query) throws SQLException {
+    private List<String> firstColumn(String query) throws SQLException {
         return Queries.list(connection, query, row -> row.getString(1));
     }
 }
