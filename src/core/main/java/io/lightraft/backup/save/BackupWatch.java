@@ -56,9 +56,11 @@ final class BackupWatch {
     private boolean isRepairing;
 
     private boolean mayHavePredecessor = true;
-    private @Nullable String predecessor;
-    private @Nullable String loss;
-    private @Nullable String failure;
+
+    // The current warnings, by their cause.
+    private @Nullable String predecessorWarning;
+    private @Nullable String lossWarning;
+    private @Nullable String checkFailure;
 
     BackupWatch(Place place, BackupOrigin origin) {
         this.place = place;
@@ -68,8 +70,9 @@ final class BackupWatch {
     /** Returns all that an operator should look into, or null. */
     @Nullable
     String warning() {
-        String all =
-                Stream.of(predecessor, loss, failure).filter(Objects::nonNull).collect(Collectors.joining(". "));
+        String all = Stream.of(predecessorWarning, lossWarning, checkFailure)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining(". "));
         return all.isEmpty() ? null : all;
     }
 
@@ -77,7 +80,7 @@ final class BackupWatch {
     void copied(Instant now) {
         if (isRepairing) {
             isRepairing = false;
-            repairs.failed(now);
+            repairs.failed(now); // backs off, in case this copy is lost too
             warningStays = new Pause(now, WARNING_TIME);
         }
         seen = null;
@@ -87,43 +90,42 @@ final class BackupWatch {
     }
 
     /** Runs the checks that are due, and returns whether they have found the newest state to be lost. */
-    boolean isLost(Instant now, Progress progress, @Nullable NewestCopy copy) {
-        if (isRepairing || !untilCheck.isOver(now) || !repairs.areDue(now)) {
+    boolean checkForLoss(Instant now, Progress progress, @Nullable NewestCopy copy) {
+        if (isRepairing || !untilCheck.isOver(now) || !repairs.isDue(now)) {
             return false;
         }
         untilCheck = new Pause(now, INTERVAL);
         try {
             boolean isSuspect = untilListing.isOver(now) || (seen != null && !isReadable(seen));
-            boolean isLost = isSuspect && isLostInListing(now, progress, copy);
-            failure = null;
+            boolean isLost = isSuspect && checkListing(now, progress, copy);
+            checkFailure = null;
             return isLost;
         } catch (IOException e) {
-            failure = warn(failure, "the backup's files can't be checked: " + e.getMessage());
+            checkFailure = warn(checkFailure, "the backup's files can't be checked: " + e.getMessage());
             return false;
         }
     }
 
-    private boolean isLostInListing(Instant now, Progress progress, @Nullable NewestCopy copy) throws IOException {
+    private boolean checkListing(Instant now, Progress progress, @Nullable NewestCopy copy) throws IOException {
         Archive archive = Archive.read(place);
         Branch own = archive.branch(progress.branch().folder());
         if (mayHavePredecessor && origin.beganEmpty()) {
             lookForPredecessor(archive, own);
         }
-        boolean isIntact = copy == null || isIntact(now, own, progress, copy);
+        boolean isIntact = copy == null || checkNewestCopy(now, own, progress, copy);
         untilListing = new Pause(now, INTERVAL.multipliedBy(1 + archive.files() / FILES_PER_INTERVAL));
         if (isIntact) {
             if (warningStays.isOver(now)) {
-                loss = null;
+                lossWarning = null;
                 repairs.reset();
             }
             return false;
         }
         isRepairing = true;
-        loss = warn(
-                null,
-                "backup files were deleted from " + own.id() + " at " + place
-                        + ", perhaps by a lifecycle rule of the store, or can't be read. A new database copy replaces"
-                        + " them; earlier points in time may be lost");
+        lossWarning = "backup files were deleted from " + own.id() + " at " + place
+                + ", perhaps by a lifecycle rule of the store, or can't be read. A new database copy replaces"
+                + " them; earlier points in time may be lost";
+        logger.warn("{}", lossWarning);
         return true;
     }
 
@@ -135,12 +137,13 @@ final class BackupWatch {
     }
 
     /** Like {@link #isComplete}, but reads the copy's header, and tolerates a new copy that isn't visible yet. */
-    private boolean isIntact(Instant now, Branch own, Progress progress, NewestCopy copy) throws IOException {
+    private boolean checkNewestCopy(Instant now, Branch own, Progress progress, NewestCopy copy) throws IOException {
         CopyName listed = own.copies().stream()
                 .filter(each -> each.index() == copy.index())
                 .reduce((earlier, later) -> later)
                 .orElse(null);
-        boolean hasCopy = listed == null ? seen == null && !untilSeen.isOver(now) : isReadable(listed);
+        boolean mayAppearLater = seen == null && !untilSeen.isOver(now);
+        boolean hasCopy = listed == null ? mayAppearLater : isReadable(listed);
         seen = listed;
         return hasCopy && own.lastContiguousIndex(copy.index() + 1) >= progress.savedIndex();
     }
@@ -158,7 +161,7 @@ final class BackupWatch {
     private void lookForPredecessor(Archive archive, Branch own) throws IOException {
         List<Branch> earlier = new BranchInfo(own, origin, null, null).predecessors(BranchInfo.readAll(place, archive));
         mayHavePredecessor = !earlier.isEmpty();
-        predecessor = earlier.isEmpty() ? null : warn(predecessor, beganWithoutData(earlier));
+        predecessorWarning = earlier.isEmpty() ? null : warn(predecessorWarning, beganWithoutData(earlier));
     }
 
     private String beganWithoutData(List<Branch> earlier) {

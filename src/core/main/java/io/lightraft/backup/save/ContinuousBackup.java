@@ -1,7 +1,6 @@
 package io.lightraft.backup.save;
 
 import io.lightraft.backup.archive.BackupOrigin;
-import io.lightraft.backup.archive.Piece;
 import io.lightraft.backup.save.BackupStatus.SavedCopy;
 import io.lightraft.backup.save.LogSaver.Progress;
 import io.lightraft.backup.store.api.Place;
@@ -14,7 +13,6 @@ import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.storage.DurableLog;
-import io.lightraft.raft.log.LogStorage.CompactedException;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.table.LineageTable;
 import java.io.IOException;
@@ -50,8 +48,6 @@ public final class ContinuousBackup implements AutoCloseable {
     /** With less free disk space than this, unsaved log entries are no longer kept for the backup. */
     private static final long MIN_FREE_BYTES = 2L << 30;
 
-    private static final int SHORT_READ_BYTES = 1 << 16;
-
     /** After this long without a report, assume that no node runs the backup. A new leader would report sooner. */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -67,7 +63,7 @@ public final class ContinuousBackup implements AutoCloseable {
 
     private final Replica<?> replica;
     private final SqliteStateMachine state;
-    private final NodeLog log;
+    private final BackupLag lag;
     private final Path disk;
     private final NodeId nodeId;
     private final Place place;
@@ -80,8 +76,12 @@ public final class ContinuousBackup implements AutoCloseable {
     private final ScheduledExecutorService saving;
     private final ScheduledExecutorService reporting;
 
+    /** The status in the last report that this node has sent or received. */
     private volatile @Nullable BackupStatus reported;
+
     private volatile long reportedNanos = System.nanoTime();
+
+    /** The log entries after this index are kept for the backup. */
     private volatile long keptIndex;
 
     /** Set when this node is stopping and will save the rest of the log, even if another node leads by then. */
@@ -104,7 +104,8 @@ public final class ContinuousBackup implements AutoCloseable {
         this.nodeId = node.id();
         this.peers = node.peers();
         this.disk = directory;
-        this.log = new NodeLog(replica, node.log(), state);
+        NodeLog log = new NodeLog(replica, node.log(), state);
+        this.lag = new BackupLag(replica, log);
         this.firstApplied = replica.appliedIndex();
         this.copies = new CopyDispatcher(nodeId);
         Supplier<BackupOrigin> origin = () -> BackupOrigin.here(node.cluster(), state.lineage());
@@ -147,7 +148,7 @@ public final class ContinuousBackup implements AutoCloseable {
     }
 
     /** Runs a step and logs any failure, because nobody checks the result. */
-    private static void guard(Runnable step) {
+    private static void runLoggingFailure(Runnable step) {
         try {
             step.run();
         } catch (RuntimeException | Error e) {
@@ -157,7 +158,7 @@ public final class ContinuousBackup implements AutoCloseable {
 
     private void saveIfLeading() {
         ReplicaStatus status = replica.status();
-        if (saves(status)) {
+        if (isSavingLeader(status)) {
             CopyReport report = copies.node().equals(nodeId) ? maker.latest() : copies.takeReport();
             leader.saveAndCopy(Instant.now(), replica.appliedIndex(), status, report);
         } else if (status.role() != NodeRole.LEADER && !savesLast) { // a leader that isn't ready resumes later
@@ -168,12 +169,14 @@ public final class ContinuousBackup implements AutoCloseable {
     private void reportToAll() {
         keepLog();
         ReplicaStatus now = replica.status();
-        if (!saves(now)) {
+        if (!isSavingLeader(now)) {
             return;
         }
         reportedNanos = System.nanoTime();
         Progress progress = leader.state().progress();
-        keptIndex = progress == null ? keptIndex : progress.matchIndex() - 1;
+        if (progress != null) {
+            keptIndex = progress.matchIndex() - 1;
+        }
         CopyOrder own = copies.orderFor(nodeId);
         if (own != null) {
             maker.make(own);
@@ -229,7 +232,7 @@ public final class ContinuousBackup implements AutoCloseable {
 
     /** Returns the state of the backup, or null while no leader has reported it. Thread-safe. */
     public @Nullable BackupStatus status() {
-        if (!saves()) {
+        if (!isSavingLeader()) {
             return isLeaderSilent() ? BackupStatus.silent(place.toString(), reported, silence()) : reported;
         }
         return statusAsLeader();
@@ -255,7 +258,7 @@ public final class ContinuousBackup implements AutoCloseable {
                 saver.savesTo(),
                 begun,
                 savedIndex,
-                lagSeconds(now),
+                lag.seconds(now, keptIndex),
                 now.failure(),
                 now.warning(),
                 copy,
@@ -264,46 +267,12 @@ public final class ContinuousBackup implements AutoCloseable {
                 now.doubt());
     }
 
-    /** Returns the age of the oldest write that a restore would lack. */
-    private double lagSeconds(SavingLeader.State now) {
-        Progress progress = now.progress();
-        if (progress == null) {
-            return unsavedSeconds(keptIndex);
-        }
-        return Math.max(unsavedSeconds(progress.savedIndex()), secondsSince(now.withoutCopySince()));
-    }
-
-    private static double secondsSince(@Nullable Instant time) {
-        return time == null
-                ? 0
-                : Math.max(0, Duration.between(time, Instant.now()).toMillis() / 1000.0);
-    }
-
-    private double unsavedSeconds(long savedIndex) {
-        long applied = replica.appliedIndex();
-        long next = Math.max(savedIndex + 1, log.firstIndex());
-        if (next > applied) {
-            return 0;
-        }
-        try {
-            long now = System.currentTimeMillis();
-            return log.read(next, applied + 1, SHORT_READ_BYTES).stream()
-                    .mapToLong(Piece::clockMillis)
-                    .filter(clock -> clock > 0 && clock <= now) // a future timestamp would hide the others
-                    .mapToObj(clock -> (now - clock) / 1000.0)
-                    .findFirst()
-                    .orElse(0.0);
-        } catch (IOException | CompactedException e) {
-            return 0;
-        }
-    }
-
     /** Whether this node saves the log now. */
-    private boolean saves() {
-        return saves(replica.status());
+    private boolean isSavingLeader() {
+        return isSavingLeader(replica.status());
     }
 
-    private boolean saves(ReplicaStatus status) {
+    private boolean isSavingLeader(ReplicaStatus status) {
         return status.role() == NodeRole.LEADER && status.ready() && !LineageTable.isIncomplete(state.lineage());
     }
 
@@ -318,7 +287,7 @@ public final class ContinuousBackup implements AutoCloseable {
 
     /** Whether this node should raise the backup's alarms: it saves the log, or it hears from no node that does. */
     public boolean shouldRaiseAlarms() {
-        return saves() || isLeaderSilent();
+        return isSavingLeader() || isLeaderSilent();
     }
 
     /** Asks for a copy of the database to be made soon. Has an effect on the leader. */
@@ -343,7 +312,7 @@ public final class ContinuousBackup implements AutoCloseable {
         }
         savesLast = true;
         leader.stop();
-        Future<?> last = saving.submit(() -> guard(() -> leader.save(Instant.now())));
+        Future<?> last = saving.submit(() -> runLoggingFailure(() -> leader.save(Instant.now())));
         try {
             last.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             String failure = leader.state().failure();

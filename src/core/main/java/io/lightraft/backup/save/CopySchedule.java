@@ -76,7 +76,7 @@ final class CopySchedule {
 
     /** Whether a trial restore of the newest copy is due, for the first time or again. */
     boolean wantsProof(Instant now) {
-        return newest != null && proven.isOver(now) && proving.areDue(now);
+        return newest != null && proven.isOver(now) && proving.isDue(now);
     }
 
     /**
@@ -89,7 +89,7 @@ final class CopySchedule {
     @Nullable
     String reason(Instant now, BackupOrigin here, long savedIndex, long loadIndex, Duration perEntry) {
         NewestCopy last = newest;
-        if (!copying.areDue(now)) {
+        if (!copying.isDue(now)) {
             return null;
         }
         if (last == null) {

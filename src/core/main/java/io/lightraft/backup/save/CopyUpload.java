@@ -81,8 +81,12 @@ public final class CopyUpload {
     }
 
     private boolean isLogThere(CopyName copy) throws IOException {
-        return Archive.read(place).find(folder).stream()
-                .anyMatch(branch -> branch.copies().get(0).equals(copy)
-                        || branch.pieces().stream().anyMatch(piece -> piece.last() >= copy.index()));
+        return Archive.read(place).find(folder).stream().anyMatch(branch -> hasLogUpTo(branch, copy));
+    }
+
+    /** A branch's first copy needs no log before it. */
+    private static boolean hasLogUpTo(Branch branch, CopyName copy) {
+        boolean isFirstCopy = branch.copies().get(0).equals(copy);
+        return isFirstCopy || branch.pieces().stream().anyMatch(piece -> piece.last() >= copy.index());
     }
 }

@@ -28,7 +28,7 @@ final class RetrySchedule {
         return now.plus(pause);
     }
 
-    boolean areDue(Instant now) {
+    boolean isDue(Instant now) {
         return wait.isOver(now);
     }
 }

@@ -284,7 +284,7 @@ final class SavingLeader {
     /** Orders a new copy if files have disappeared. Until it is verified, nothing counts as proven. */
     private void checkFiles(Instant now, Progress progress) {
         BackupWatch files = Objects.requireNonNull(watch);
-        if (state.failure == null && files.isLost(now, progress, schedule.newest())) {
+        if (state.failure == null && files.checkForLoss(now, progress, schedule.newest())) {
             schedule.resetForBranch(null, null);
             state = state.withCopy(null, null, 0, null);
         }
