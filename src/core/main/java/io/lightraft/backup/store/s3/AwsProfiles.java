@@ -30,12 +30,13 @@ record AwsProfiles(ProfileFile content, String selected, String paths, List<Stri
         List<String> problems = new ArrayList<>();
         add(credentials, ProfileFile.Type.CREDENTIALS, files, problems);
         add(config, ProfileFile.Type.CONFIGURATION, files, problems);
-        String selected = Objects.requireNonNullElse(S3Address.first(environment.get("AWS_PROFILE")), "default");
+        String selected =
+                Objects.requireNonNullElse(S3Address.firstNonBlank(environment.get("AWS_PROFILE")), "default");
         return new AwsProfiles(files.build(), selected, credentials + " or " + config, problems);
     }
 
     private static Path path(@Nullable String variable, String name) {
-        String named = S3Address.first(variable);
+        String named = S3Address.firstNonBlank(variable);
         return named == null ? Path.of(System.getProperty("user.home"), ".aws", name) : Path.of(named);
     }
 

@@ -73,44 +73,60 @@ public record S3Address(
         String to = settings.to().strip();
         String[] parts = to.substring(SCHEME.length()).split("/", 2);
         String bucket = parts[0];
-        if (!bucket.matches("[A-Za-z0-9][A-Za-z0-9._-]+")) {
-            throw PlaceException.permanent(
-                    "invalid S3 location: expected s3://BUCKET/PREFIX, with only letters, digits, '-' and"
-                            + " '.' in BUCKET",
-                    null);
-        }
-        String prefix = parts.length == 1 ? "" : parts[1].replaceFirst("/+$", "");
-        if (Arrays.stream(prefix.split("/")).anyMatch(part -> part.equals(".") || part.equals(".."))) {
-            throw PlaceException.permanent(to + " is invalid: an S3 path can't contain the segments '.' or '..'", null);
-        }
-        String named = first(settings.region(), environment.get("AWS_REGION"), environment.get("AWS_DEFAULT_REGION"));
-        String region = first(named, profile.apply("region"));
-        String endpoint = first(
-                settings.endpoint(),
-                environment.get("AWS_ENDPOINT_URL_S3"),
-                environment.get("AWS_ENDPOINT_URL"),
-                profile.apply("s3.endpoint_url"),
-                profile.apply("endpoint_url"));
+        checkBucket(bucket);
+        String prefix = prefix(to, parts.length == 1 ? "" : parts[1]);
+        String explicitRegion =
+                firstNonBlank(settings.region(), environment.get("AWS_REGION"), environment.get("AWS_DEFAULT_REGION"));
+        String region = firstNonBlank(explicitRegion, profile.apply("region"));
+        String endpoint = configuredEndpoint(settings, environment, profile);
         if (endpoint == null && region != null && !region.matches("[A-Za-z0-9-]+")) {
             throw PlaceException.permanent(
                     "'" + region + "' is not a valid region; expected a name such as eu-central-1", null);
         }
         URI endpointUrl = endpoint == null ? null : url(endpoint);
-        boolean regionFromProfile = named == null && region != null;
+        boolean regionFromProfile = explicitRegion == null && region != null;
         boolean virtualHosted =
-                settings.virtualHosted() || "virtual".equals(first(profile.apply("s3.addressing_style")));
+                settings.virtualHosted() || "virtual".equals(firstNonBlank(profile.apply("s3.addressing_style")));
         return new S3Address(
                 to,
                 bucket,
-                prefix.isEmpty() ? "" : prefix + "/",
+                prefix,
                 endpointUrl,
                 Objects.requireNonNullElse(region, DEFAULT_REGION),
                 regionFromProfile,
                 virtualHosted);
     }
 
-    /** Returns the first value that is not blank. */
-    static @Nullable String first(@Nullable String... values) {
+    private static void checkBucket(String bucket) throws PlaceException {
+        if (!bucket.matches("[A-Za-z0-9][A-Za-z0-9._-]+")) {
+            throw PlaceException.permanent(
+                    "invalid S3 location: expected s3://BUCKET/PREFIX, with only letters, digits, '-' and"
+                            + " '.' in BUCKET",
+                    null);
+        }
+    }
+
+    /** Turns the path after the bucket into a prefix of object keys. */
+    private static String prefix(String to, String path) throws PlaceException {
+        String trimmed = path.replaceFirst("/+$", "");
+        if (Arrays.stream(trimmed.split("/")).anyMatch(part -> part.equals(".") || part.equals(".."))) {
+            throw PlaceException.permanent(to + " is invalid: an S3 path can't contain the segments '.' or '..'", null);
+        }
+        return trimmed.isEmpty() ? "" : trimmed + "/";
+    }
+
+    private static @Nullable String configuredEndpoint(
+            PlaceSettings settings, Map<String, String> environment, UnaryOperator<@Nullable String> profile) {
+        return firstNonBlank(
+                settings.endpoint(),
+                environment.get("AWS_ENDPOINT_URL_S3"),
+                environment.get("AWS_ENDPOINT_URL"),
+                profile.apply("s3.endpoint_url"),
+                profile.apply("endpoint_url"));
+    }
+
+    /** Returns the first value that is not blank, stripped; or null. */
+    static @Nullable String firstNonBlank(@Nullable String... values) {
         for (String value : values) {
             if (value != null && !value.isBlank()) {
                 return value.strip();

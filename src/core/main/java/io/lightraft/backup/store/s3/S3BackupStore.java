@@ -79,7 +79,7 @@ public final class S3BackupStore implements Place {
                 .encodingType(EncodingType.URL)
                 .continuationToken(token)
                 .build();
-        return store.send("read", prefix, s3 -> s3.listObjectsV2(request));
+        return store.send(S3Access.READ, prefix, s3 -> s3.listObjectsV2(request));
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class S3BackupStore implements Place {
         String key = key(name);
         try {
             store.send(
-                    "written",
+                    S3Access.WRITE,
                     key,
                     s3 -> s3.deleteObject(
                             request -> request.bucket(address.bucket()).key(key)));

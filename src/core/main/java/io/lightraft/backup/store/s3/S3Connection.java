@@ -54,13 +54,13 @@ final class S3Connection implements AutoCloseable {
     }
 
     /**
-     * Sends a request. The SDK retries it with the same key, so a key that was replaced meanwhile needs a new request.
+     * Sends a request. The SDK retries it with the same credentials, so if those have expired and were replaced
+     * meanwhile, it is sent once more.
      *
-     * @param use "read" or "written", for messages
      * @throws NoSuchFileException if the store has no object with the key
      */
-    <T> T send(String use, String key, Request<T> request) throws IOException {
-        for (boolean first = true; ; first = false) {
+    <T> T send(S3Access access, String key, Request<T> request) throws IOException {
+        for (int attempt = 1; ; attempt++) {
             S3Credentials.Key used = null;
             try {
                 used = await(credentials::current);
@@ -72,11 +72,9 @@ final class S3Connection implements AutoCloseable {
                 if (S3Errors.code(e).equals("NoSuchKey")) {
                     throw new NoSuchFileException(key + " in " + address.asWritten());
                 }
-                boolean renewed = first
-                        && S3Errors.isExpiredKey(e)
-                        && !await(credentials::current).equals(used);
-                if (!renewed) {
-                    throw new S3Errors(address).explain(e, use, used);
+                boolean mayHaveNewKey = attempt == 1 && S3Errors.isExpiredKey(e);
+                if (!mayHaveNewKey || await(credentials::current).equals(used)) {
+                    throw new S3Errors(address).explain(e, access, used);
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.lightraft.backup.store.s3;
 
-import static io.lightraft.backup.store.s3.S3Address.first;
+import static io.lightraft.backup.store.s3.S3Address.firstNonBlank;
 
 import io.lightraft.backup.store.api.PlaceException;
 import java.nio.file.Path;
@@ -18,6 +18,7 @@ import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProcessCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.HttpStatusFamily;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsAssumeRoleCredentialsProvider;
@@ -67,7 +68,7 @@ final class S3Credentials implements AwsCredentialsProvider {
             throws PlaceException {
         this.environment = environment;
         this.instanceRole = instanceRole;
-        this.region = Objects.requireNonNullElse(first(environment.get("AWS_REGION")), region);
+        this.region = Objects.requireNonNullElse(firstNonBlank(environment.get("AWS_REGION")), region);
         this.http = http;
         this.profiles = AwsProfiles.read(environment);
         this.source = choose(profiles);
@@ -85,8 +86,9 @@ final class S3Credentials implements AwsCredentialsProvider {
             return new Key(current.provider().resolveCredentials(), current.name());
         } catch (RuntimeException e) {
             String message = "can't get S3 credentials from " + current.name() + ": " + S3Errors.reason(e);
-            boolean refused =
-                    e instanceof StsException sts && sts.statusCode() / 100 == 4 && !sts.isThrottlingException();
+            boolean refused = e instanceof StsException sts
+                    && HttpStatusFamily.of(sts.statusCode()) == HttpStatusFamily.CLIENT_ERROR
+                    && !sts.isThrottlingException();
             throw refused ? PlaceException.permanent(message, e) : PlaceException.temporary(message, e);
         }
     }
@@ -101,24 +103,14 @@ final class S3Credentials implements AwsCredentialsProvider {
         return source;
     }
 
+    /** Returns the first source that is configured. */
     private Source choose(AwsProfiles files) throws PlaceException {
         Source found = fromEnvironment();
-        String notes = files.problems().isEmpty() ? "" : ". Note that " + String.join("; ", files.problems());
         if (found == null) {
-            String name = files.selected();
-            if (!name.equals("default") && files.content().profile(name).isEmpty()) {
-                throw invalid(
-                        "there is no profile [" + name + "] in " + files.paths() + ": correct AWS_PROFILE" + notes);
-            }
-            found = fromProfile(files, name, new HashSet<>());
+            found = fromSelectedProfile(files);
         }
-        String tokenFile = variable("AWS_WEB_IDENTITY_TOKEN_FILE");
-        if (found == null && tokenFile != null) {
-            String role = variable("AWS_ROLE_ARN");
-            if (role == null) {
-                throw invalid("AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not");
-            }
-            found = webIdentity(files, role, tokenFile, variable("AWS_ROLE_SESSION_NAME"));
+        if (found == null) {
+            found = fromWebIdentityVariables(files);
         }
         if (found == null) {
             found = container();
@@ -129,9 +121,34 @@ final class S3Credentials implements AwsCredentialsProvider {
         if (found == null) {
             throw invalid("no S3 credentials found: set " + ID + " and " + SECRET + ", write them into the profile ["
                     + files.selected() + "] in " + files.paths() + ", give the pod a role, or set instanceRole = true"
-                    + " (--instance-role) to use the machine's role" + notes);
+                    + " (--instance-role) to use the machine's role" + notes(files));
         }
         return found;
+    }
+
+    private static String notes(AwsProfiles files) {
+        return files.problems().isEmpty() ? "" : ". Note that " + String.join("; ", files.problems());
+    }
+
+    private @Nullable Source fromSelectedProfile(AwsProfiles files) throws PlaceException {
+        String name = files.selected();
+        if (!name.equals("default") && files.content().profile(name).isEmpty()) {
+            throw invalid(
+                    "there is no profile [" + name + "] in " + files.paths() + ": correct AWS_PROFILE" + notes(files));
+        }
+        return fromProfile(files, name, new HashSet<>());
+    }
+
+    private @Nullable Source fromWebIdentityVariables(AwsProfiles files) throws PlaceException {
+        String tokenFile = variable("AWS_WEB_IDENTITY_TOKEN_FILE");
+        if (tokenFile == null) {
+            return null;
+        }
+        String role = variable("AWS_ROLE_ARN");
+        if (role == null) {
+            throw invalid("AWS_WEB_IDENTITY_TOKEN_FILE is set, but AWS_ROLE_ARN is not");
+        }
+        return webIdentity(files, role, tokenFile, variable("AWS_ROLE_SESSION_NAME"));
     }
 
     private @Nullable Source fromEnvironment() throws PlaceException {
@@ -153,10 +170,10 @@ final class S3Credentials implements AwsCredentialsProvider {
     private @Nullable Source fromProfile(AwsProfiles files, String name, Set<String> visited) throws PlaceException {
         Map<String, String> profile = files.properties(name);
         String described = "the profile [" + name + "] in " + files.paths();
-        String role = first(profile.get("role_arn"));
+        String role = firstNonBlank(profile.get("role_arn"));
         if (role != null && visited.add(name)) {
-            String session = first(profile.get("role_session_name"));
-            String tokenFile = first(profile.get("web_identity_token_file"));
+            String session = firstNonBlank(profile.get("role_session_name"));
+            String tokenFile = firstNonBlank(profile.get("web_identity_token_file"));
             if (tokenFile != null) {
                 return webIdentity(files, role, tokenFile, session);
             }
@@ -170,15 +187,20 @@ final class S3Credentials implements AwsCredentialsProvider {
                             .build(),
                     "the role " + role);
         }
-        String id = first(profile.get("aws_access_key_id"));
-        String secret = first(profile.get("aws_secret_access_key"));
+        return fromProfileWithoutRole(profile, name, described);
+    }
+
+    private static @Nullable Source fromProfileWithoutRole(Map<String, String> profile, String name, String described)
+            throws PlaceException {
+        String id = firstNonBlank(profile.get("aws_access_key_id"));
+        String secret = firstNonBlank(profile.get("aws_secret_access_key"));
         if (id != null && secret != null) {
-            return keys(id, secret, first(profile.get("aws_session_token")), described);
+            return keys(id, secret, firstNonBlank(profile.get("aws_session_token")), described);
         }
         if (id != null || secret != null) {
             throw invalid(described + " needs aws_access_key_id and aws_secret_access_key");
         }
-        String command = first(profile.get("credential_process"));
+        String command = firstNonBlank(profile.get("credential_process"));
         if (command != null) {
             return new Source(process(command), "the credential_process of " + described);
         }
@@ -191,7 +213,7 @@ final class S3Credentials implements AwsCredentialsProvider {
 
     private Source sourceOfRole(AwsProfiles files, Map<String, String> profile, String described, Set<String> visited)
             throws PlaceException {
-        String other = first(profile.get("source_profile"));
+        String other = firstNonBlank(profile.get("source_profile"));
         Source found = switch (profile.getOrDefault("credential_source", "")) {
             case "Environment" -> fromEnvironment();
             case "EcsContainer" -> container();
@@ -252,7 +274,7 @@ final class S3Credentials implements AwsCredentialsProvider {
     }
 
     private StsClient sts(AwsProfiles files, AwsCredentialsProvider caller) throws PlaceException {
-        String endpoint = first(
+        String endpoint = firstNonBlank(
                 variable("AWS_ENDPOINT_URL_STS"),
                 variable("AWS_ENDPOINT_URL"),
                 files.property("sts.endpoint_url"),
@@ -261,7 +283,7 @@ final class S3Credentials implements AwsCredentialsProvider {
     }
 
     private @Nullable String variable(String name) {
-        return first(environment.get(name));
+        return firstNonBlank(environment.get(name));
     }
 
     private static PlaceException invalid(String message) {

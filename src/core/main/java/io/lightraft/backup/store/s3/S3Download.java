@@ -20,8 +20,8 @@ import software.amazon.awssdk.utils.IoUtils;
 final class S3Download extends InputStream {
 
     private static final int BUFFER = 1 << 18;
-    private static final int PARTIAL = 206;
-    private static final long UNKNOWN = -1;
+    private static final int PARTIAL_CONTENT = 206;
+    private static final long UNKNOWN_LENGTH = -1;
 
     /** What one read got. The bytes before a failure are valid. */
     private record Chunk(byte[] bytes, int length, @Nullable Exception failure) {}
@@ -40,7 +40,7 @@ final class S3Download extends InputStream {
         this.key = key;
         response = connect(0, null);
         etag = response.response().eTag();
-        total = Objects.requireNonNullElse(response.response().contentLength(), UNKNOWN);
+        total = Objects.requireNonNullElse(response.response().contentLength(), UNKNOWN_LENGTH);
     }
 
     private ResponseInputStream<GetObjectResponse> connect(long from, @Nullable String ifMatch) throws IOException {
@@ -50,12 +50,12 @@ final class S3Download extends InputStream {
                 .range(from == 0 ? null : "bytes=" + from + "-")
                 .ifMatch(ifMatch)
                 .build();
-        return store.send("read", key, s3 -> {
+        return store.send(S3Access.READ, key, s3 -> {
             ResponseInputStream<GetObjectResponse> in =
                     // Without the SDK's timer, which drops a response that isn't read within a minute.
                     s3.getObject(request, ResponseTransformer.toInputStream(Duration.ZERO));
             try {
-                if (in.response().sdkHttpResponse().statusCode() != PARTIAL) {
+                if (in.response().sdkHttpResponse().statusCode() != PARTIAL_CONTENT) {
                     in.skipNBytes(from); // this store ignores the range and sends the whole object
                 }
                 return in;
@@ -97,7 +97,7 @@ final class S3Download extends InputStream {
             received += chunk.length();
             Exception failure = chunk.failure();
             if (failure != null) {
-                disconnect(false);
+                abort();
             }
             if (chunk.length() > 0) {
                 return true;
@@ -105,10 +105,10 @@ final class S3Download extends InputStream {
             if (failure == null) { // the end of a response that didn't state its length
                 total = received;
             } else if (tries == AwsClients.MAX_ATTEMPTS || failure instanceof SocketTimeoutException) {
-                throw new S3Errors(store.address()).explain(failure, "read", null);
+                throw new S3Errors(store.address()).explain(failure, S3Access.READ, null);
             }
         }
-        disconnect(true);
+        release();
         return false;
     }
 
@@ -117,13 +117,13 @@ final class S3Download extends InputStream {
             response = connect(received, etag);
         }
         InputStream in = response;
-        boolean known = total != UNKNOWN;
+        boolean known = total != UNKNOWN_LENGTH;
         // A new array each time: a read that was given up may still write to the last one.
         byte[] bytes = new byte[known ? (int) Math.min(total - received, BUFFER) : BUFFER];
         try {
             return store.await(() -> receive(in, bytes, known));
         } catch (PlaceException | ClosedByInterruptException e) {
-            disconnect(false);
+            abort();
             throw e;
         } catch (IOException timeout) {
             return new Chunk(bytes, 0, timeout);
@@ -146,24 +146,31 @@ final class S3Download extends InputStream {
         }
     }
 
-    /**
-     * @param complete whether all of the response was read, so that the connection can be reused
-     */
-    private void disconnect(boolean complete) {
+    /** Closes a response that was read to its end, so that its connection can be reused. */
+    private void release() {
         ResponseInputStream<GetObjectResponse> old = response;
         response = null;
         if (old != null) {
-            if (complete) {
-                IoUtils.closeQuietlyV2(old, null);
-            } else {
-                old.abort();
-            }
+            IoUtils.closeQuietlyV2(old, null);
+        }
+    }
+
+    /** Drops the connection without reading the rest of the response. */
+    private void abort() {
+        ResponseInputStream<GetObjectResponse> old = response;
+        response = null;
+        if (old != null) {
+            old.abort();
         }
     }
 
     @Override
     public void close() {
-        disconnect(received == total);
+        if (received == total) {
+            release();
+        } else {
+            abort();
+        }
         received = total;
         position = chunk.length();
     }

@@ -68,11 +68,12 @@ final class S3Errors {
     }
 
     /**
-     * @param use "read" or "written"
+     * Returns the exception for the user.
+     *
      * @param key the key that signed the request, if known
      */
-    PlaceException explain(Exception failure, String use, S3Credentials.@Nullable Key key) {
-        String what = address.asWritten() + " can't be " + use + ": ";
+    PlaceException explain(Exception failure, S3Access access, S3Credentials.@Nullable Key key) {
+        String what = address.asWritten() + " can't be " + access.participle() + ": ";
         String host = address.host();
         if (failure instanceof AwsServiceException e) {
             return isTemporary(e)
@@ -86,17 +87,21 @@ final class S3Errors {
                             + reason(failure) + ")",
                     failure);
         }
-        String why;
+        return PlaceException.temporary(what + transportProblem(failure), failure);
+    }
+
+    private String transportProblem(Exception failure) {
+        String host = address.host();
         if (isCausedBy(failure, UnknownHostException.class)) {
-            why = "unknown host " + host + ": check the endpoint or region, and the network";
-        } else if (failure instanceof ApiCallTimeoutException) {
-            why = "the request to " + host + " timed out";
-        } else if (isCausedBy(failure, IOException.class) && !isCausedBy(failure, XMLStreamException.class)) {
-            why = host + " can't be reached or closed the connection: " + reason(failure);
-        } else {
-            why = host + " did not return a valid S3 response: check the endpoint (" + reason(failure) + ")";
+            return "unknown host " + host + ": check the endpoint or region, and the network";
         }
-        return PlaceException.temporary(what + why, failure);
+        if (failure instanceof ApiCallTimeoutException) {
+            return "the request to " + host + " timed out";
+        }
+        if (isCausedBy(failure, IOException.class) && !isCausedBy(failure, XMLStreamException.class)) {
+            return host + " can't be reached or closed the connection: " + reason(failure);
+        }
+        return host + " did not return a valid S3 response: check the endpoint (" + reason(failure) + ")";
     }
 
     private static boolean isCausedBy(@Nullable Throwable failure, Class<? extends Throwable> type) {
@@ -123,14 +128,15 @@ final class S3Errors {
         String bucket = "the bucket '" + address.bucket() + "'";
         String code = code(e);
         int status = e.statusCode();
-        Duration ahead = clockIsAhead(e);
+        Duration ahead = clockSkew(e);
         if (status == HttpStatusCode.FORBIDDEN && ahead.abs().compareTo(MAX_CLOCK_SKEW) > 0) {
             return "this machine's clock is " + ahead.abs().toMinutes() + " minutes "
                     + (ahead.isNegative() ? "behind" : "ahead of") + " that of " + host
-                    + ", which allows at most 15: correct the clock";
+                    + ", which allows at most " + MAX_CLOCK_SKEW.toMinutes() + ": correct the clock";
         }
         if (code.equals("RequestTimeTooSkewed")) {
-            return "this machine's clock differs from that of " + host + " by more than 15 minutes: correct the clock";
+            return "this machine's clock differs from that of " + host + " by more than " + MAX_CLOCK_SKEW.toMinutes()
+                    + " minutes: correct the clock";
         }
         if (code.equals("VirtualHostDomainRequired")) {
             return host + " accepts the bucket only in the host name: set virtualHosted = true (--virtual-hosted)";
@@ -167,7 +173,8 @@ final class S3Errors {
         return bucket + " is in region " + region + ", not in " + address.region() + ": set the region";
     }
 
-    private static Duration clockIsAhead(AwsServiceException e) {
+    /** Returns how far this machine's clock is ahead of the store's; zero if the response has no date. */
+    private static Duration clockSkew(AwsServiceException e) {
         try {
             return Duration.between(DateUtils.parseRfc1123Date(header(e, "Date")), Instant.now());
         } catch (DateTimeParseException noDate) {

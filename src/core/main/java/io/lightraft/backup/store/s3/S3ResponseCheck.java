@@ -65,7 +65,7 @@ final class S3ResponseCheck implements ExecutionInterceptor {
     }
 
     private static boolean hasAny(@Nullable String... values) {
-        return S3Address.first(values) != null;
+        return S3Address.firstNonBlank(values) != null;
     }
 
     private static void require(boolean present, String name) {

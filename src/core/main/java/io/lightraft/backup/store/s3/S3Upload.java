@@ -39,7 +39,6 @@ final class S3Upload extends OutputStream {
     private static final int FIRST_BUFFER = 1 << 16;
     private static final long MIB = 1 << 20;
     private static final long MAX_PART = 1 << 30;
-    private static final String WRITTEN = "written";
 
     /** The name of the metadata by which an upload recognizes its object. */
     private static final String MARK = "lightraft-upload";
@@ -50,10 +49,12 @@ final class S3Upload extends OutputStream {
     private final int partSize;
     private final String mark = UUID.randomUUID().toString();
     private final List<CompletedPart> parts = new ArrayList<>();
-    private final MessageDigest ofParts = md5();
+    private final MessageDigest digestOfParts = md5();
     private byte[] buffer = {};
     private int filled;
-    private @Nullable String id;
+
+    /** The id of the multipart upload, while one is under way. */
+    private @Nullable String uploadId;
 
     S3Upload(S3Connection store, String key, int partSize) {
         this.store = store;
@@ -98,13 +99,14 @@ final class S3Upload extends OutputStream {
                             + " parts of " + partSize / MIB + " MiB. Back up to a folder instead",
                     null);
         }
-        if (id == null) {
+        if (uploadId == null) {
             CreateMultipartUploadRequest begin = CreateMultipartUploadRequest.builder()
                     .bucket(bucket)
                     .key(key)
                     .metadata(Map.of(MARK, mark))
                     .build();
-            id = store.send(WRITTEN, key, s3 -> s3.createMultipartUpload(begin)).uploadId();
+            uploadId = store.send(S3Access.WRITE, key, s3 -> s3.createMultipartUpload(begin))
+                    .uploadId();
         }
         int number = parts.size() + 1;
         byte[] digest = digest();
@@ -112,51 +114,52 @@ final class S3Upload extends OutputStream {
         UploadPartRequest part = UploadPartRequest.builder()
                 .bucket(bucket)
                 .key(key)
-                .uploadId(id)
+                .uploadId(uploadId)
                 .partNumber(number)
                 .contentMD5(Base64.getEncoder().encodeToString(digest))
                 .build();
-        String etag = store.send(WRITTEN, key, s3 -> s3.uploadPart(part, body)).eTag();
+        String etag =
+                store.send(S3Access.WRITE, key, s3 -> s3.uploadPart(part, body)).eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
-        ofParts.update(digest);
+        digestOfParts.update(digest);
         filled = 0;
     }
 
     void finish() throws IOException {
-        if (id == null) {
+        if (uploadId == null) {
             RequestBody body = body();
             PutObjectRequest whole = PutObjectRequest.builder()
                     .bucket(bucket)
                     .key(key)
                     .contentMD5(Base64.getEncoder().encodeToString(digest()))
                     .build();
-            store.send(WRITTEN, key, s3 -> s3.putObject(whole, body));
+            store.send(S3Access.WRITE, key, s3 -> s3.putObject(whole, body));
             return;
         }
         sendPart();
         CompleteMultipartUploadRequest complete = CompleteMultipartUploadRequest.builder()
                 .bucket(bucket)
                 .key(key)
-                .uploadId(id)
+                .uploadId(uploadId)
                 .multipartUpload(upload -> upload.parts(parts))
                 .build();
         try {
-            store.send(WRITTEN, key, s3 -> s3.completeMultipartUpload(complete));
+            store.send(S3Access.WRITE, key, s3 -> s3.completeMultipartUpload(complete));
         } catch (PlaceException | NoSuchFileException e) {
             // If the reply was lost, the retry has found the upload gone, although the object is there.
             if (!isStored()) {
                 throw e;
             }
         }
-        id = null;
+        uploadId = null;
     }
 
     /** Whether the object is from this upload, and not an older one. Not all stores keep metadata, or use MD5 tags. */
     private boolean isStored() throws IOException {
-        String etag = HexFormat.of().formatHex(ofParts.digest()) + "-" + parts.size();
+        String etag = HexFormat.of().formatHex(digestOfParts.digest()) + "-" + parts.size();
         try {
             HeadObjectResponse object = store.send(
-                    "read",
+                    S3Access.READ,
                     key,
                     s3 -> s3.headObject(request -> request.bucket(bucket).key(key)));
             return mark.equals(object.metadata().get(MARK))
@@ -168,7 +171,7 @@ final class S3Upload extends OutputStream {
 
     /** Deletes the parts of this upload if it was not finished, as they would cost money. */
     void abort() {
-        String unfinished = id;
+        String unfinished = uploadId;
         if (unfinished != null) {
             store.sendBestEffort(s3 -> s3.abortMultipartUpload(
                     request -> request.bucket(bucket).key(key).uploadId(unfinished)));

@@ -314,7 +314,7 @@ class S3FaultsTests {
         S3Address address =
                 S3Address.of(new PlaceSettings("s3://shop", "http://127.0.0.1:1", null, null), Map.of(), name -> null);
 
-        assertThat(new S3Errors(address).explain(refusal, "read", null))
+        assertThat(new S3Errors(address).explain(refusal, S3Access.READ, null))
                 .hasMessageContaining("clock is 60 minutes ahead of that of 127.0.0.1");
     }
 
