@@ -94,7 +94,7 @@ class ArchitectureTests {
             entry("sql.Statistics", "joins the schema with sqlite_stat1 in queries that it sends to the cluster"),
             entry("server.shell.SchemaCommands", "the rows of its queries are the user's output"),
             entry("backup.dump.SqlDump", "writes SQL that runs elsewhere"),
-            entry("backup.undo.UndoScript", "writes SQL that runs later"),
+            entry("backup.undo.UndoGuards", "writes SQL that runs later"),
             entry("load.imports.ImportPlan", "writes SQL that runs when the import is applied"),
             entry("cli.source.SchemaWriter", "edits definitions in the file that it builds"));
 

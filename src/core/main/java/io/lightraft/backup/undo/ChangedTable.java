@@ -37,7 +37,7 @@ record ChangedTable(Table table, TableDiff diff, List<Reference> references, lon
     }
 
     List<KeyPart> key() {
-        return diff.key;
+        return diff.key();
     }
 
     boolean isVirtual() {
@@ -54,7 +54,8 @@ record ChangedTable(Table table, TableDiff diff, List<Reference> references, lon
     }
 
     private boolean keepsRowid() {
-        return table.rowid() != null && Objects.equals(table.rowid(), diff.table.rowid());
+        return table.rowid() != null
+                && Objects.equals(table.rowid(), diff.table().rowid());
     }
 
     /** Returns the columns of both temporary tables, besides the number. Checks may need the generated ones. */
@@ -77,7 +78,7 @@ record ChangedTable(Table table, TableDiff diff, List<Reference> references, lon
     /** Returns the columns that the entry changed in any updated row, as far as they still exist. */
     List<String> updatedColumns() {
         return table.storedColumns().stream()
-                .filter(diff.updatedColumns::contains)
+                .filter(diff.updatedColumns()::contains)
                 .toList();
     }
 
@@ -88,9 +89,8 @@ record ChangedTable(Table table, TableDiff diff, List<Reference> references, lon
 
     /** Returns a column's value in row {@code r} of the backup. A column that was added since has its default. */
     String source(Column column) {
-        return diff.table.has(column.name()) || !table.has(column.name())
-                ? "r." + column.name()
-                : column.defaultValue();
+        boolean wasAddedSince = table.has(column.name()) && !diff.table().has(column.name());
+        return wasAddedSince ? column.defaultValue() : "r." + column.name();
     }
 
     String sameRow(String one, String other) {

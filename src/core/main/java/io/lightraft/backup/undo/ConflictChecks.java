@@ -17,8 +17,11 @@ import java.util.stream.IntStream;
  *
  * <p>An inserted row that differs from what the entry left is skipped; for updated rows see {@link ColumnMerge}. Other
  * rows may depend on each other: a child needs its parent restored, and an old unique value needs the row that has it
- * now reversed. Such a row is skipped if the one that it needs is. A need that no row can meet points to number 0,
- * which is always skipped.
+ * now reversed. Such a row is skipped if the one that it needs is. A need that no row can meet points to {@link
+ * #NO_ROW}, which is always skipped.
+ *
+ * <p>In the SQL, {@code o} is a row's old version, {@code n} its new version, {@code l} a live row, and {@code p} a
+ * version of a parent. A unary plus keeps SQLite from looking rows up by that term.
  */
 final class ConflictChecks {
 
@@ -29,7 +32,15 @@ final class ConflictChecks {
     static final String NEEDS = "\"undo needs\"";
 
     private static final String SKIP = "INSERT OR IGNORE INTO " + SKIPPED + " SELECT ";
-    private static final String NEED = "INSERT INTO " + NEEDS + " SELECT ";
+
+    /** Rows are numbered from 1. */
+    private static final int NO_ROW = 0;
+
+    /** What one row needs of another. */
+    private enum Need {
+        UNIQUE_VALUE,
+        REFERENCE
+    }
 
     private final UndoPlan plan;
     private final List<String> statements = new ArrayList<>();
@@ -49,16 +60,16 @@ final class ConflictChecks {
         statements.add("CREATE TEMP TABLE " + SKIPPED + "(number INTEGER PRIMARY KEY, reason TEXT)");
         statements.add("CREATE TEMP TABLE " + NEEDS + "(number INTEGER, needs INTEGER, frees INTEGER, reason TEXT)");
         statements.add(ColumnMerge.CREATE);
-        for (ChangedTable table : plan.changed.values()) {
-            index(table.newRows(), table.key());
+        for (ChangedTable table : plan.changed().values()) {
+            createIndex(table.newRows(), table.key());
             statements.addAll(ColumnMerge.of(table));
-            laterChanges(table);
-            brokenChecks(table);
-            uniqueKeys(table);
+            checkLaterChanges(table);
+            skipBrokenChecks(table);
+            checkUniqueKeys(table);
         }
         for (Reference reference : plan.references()) {
-            missingParents(reference);
-            remainingChildren(reference);
+            requireParents(reference);
+            requireChildrenReversed(reference);
         }
         skipBlockedRows();
     }
@@ -68,21 +79,21 @@ final class ConflictChecks {
         statements.add("CREATE INDEX \"undo needed\" ON " + NEEDS + "(needs)");
         statements.add("""
                 WITH RECURSIVE blocked(number, reason) AS (
-                    SELECT 0, '' UNION SELECT number, reason FROM %1$s WHERE reason IS NOT NULL
+                    SELECT %3$s, '' UNION SELECT number, reason FROM %1$s WHERE reason IS NOT NULL
                     UNION SELECT n.number, n.reason FROM blocked JOIN %2$s AS n ON n.needs = blocked.number
                       WHERE n.number NOT IN (SELECT number FROM %1$s))
-                  INSERT OR IGNORE INTO %1$s SELECT number, reason FROM blocked WHERE number > 0""".formatted(SKIPPED, NEEDS));
+                  INSERT OR IGNORE INTO %1$s SELECT number, reason FROM blocked WHERE number > %3$s""".formatted(SKIPPED, NEEDS, NO_ROW));
     }
 
-    private void laterChanges(ChangedTable table) {
+    private void checkLaterChanges(ChangedTable table) {
         TableDiff diff = table.diff();
-        if (table.isKeyless() && diff.deleted > 0) {
+        if (table.isKeyless() && diff.deleted() > 0) {
             skipIdenticalRows(table);
         }
-        if (diff.deleted + diff.updated > 0) {
+        if (diff.deleted() + diff.updated() > 0) {
             skipRowsAsBefore(table);
         }
-        if (diff.inserted + diff.updated > 0) {
+        if (diff.inserted() + diff.updated() > 0) {
             skipChangedRows(table);
         }
     }
@@ -90,7 +101,7 @@ final class ConflictChecks {
     /** Without a key, a row whose rowid is taken gets another. This keeps a second run from adding it again. */
     private void skipIdenticalRows(ChangedTable table) {
         List<String> columns = table.table().storedColumns();
-        index(
+        createIndex(
                 table.oldRows(),
                 columns.stream()
                         .map(column -> new KeyPart(column, " COLLATE BINARY"))
@@ -136,48 +147,59 @@ final class ConflictChecks {
     }
 
     /** Old values may not fit those that were written to other columns since. */
-    private void brokenChecks(ChangedTable table) {
+    private void skipBrokenChecks(ChangedTable table) {
         for (String check : table.table().text().checks()) {
             statements.add(SKIP + NUMBER + ", 'its old values now break a CHECK constraint'\n  FROM " + table.oldRows()
                     + " AS " + table.table().quoted() + " WHERE NOT " + check);
         }
     }
 
-    private void uniqueKeys(ChangedTable table) {
-        if (table.diff().deleted > 0 && !table.isKeyless()) {
-            uniqueValues(table, table.key(), "", "its key is now used by another row");
+    private void checkUniqueKeys(ChangedTable table) {
+        if (table.diff().deleted() > 0 && !table.isKeyless()) {
+            requireUniqueValues(table, table.key(), "", "its key is now used by another row");
         }
         for (UniqueKey key : table.table().uniqueKeys()) {
             boolean isDropped =
-                    plan.toDrop.stream().anyMatch(dropped -> dropped.name().equals(key.index()));
+                    plan.toDrop().stream().anyMatch(dropped -> dropped.name().equals(key.index()));
             if (!isDropped && !key.parts().equals(table.key())) {
                 String reason = "another row now has the same " + String.join(", ", Sql.names(key.parts()));
-                duplicates(table, key, reason);
-                uniqueValues(table, key.parts(), key.condition(), reason);
+                skipDuplicates(table, key, reason);
+                requireUniqueValues(table, key.parts(), key.condition(), reason);
             }
         }
     }
 
     /** With later writes merged in, two old rows may want the same unique value. A row that has it already keeps it. */
-    private void duplicates(ChangedTable table, UniqueKey key, String reason) {
+    private void skipDuplicates(ChangedTable table, UniqueKey key, String reason) {
         List<Integer> parts = positions(key.parts());
-        String select = "(SELECT " + NUMBER + " AS number, "
-                + Sql.list(parts, i -> key.parts().get(i).expression() + " AS u" + i) + " FROM ";
-        String rest = " AS " + table.table().quoted() + key.condition() + ")";
+        String oldValues = selectKey(table, key, table.oldRows());
+        String newValues = selectKey(table, key, table.newRows());
         String values = Sql.list(parts, i -> "u" + i + key.parts().get(i).collation());
         String keepsValue = Sql.and(parts.stream()
                 .map(i -> "n.u" + i + " = o.u" + i + key.parts().get(i).collation())
                 .toList());
-        statements.add(SKIP + "number, " + literal(reason) + " FROM " + select + table.oldRows() + rest + " AS o"
-                + "\n  WHERE (" + values + ") IN (SELECT " + values + " FROM " + select + table.oldRows() + rest
-                + "\n    WHERE number NOT IN (SELECT number FROM " + SKIPPED + " WHERE reason IS NOT NULL) GROUP BY "
-                + values + " HAVING count(*) > 1)"
-                + "\n  AND NOT EXISTS(SELECT 1 FROM " + select + table.newRows() + rest
-                + " AS n WHERE n.number = o.number AND " + keepsValue + ")");
+        String wantedTwice = "SELECT " + values + " FROM " + oldValues
+                + "\n    WHERE number NOT IN (SELECT number FROM " + SKIPPED + " WHERE reason IS NOT NULL)"
+                + " GROUP BY " + values + " HAVING count(*) > 1";
+        String hasValueAlready =
+                "EXISTS(SELECT 1 FROM " + newValues + " AS n WHERE n.number = o.number AND " + keepsValue + ")";
+        statements.add(SKIP + "number, " + literal(reason) + " FROM " + oldValues + " AS o"
+                + "\n  WHERE (" + values + ") IN (" + wantedTwice + ")"
+                + "\n  AND NOT " + hasValueAlready);
+    }
+
+    /**
+     * Returns a subquery for the number and the key's values, u0, u1 and so on, of the versions that the key covers.
+     * They get the table's name, as the key's condition may use it.
+     */
+    private static String selectKey(ChangedTable table, UniqueKey key, String versions) {
+        String values = Sql.list(positions(key.parts()), i -> key.parts().get(i).expression() + " AS u" + i);
+        return "(SELECT " + NUMBER + " AS number, " + values + " FROM " + versions + " AS "
+                + table.table().quoted() + key.condition() + ")";
     }
 
     /** An old row needs each live row with the same unique value to be reversed. */
-    private void uniqueValues(ChangedTable table, List<KeyPart> unique, String condition, String reason) {
+    private void requireUniqueValues(ChangedTable table, List<KeyPart> unique, String condition, String reason) {
         List<KeyPart> key = table.key();
         String values = Sql.list(positions(unique), i -> unique.get(i).expression() + " AS u" + i);
         String keyValues = Sql.list(positions(key), i -> key.get(i).expression() + " AS k" + i);
@@ -188,7 +210,7 @@ final class ConflictChecks {
                 .map(i -> "n." + key.get(i).expression() + " = l.k" + i
                         + key.get(i).collation())
                 .toList());
-        statements.add(NEED + "o.number, coalesce(n." + NUMBER + ", 0), 1, " + literal(reason)
+        statements.add(insertNeed("o.number", orNoRow("n." + NUMBER), Need.UNIQUE_VALUE, reason)
                 + "\n  FROM (SELECT " + NUMBER + " AS number, " + values + " FROM " + table.oldRows() + " AS "
                 + table.table().quoted() + condition + ") AS o"
                 + "\n  JOIN (SELECT " + keyValues + ", " + values + " FROM " + table.live() + condition + ") AS l"
@@ -201,52 +223,63 @@ final class ConflictChecks {
      * An old row that gets a reference back needs its parent. If the entry removed that parent, only the same row will
      * do: another that has its key now is somebody else.
      */
-    private void missingParents(Reference reference) {
+    private void requireParents(Reference reference) {
         ChangedTable child = plan.changeOf(reference.child());
         ChangedTable parent = plan.changeOf(reference.parent());
-        if (child == null || child.diff().deleted + child.diff().updated == 0) {
+        if (child == null || child.diff().deleted() + child.diff().updated() == 0) {
             return;
         }
         String needed = "NULL";
         String join = "";
         if (parent != null) {
-            index(parent.oldRows(), reference.key());
+            createIndex(parent.oldRows(), reference.key());
             needed = "p." + NUMBER;
             join = "\n  LEFT JOIN " + parent.oldRows() + " AS p ON " + reference.matches("o", "p") + " AND "
                     + differs(parent.newRows(), "p", Sql.names(reference.key()));
         }
-        statements.add(NEED + "o." + NUMBER + ", coalesce(" + needed + ", 0), 0, "
-                + literal("its parent in " + reference.parent().name() + " is gone or can't be restored")
-                + "\n  FROM " + child.oldRows() + " AS o" + join + "\n  WHERE "
-                + differs(child.newRows(), "o", reference.columns())
-                + "\n    AND (" + needed + " IS NOT NULL OR NOT o." + ORPHAN + " AND "
-                + reference.isDangling("o", "main") + ")");
+        String reason = "its parent in " + reference.parent().name() + " is gone or can't be restored";
+        String getsReferenceBack = differs(child.newRows(), "o", reference.columns());
+        String wouldBecomeOrphan = "NOT o." + ORPHAN + " AND " + reference.isDangling("o", "main");
+        statements.add(insertNeed("o." + NUMBER, orNoRow(needed), Need.REFERENCE, reason)
+                + "\n  FROM " + child.oldRows() + " AS o" + join
+                + "\n  WHERE " + getsReferenceBack
+                + "\n    AND (" + needed + " IS NOT NULL OR " + wouldBecomeOrphan + ")");
     }
 
     /** A new row that loses its key needs each row that refers to it to be reversed. */
-    private void remainingChildren(Reference reference) {
+    private void requireChildrenReversed(Reference reference) {
         ChangedTable child = plan.changeOf(reference.child());
         ChangedTable parent = plan.changeOf(reference.parent());
         if (parent == null) {
             return;
         }
-        boolean mayHaveChangedKey = parent.diff().updated > 0 && !parent.key().equals(reference.key());
-        if (parent.diff().inserted == 0 && !mayHaveChangedKey) {
+        boolean mayHaveChangedKey = parent.diff().updated() > 0 && !parent.key().equals(reference.key());
+        if (parent.diff().inserted() == 0 && !mayHaveChangedKey) {
             return;
         }
-        index(parent.newRows(), reference.key());
-        String needed = "0";
+        createIndex(parent.newRows(), reference.key());
+        String needed = String.valueOf(NO_ROW);
         String join = "";
         if (child != null) {
-            needed = "coalesce(n." + NUMBER + ", 0)";
+            needed = orNoRow("n." + NUMBER);
             join = "\n  LEFT JOIN " + child.newRows() + " AS n ON " + Sql.sameKey(child.key(), "n", "l") + " AND "
                     + differs(child.oldRows(), "n", reference.columns());
         }
-        statements.add(NEED + "DISTINCT p." + NUMBER + ", " + needed + ", 0, "
-                + literal("rows in " + reference.child().name() + " refer to it")
+        String reason = "rows in " + reference.child().name() + " refer to it";
+        statements.add(insertNeed("DISTINCT p." + NUMBER, needed, Need.REFERENCE, reason)
                 + "\n  FROM main." + reference.child().quoted() + " AS l CROSS JOIN " + parent.newRows()
                 + " AS p ON " + reference.matches("l", "p") + join
                 + "\n  WHERE " + differs(parent.oldRows(), "p", Sql.names(reference.key())));
+    }
+
+    /** Returns an INSERT into {@link #NEEDS} up to its FROM. Both rows are given as SQL for their numbers. */
+    private static String insertNeed(String row, String neededRow, Need need, String reason) {
+        int frees = need == Need.UNIQUE_VALUE ? 1 : 0;
+        return "INSERT INTO " + NEEDS + " SELECT " + row + ", " + neededRow + ", " + frees + ", " + literal(reason);
+    }
+
+    private static String orNoRow(String number) {
+        return "coalesce(" + number + ", " + NO_ROW + ")";
     }
 
     /** Returns the condition that a row's other version doesn't exist, or has different values in some columns. */
@@ -256,7 +289,7 @@ final class ConflictChecks {
     }
 
     /** The name has no "temp.": a session over nc would take the index for a TEMP object that was never dropped. */
-    private void index(String table, List<KeyPart> key) {
+    private void createIndex(String table, List<KeyPart> key) {
         String definition = table + "(" + Sql.list(key, part -> part.expression() + part.collation()) + ")";
         if (indexes.add(definition)) {
             statements.add("CREATE INDEX \"undo index " + indexes.size() + "\" ON " + definition);

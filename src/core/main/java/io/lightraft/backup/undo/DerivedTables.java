@@ -29,7 +29,7 @@ final class DerivedTables {
     private DerivedTables(EntryStates states, Schema now, Set<String> except) throws SQLException, IOException {
         this.states = states;
         this.except = except;
-        plain = new UndoPlan(states, now, except, Map.of());
+        plain = UndoPlan.of(states, now, except, Map.of());
     }
 
     /**
@@ -39,12 +39,12 @@ final class DerivedTables {
      */
     static UndoPlan plan(EntryStates states, Schema now, Set<String> except) throws SQLException, IOException {
         DerivedTables derived = new DerivedTables(states, now, except);
-        for (Map.Entry<String, Table> table : derived.plain.tables.entrySet()) {
+        for (Map.Entry<String, Table> table : derived.plain.tables().entrySet()) {
             if (!except.contains(table.getKey())) {
                 derived.choose(table.getKey(), table.getValue());
             }
         }
-        return new UndoPlan(states, now, except, derived.chosen);
+        return UndoPlan.of(states, now, except, derived.chosen);
     }
 
     private void choose(String id, Table table) throws SQLException, IOException {
@@ -61,19 +61,19 @@ final class DerivedTables {
 
     /** Triggers must not remove rows here: nothing would check whether those have changed since, or are referred to. */
     private boolean mayBeTotals(String id) {
-        List<TriggerText> triggers = sources(plain.now, id);
+        List<TriggerText> triggers = sources(plain.now(), id);
         if (triggers.isEmpty() || !triggers.equals(sources(states.after, id))) {
             return false;
         }
         List<TriggerText.Step> steps = triggers.stream()
                 .flatMap(trigger -> trigger.writesTo(id).stream())
                 .toList();
-        ChangedTable changed = plain.changed.get(id);
+        ChangedTable changed = plain.changed().get(id);
         if (changed == null) {
             // A later write may have made a row count that didn't at the time of the entry.
             return steps.stream().allMatch(step -> step.verb().equals("UPDATE"));
         }
-        return changed.diff().updated == changed.diff().size()
+        return changed.diff().updated() == changed.diff().size()
                 && steps.stream().noneMatch(TriggerText.Step::mayRemoveRows);
     }
 
@@ -83,7 +83,7 @@ final class DerivedTables {
         if (mustBeRepaired && mayRebuild(id, index) && attempt(id, rebuilding(id, index))) {
             return;
         }
-        if (!sources(plain.now, id).isEmpty() && attempt(id, Upkeep.TRIGGERS)) {
+        if (!sources(plain.now(), id).isEmpty() && attempt(id, Upkeep.TRIGGERS)) {
             return;
         }
         if (mustBeRepaired) {
@@ -95,21 +95,21 @@ final class DerivedTables {
 
     /** There is nothing to compare an index with that was created after the entry. */
     private void chooseForNewerIndex(String id, Table index) {
-        if (!sources(plain.now, id).isEmpty()) {
+        if (!sources(plain.now(), id).isEmpty()) {
             chosen.put(id, Upkeep.TRIGGERS);
-        } else if (mayRebuild(id, index) && plain.changed.containsKey(index.content())) {
+        } else if (mayRebuild(id, index) && plain.changed().containsKey(index.content())) {
             chosen.put(id, Upkeep.REBUILD_IF_COMPLETE);
         }
     }
 
     private boolean mayRebuild(String id, Table index) {
         return index.kind() == Table.Kind.TEXT_INDEX
-                && plain.now.triggers().stream().noneMatch(trigger -> trigger.selectsRowsFor(id));
+                && plain.now().triggers().stream().noneMatch(trigger -> trigger.selectsRowsFor(id));
     }
 
     /** Without triggers, the application decides which rows are indexed, and may have left some out since. */
     private Upkeep rebuilding(String id, Table index) throws SQLException {
-        boolean hasTriggers = plain.now.triggers().stream()
+        boolean hasTriggers = plain.now().triggers().stream()
                 .anyMatch(trigger -> !trigger.writesTo(id).isEmpty());
         boolean wasComplete = states.after.tables().containsKey(id) && states.isTrue(index.indexesAllRows());
         return wasComplete && !hasTriggers ? Upkeep.REBUILD_IF_COMPLETE : Upkeep.REBUILD;
@@ -118,9 +118,9 @@ final class DerivedTables {
     /** Returns the triggers by which changed tables write to another table. */
     private List<TriggerText> sources(Schema schema, String id) {
         return schema.triggers().stream()
-                .filter(trigger -> plain.changed.containsKey(trigger.table())
+                .filter(trigger -> plain.changed().containsKey(trigger.table())
                         && !trigger.table().equals(id)
-                        && !plain.toDrop.contains(trigger.definition())
+                        && !plain.toDrop().contains(trigger.definition())
                         && !trigger.writesTo(id).isEmpty())
                 .toList();
     }
@@ -131,8 +131,7 @@ final class DerivedTables {
         Map<String, Upkeep> tried = new LinkedHashMap<>(chosen);
         tried.put(id, upkeep);
         tried.keySet().retainAll(states.before.tables().keySet());
-        if (earlier == null
-                || !new Trial(states).restores(new UndoPlan(states, states.after, except, tried), earlier)) {
+        if (earlier == null || !new Trial(states).restores(UndoPlan.of(states, states.after, except, tried), earlier)) {
             return false;
         }
         chosen.put(id, upkeep);

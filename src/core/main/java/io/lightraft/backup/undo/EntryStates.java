@@ -60,8 +60,11 @@ final class EntryStates implements AutoCloseable {
     boolean hasChangedShadows(String id) throws SQLException {
         Table earlier = before.tables().get(id);
         Table later = after.tables().get(id);
-        if (earlier == null || later == null || !Set.copyOf(earlier.shadows()).equals(Set.copyOf(later.shadows()))) {
-            return earlier != null && !earlier.shadows().isEmpty();
+        if (earlier == null || earlier.shadows().isEmpty()) {
+            return false;
+        }
+        if (later == null || !Set.copyOf(earlier.shadows()).equals(Set.copyOf(later.shadows()))) {
+            return true;
         }
         for (String shadow : earlier.shadows()) {
             String name = Token.quoted(shadow);

@@ -7,6 +7,7 @@ import io.lightraft.sql.text.AsciiCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,28 +24,34 @@ record Reference(Table child, List<String> columns, Table parent, List<KeyPart> 
         List<Reference> references = new ArrayList<>();
         for (ForeignKey declared : child.foreignKeys()) {
             Table parent = tables.get(AsciiCase.lower(declared.parent()));
-            if (parent == null) {
-                continue;
+            if (parent != null) {
+                resolve(child, declared, parent).ifPresent(references::add);
             }
-            List<String> targets =
-                    declared.parentColumns().isEmpty() ? Sql.names(parent.primaryKey()) : declared.parentColumns();
-            Stream.concat(
-                            Stream.of(parent.primaryKey()),
-                            parent.uniqueKeys().stream()
-                                    .filter(key -> key.condition().isEmpty())
-                                    .map(UniqueKey::parts))
-                    .filter(key -> key.size() == declared.columns().size()
-                            && Set.copyOf(Sql.names(key)).equals(Set.copyOf(targets)))
-                    .findFirst()
-                    .ifPresent(key -> references.add(new Reference(
-                            child,
-                            key.stream()
-                                    .map(part -> declared.columns().get(targets.indexOf(part.expression())))
-                                    .toList(),
-                            parent,
-                            key)));
         }
         return references;
+    }
+
+    private static Optional<Reference> resolve(Table child, ForeignKey declared, Table parent) {
+        List<String> targets =
+                declared.parentColumns().isEmpty() ? Sql.names(parent.primaryKey()) : declared.parentColumns();
+        for (List<KeyPart> key : keysOverAllRows(parent)) {
+            List<String> names = Sql.names(key);
+            if (names.size() == declared.columns().size() && Set.copyOf(names).equals(Set.copyOf(targets))) {
+                List<String> inKeyOrder = names.stream()
+                        .map(name -> declared.columns().get(targets.indexOf(name)))
+                        .toList();
+                return Optional.of(new Reference(child, inKeyOrder, parent, key));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the primary key, and then the unique keys that are not partial. */
+    private static List<List<KeyPart>> keysOverAllRows(Table table) {
+        Stream<List<KeyPart>> unique = table.uniqueKeys().stream()
+                .filter(key -> key.condition().isEmpty())
+                .map(UniqueKey::parts);
+        return Stream.concat(Stream.of(table.primaryKey()), unique).toList();
     }
 
     /** Returns the condition that one row refers to another. As in SQLite, the parent's affinity decides. */
@@ -57,10 +64,10 @@ record Reference(Table child, List<String> columns, Table parent, List<KeyPart> 
 
     /** Returns the condition that a row refers to a parent that a schema of the connection doesn't have. */
     String isDangling(String childRow, String schema) {
-        return "("
-                + Sql.and(columns.stream()
-                        .map(column -> childRow + "." + column + " IS NOT NULL")
-                        .toList()) + " AND NOT EXISTS(SELECT 1 FROM " + schema + "." + parent.quoted()
-                + " AS parent WHERE " + matches(childRow, "parent") + "))";
+        String hasReference = Sql.and(columns.stream()
+                .map(column -> childRow + "." + column + " IS NOT NULL")
+                .toList());
+        String parents = schema + "." + parent.quoted() + " AS parent WHERE " + matches(childRow, "parent");
+        return "(" + hasReference + " AND NOT EXISTS(SELECT 1 FROM " + parents + "))";
     }
 }

@@ -13,6 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,18 +39,12 @@ final class TableDiff {
         void write(String literals) throws IOException, SQLException;
     }
 
-    final Table table;
-
-    /** What identifies a row: the primary key, or else the rowid. */
-    final List<KeyPart> key;
-
-    final long deleted;
-    final long updated;
-    final long inserted;
-
-    /** The columns that differ in at least one updated row. */
-    final Set<String> updatedColumns = new HashSet<>();
-
+    private final Table table;
+    private final List<KeyPart> key;
+    private final long deleted;
+    private final long updated;
+    private final long inserted;
+    private final Set<String> updatedColumns = new HashSet<>();
     private final Connection connection;
     private final boolean hasRowidAfter;
     /** The states in which the table exists. */
@@ -72,12 +67,38 @@ final class TableDiff {
             states.add(AFTER);
         }
         key = chooseKey();
-        deleted = count(from(Rows.DELETED));
-        updated = count(from(Rows.BEFORE_UPDATE));
-        inserted = count(from(Rows.INSERTED));
+        deleted = count(Rows.DELETED);
+        updated = count(Rows.BEFORE_UPDATE);
+        inserted = count(Rows.INSERTED);
         if (updated > 0) {
             findUpdatedColumns();
         }
+    }
+
+    Table table() {
+        return table;
+    }
+
+    /** Returns what identifies a row: the primary key, or else the rowid. */
+    List<KeyPart> key() {
+        return key;
+    }
+
+    long deleted() {
+        return deleted;
+    }
+
+    long updated() {
+        return updated;
+    }
+
+    long inserted() {
+        return inserted;
+    }
+
+    /** Returns the columns that differ in at least one updated row. */
+    Set<String> updatedColumns() {
+        return Collections.unmodifiableSet(updatedColumns);
     }
 
     private void findUpdatedColumns() throws SQLException {
@@ -122,7 +143,7 @@ final class TableDiff {
         }
         for (String state : states) {
             for (KeyPart part : table.primaryKey()) {
-                if (count(state + "." + table.quoted() + " WHERE " + part.expression() + " IS NULL") > 0) {
+                if (countFrom(state + "." + table.quoted() + " WHERE " + part.expression() + " IS NULL") > 0) {
                     return true;
                 }
             }
@@ -130,32 +151,35 @@ final class TableDiff {
         return false;
     }
 
-    /** Returns what follows FROM to select a group of rows as {@code r}, or null if the group is empty anyway. */
-    private @Nullable String from(Rows rows) {
+    private long count(Rows rows) throws SQLException {
+        boolean canHaveRows = switch (rows) {
+            case DELETED -> states.contains(BEFORE);
+            case BEFORE_UPDATE, AFTER_UPDATE -> states.contains(BEFORE) && states.contains(AFTER);
+            case INSERTED -> states.contains(AFTER);
+        };
+        return canHaveRows ? countFrom(from(rows)) : 0;
+    }
+
+    private long countFrom(String from) throws SQLException {
+        return Queries.list(connection, "SELECT count(*) FROM " + from, row -> row.getLong(1))
+                .get(0);
+    }
+
+    /** Returns what follows FROM to select a group of rows as {@code r}. {@code c} is the row in the other state. */
+    private String from(Rows rows) {
         String own = rows.isOld() ? BEFORE : AFTER;
         String other = rows.isOld() ? AFTER : BEFORE;
         String selected = own + "." + table.quoted() + " AS r";
         String counterpart = other + "." + table.quoted() + " AS c WHERE " + Sql.sameKey(key, "c", "r");
-        if (!states.contains(own)) {
-            return null;
-        }
         if (rows == Rows.BEFORE_UPDATE || rows == Rows.AFTER_UPDATE) {
             String differs = "NOT (" + Sql.sameValues(comparedColumns(), "c", "r") + ")";
-            return states.contains(other) ? selected + " CROSS JOIN " + counterpart + " AND " + differs : null;
+            return selected + " CROSS JOIN " + counterpart + " AND " + differs;
         }
         return states.contains(other) ? selected + " WHERE NOT EXISTS(SELECT 1 FROM " + counterpart + ")" : selected;
     }
 
-    private long count(@Nullable String from) throws SQLException {
-        return from == null
-                ? 0
-                : Queries.list(connection, "SELECT count(*) FROM " + from, row -> row.getLong(1))
-                        .get(0);
-    }
-
     /** Writes the values of some expressions for each row {@code r} of a group, as a list of literals. */
     void write(Rows rows, List<String> expressions, RowWriter writer) throws SQLException, IOException {
-        String from = from(rows);
         long size = switch (rows) {
             case DELETED -> deleted;
             case BEFORE_UPDATE, AFTER_UPDATE -> updated;
@@ -164,9 +188,10 @@ final class TableDiff {
         if (size == 0) {
             return;
         }
-        try (PreparedStatement select = connection.prepareStatement(
-                        "SELECT " + Sql.list(expressions, SqlLiterals::asLiteral) + " FROM " + from + " ORDER BY "
-                                + Sql.list(key, part -> "r." + part.expression() + part.collation()));
+        String values = Sql.list(expressions, SqlLiterals::asLiteral);
+        String order = Sql.list(key, part -> "r." + part.expression() + part.collation());
+        try (PreparedStatement select =
+                        connection.prepareStatement("SELECT " + values + " FROM " + from(rows) + " ORDER BY " + order);
                 ResultSet row = select.executeQuery()) {
             while (row.next()) {
                 StringJoiner literals = new StringJoiner(",");

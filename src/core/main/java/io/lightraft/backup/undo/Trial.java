@@ -49,9 +49,11 @@ final class Trial implements UndoScript.Output {
             String columns = Sql.list(table.storedColumns(), column -> column + " COLLATE BINARY");
             return "SELECT " + columns + ", count(*) FROM " + state + "." + table.quoted() + " GROUP BY " + columns;
         }
+        // A full-text index whose rows can't be read back is compared by its terms.
         String terms = "temp." + Token.quoted("undo terms " + state);
         String source = state + ", " + table.quoted();
-        if (table.shadow("segdir") != null) {
+        boolean isFts3Or4 = table.shadow("segdir") != null;
+        if (isFts3Or4) {
             states.execute("CREATE VIRTUAL TABLE " + terms + " USING fts4aux(" + source + ")");
             return "SELECT * FROM " + terms;
         }

@@ -16,6 +16,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.transaction.TransactionLimits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -35,10 +36,13 @@ public final class Undo {
     public static final int WHOLE_ENTRY = 0;
 
     private static final int MAX_LISTED_STATEMENTS = 20;
-    private static final long DEFAULT_TRANSACTION_BYTES = 256L << 20;
+    private static final long MIB = 1 << 20;
 
     /** How many entries may come between a heavy write and the transaction that the leader makes of it. */
     private static final int MAX_ENTRIES_UNTIL_RERUN = 10_000;
+
+    /** What applying an entry to the state before it has shown. */
+    private record Replay(CommittedEntry entry, Statements statements, Outcome outcome) {}
 
     private final BackupLog log;
     private final Path scratch;
@@ -65,33 +69,40 @@ public final class Undo {
         try {
             CommittedEntry entry = log.entry(index);
             Schema newest = newestSchema(index);
-            Statements statements = new Statements(statement);
-            Outcome outcome = restoreStates(entry, statements);
-            if (outcome == Outcome.TOO_HEAVY && statement == WHOLE_ENTRY) {
-                entry = findRerun(entry);
-                log.remarks()
-                        .add("Entry " + index + " exceeded the work limit (steps), and was rerun as entry "
-                                + entry.index() + ".");
-                statements = new Statements(statement);
-                outcome = restoreStates(entry, statements);
+            Replay replay = replayOrItsRerun(entry, statement);
+            replay.statements().checkReversible(replay.entry().index(), replay.outcome());
+            if (statement != WHOLE_ENTRY && replay.statements().count > 1) {
+                narrowStates(replay.entry(), statement);
             }
-            statements.checkReversible(entry.index(), outcome);
-            if (statement != WHOLE_ENTRY && statements.count > 1) {
-                narrowStates(entry, statement);
-            }
-            return writeScript(entry, statements, newest, except, out);
+            return writeScript(replay.entry(), replay.statements(), newest, except, out);
         } catch (SQLException e) {
             throw new IOException("can't compare the states around entry " + index + ": " + SqlErrors.message(e), e);
         }
     }
 
-    private Outcome restoreStates(CommittedEntry entry, Statements statements) throws IOException {
+    /** A write that was too heavy changed nothing itself. Its changes are in the entry that reran it. */
+    private Replay replayOrItsRerun(CommittedEntry entry, int statement) throws IOException {
+        Replay replay = replay(entry, statement);
+        if (replay.outcome() != Outcome.TOO_HEAVY || statement != WHOLE_ENTRY) {
+            return replay;
+        }
+        CommittedEntry rerun = findRerun(entry);
+        log.remarks()
+                .add("Entry " + entry.index() + " exceeded the work limit (steps), and was rerun as entry "
+                        + rerun.index() + ".");
+        return replay(rerun, statement);
+    }
+
+    /** Restores the states before and after an entry. */
+    private Replay replay(CommittedEntry entry, int statement) throws IOException {
         log.restore(Target.index(entry.index() - 1), before);
+        Statements statements = new Statements(statement);
         try (DetachedState state = copyOfBefore()) {
-            return state.apply(entry, statements);
+            return new Replay(entry, statements, state.apply(entry, statements));
         }
     }
 
+    /** Moves the two states to just before and after one statement of the entry. */
     private void narrowStates(CommittedEntry entry, int statement) throws IOException {
         try (DetachedState state = copyOfBefore()) {
             state.applyFirst(entry, statement);
@@ -186,7 +197,7 @@ public final class Undo {
             Schema now = newest == null ? states.after : newest;
             UndoPlan plan = DerivedTables.plan(states, now, tableNames(except, states.before, states.after, now));
             if (plan.isEmpty() || entry.header() == null) {
-                log.remarks().addAll(plan.notes);
+                log.remarks().addAll(plan.notes());
                 throw nothingChanged(entry.index(), Outcome.APPLIED);
             }
             List<String> summary = new ArrayList<>();
@@ -207,8 +218,8 @@ public final class Undo {
     /** Returns advice for each default limit that the script exceeds. */
     private static List<String> limitsToRaise(ScriptFile script) {
         List<String> advice = new ArrayList<>();
-        if (script.bytes() > DEFAULT_TRANSACTION_BYTES) {
-            advice.add("The script has " + (script.bytes() >> 20) + " MiB. Raise transactionBytes above that,"
+        if (script.bytes() > TransactionLimits.DEFAULT.recordedBytes()) {
+            advice.add("The script has " + script.bytes() / MIB + " MiB. Raise transactionBytes above that,"
                     + " or undo a few tables at a time with --except, parents first.");
         }
         if (script.longestStatement() > ClusterLimits.DEFAULT.maxStatementBytes()) {
@@ -232,19 +243,19 @@ public final class Undo {
 
     private static List<String> describe(UndoPlan plan) {
         List<String> lines = new ArrayList<>();
-        plan.toCreate.forEach(each -> lines.add("Recreates " + each.type().word() + " " + each.name() + "."));
-        plan.toDrop.forEach(each -> lines.add("Drops " + each.type().word() + " " + each.name() + "."));
-        for (ChangedTable table : plan.changed.values()) {
+        plan.toCreate().forEach(each -> lines.add("Recreates " + each.type().word() + " " + each.name() + "."));
+        plan.toDrop().forEach(each -> lines.add("Drops " + each.type().word() + " " + each.name() + "."));
+        for (ChangedTable table : plan.changed().values()) {
             TableDiff diff = table.diff();
             List<String> parts = new ArrayList<>();
-            if (diff.deleted > 0) {
-                parts.add(StatementText.rows(diff.deleted) + " to restore");
+            if (diff.deleted() > 0) {
+                parts.add(StatementText.rows(diff.deleted()) + " to restore");
             }
-            if (diff.updated > 0) {
-                parts.add(StatementText.rows(diff.updated) + " to change back");
+            if (diff.updated() > 0) {
+                parts.add(StatementText.rows(diff.updated()) + " to change back");
             }
-            if (diff.inserted > 0) {
-                parts.add(StatementText.rows(diff.inserted) + " to remove");
+            if (diff.inserted() > 0) {
+                parts.add(StatementText.rows(diff.inserted()) + " to remove");
             }
             lines.add("Table " + table.table().name() + ": " + String.join(", ", parts) + ".");
         }
@@ -252,7 +263,7 @@ public final class Undo {
                 .forEach(table -> lines.add("Table " + table.name() + " follows by its triggers."));
         plan.derivedTables(Upkeep.REBUILD, Upkeep.REBUILD_IF_COMPLETE)
                 .forEach(index -> lines.add("Rebuilds full-text index " + index.name() + "."));
-        lines.addAll(plan.notes);
+        lines.addAll(plan.notes());
         lines.addAll(plan.warnings());
         return lines;
     }

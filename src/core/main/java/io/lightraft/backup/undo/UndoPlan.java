@@ -6,6 +6,7 @@ import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,43 +27,21 @@ final class UndoPlan {
         REBUILD_IF_COMPLETE
     }
 
-    /** The newest schema in the backup. The script refuses to run if the part that it relies on is different. */
-    final Schema now;
-
-    /** The tables once the script has run, by their names in lower case. */
-    final Map<String, Table> tables;
-
-    /** The tables with rows to reverse, by their names in lower case. */
-    final Map<String, ChangedTable> changed = new LinkedHashMap<>();
-
-    /** The indexes, views and triggers that the entry created. */
-    final List<SchemaObject> toDrop = new ArrayList<>();
-
-    /** What the entry dropped. */
-    final List<SchemaObject> toCreate = new ArrayList<>();
-
-    /** The tables that follow the others instead of being reversed, by their names in lower case. */
-    final Map<String, Upkeep> derived;
-
-    /** The AUTOINCREMENT counters that the entry lowered or removed, by the names of their tables. */
-    final Map<String, Long> sequences = new LinkedHashMap<>();
-
-    final List<String> notes = new ArrayList<>();
-
+    private final Schema now;
+    private final Map<String, Table> tables;
+    private final Map<String, ChangedTable> changed = new LinkedHashMap<>();
+    private final List<SchemaObject> toDrop = new ArrayList<>();
+    private final List<SchemaObject> toCreate = new ArrayList<>();
+    private final Map<String, Upkeep> derived;
+    private final Map<String, Long> sequences = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
     private final EntryStates states;
     private final Schema before;
     private final Schema after;
     private final Set<String> excepted;
     private long rows;
 
-    /**
-     * Compares the states.
-     *
-     * @param excepted the tables to leave alone, in lower case
-     * @throws IOException if the entry can't be undone
-     */
-    UndoPlan(EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived)
-            throws SQLException, IOException {
+    private UndoPlan(EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived) {
         this.states = states;
         this.excepted = excepted;
         this.derived = derived;
@@ -70,6 +49,22 @@ final class UndoPlan {
         after = states.after;
         this.now = now;
         tables = new LinkedHashMap<>(now.tables());
+    }
+
+    /**
+     * Compares the states.
+     *
+     * @param excepted the tables to leave alone, in lower case
+     * @throws IOException if the entry can't be undone
+     */
+    static UndoPlan of(EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived)
+            throws SQLException, IOException {
+        UndoPlan plan = new UndoPlan(states, now, excepted, derived);
+        plan.compareStates();
+        return plan;
+    }
+
+    private void compareStates() throws SQLException, IOException {
         Map<String, Table> compared = new LinkedHashMap<>(after.tables());
         compared.putAll(before.tables());
         compared.keySet().removeAll(excepted);
@@ -80,6 +75,45 @@ final class UndoPlan {
             }
         }
         compareSequences(compared.keySet());
+    }
+
+    /** Returns the backup's newest schema. The script refuses to run if the part that it relies on is different. */
+    Schema now() {
+        return now;
+    }
+
+    /** Returns the tables once the script has run, by their names in lower case. */
+    Map<String, Table> tables() {
+        return Collections.unmodifiableMap(tables);
+    }
+
+    /** Returns the tables with rows to reverse, by their names in lower case. */
+    Map<String, ChangedTable> changed() {
+        return Collections.unmodifiableMap(changed);
+    }
+
+    /** Returns the indexes, views and triggers that the entry created. */
+    List<SchemaObject> toDrop() {
+        return Collections.unmodifiableList(toDrop);
+    }
+
+    /** Returns what the entry dropped. */
+    List<SchemaObject> toCreate() {
+        return Collections.unmodifiableList(toCreate);
+    }
+
+    /** Returns the tables that follow the others instead of being reversed, by their names in lower case. */
+    Map<String, Upkeep> derived() {
+        return Collections.unmodifiableMap(derived);
+    }
+
+    /** Returns the AUTOINCREMENT counters that the entry lowered or removed, by the names of their tables. */
+    Map<String, Long> sequences() {
+        return Collections.unmodifiableMap(sequences);
+    }
+
+    List<String> notes() {
+        return Collections.unmodifiableList(notes);
     }
 
     /** Returns how many rows the entry changed. */

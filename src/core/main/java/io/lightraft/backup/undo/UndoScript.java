@@ -8,22 +8,17 @@ import static io.lightraft.backup.undo.ConflictChecks.NEEDS;
 import static io.lightraft.backup.undo.ConflictChecks.SKIPPED;
 
 import io.lightraft.backup.dump.SqlDump;
-import io.lightraft.backup.dump.SqlLiterals;
 import io.lightraft.backup.undo.Table.KeyPart;
 import io.lightraft.backup.undo.TableDiff.Rows;
 import io.lightraft.backup.undo.UndoPlan.Upkeep;
 import io.lightraft.sql.schema.SchemaObject;
-import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes the SQL that carries out a plan, one row at a time. */
 final class UndoScript {
@@ -35,12 +30,12 @@ final class UndoScript {
         void statement(String sql) throws IOException, SQLException;
     }
 
-    private static final String GUARD = "\"undo guard\"";
     private static final String REPORT = "\"undo report\"";
 
     /** Keeps the report well below returnedBytes, beyond which the transaction would fail. */
     private static final int MAX_REPORTED_ROWS = 50_000;
 
+    private static final int MAX_REPORTED_KEY_CHARS = 120;
     private static final int CHARS_PER_INSERT = 100_000;
 
     private final UndoPlan plan;
@@ -57,47 +52,54 @@ final class UndoScript {
         section("With foreign keys off nothing cascades. The script checks the references itself.");
         statement("PRAGMA foreign_keys=OFF");
         statement("BEGIN IMMEDIATE");
-        guardDefinitions();
-        guardForeignKeys();
-        guardIndexes();
+        for (String guard : UndoGuards.of(plan)) {
+            statement(guard);
+        }
         writeChanges();
-        finish();
+        reportTotals();
+        dropTemporaryTables();
+        statement("COMMIT");
     }
 
     /** Writes the part of the script that changes the database. */
     void writeChanges() throws IOException, SQLException {
-        for (ChangedTable table : plan.changed.values()) {
+        for (ChangedTable table : plan.changed().values()) {
             copyRows(table);
         }
         section("Triggers are dropped here and recreated at the end. The rows above include their effects.");
-        List<TriggerText> triggers = plan.now.triggers().stream()
-                .filter(each -> plan.writes(each.table()) && !plan.toDrop.contains(each.definition()))
+        List<TriggerText> triggers = plan.now().triggers().stream()
+                .filter(each -> plan.writes(each.table()) && !plan.toDrop().contains(each.definition()))
                 .toList();
         List<SchemaObject> originals =
                 triggers.stream().map(TriggerText::definition).toList();
         drop(originals);
-        drop(plan.toDrop);
-        create(plan.toCreate.stream()
+        drop(plan.toDrop());
+        create(plan.toCreate().stream()
                 .filter(each -> each.type() == SchemaObject.Type.TABLE)
                 .toList());
         List<SchemaObject> upkeep = createUpkeep(triggers);
+        reverseRows();
+        section("Restore the schema, and report.");
+        drop(upkeep);
+        create(plan.toCreate().stream()
+                .filter(each -> each.type() != SchemaObject.Type.TABLE)
+                .toList());
+        create(originals);
+        restoreDerivedData();
+    }
+
+    private void reverseRows() throws IOException, SQLException {
         section("Merge later writes into the rows, and find those that can't be reversed.");
         for (String check : ConflictChecks.of(plan)) {
             statement(check);
         }
         statement("CREATE TEMP TABLE " + REPORT + "(line TEXT)");
-        for (ChangedTable table : plan.changed.values()) {
+        for (ChangedTable table : plan.changed().values()) {
             section("Reverse the other rows of " + table.table().name() + ".");
             reportSkipped(table);
+            forgetSkipped(table);
             reverse(table);
         }
-        section("Restore the schema, and report.");
-        drop(upkeep);
-        create(plan.toCreate.stream()
-                .filter(each -> each.type() != SchemaObject.Type.TABLE)
-                .toList());
-        create(originals);
-        restoreDerivedData();
     }
 
     /** Creates triggers with only the statements that write derived tables, and returns their originals. */
@@ -106,8 +108,8 @@ final class UndoScript {
         for (TriggerText trigger : triggers) {
             StringBuilder body = new StringBuilder();
             for (TriggerText.Step step : trigger.steps()) {
-                Table target = plan.tables.get(step.target());
-                if (target != null && plan.derived.get(step.target()) == Upkeep.TRIGGERS) {
+                Table target = plan.tables().get(step.target());
+                if (target != null && plan.derived().get(step.target()) == Upkeep.TRIGGERS) {
                     // REPLACE fires no delete trigger, so the index may still have the row that comes back.
                     body.append("\n  ")
                             .append(target.kind() == Table.Kind.VIRTUAL ? step.replacing() : step.sql())
@@ -124,52 +126,6 @@ final class UndoScript {
         return created;
     }
 
-    /** Makes the script fail if it was written for other definitions than those it meets. */
-    private void guardDefinitions() throws IOException, SQLException {
-        Set<String> tables = new TreeSet<>(plan.changed.keySet());
-        tables.addAll(plan.derived.keySet());
-        Stream.concat(plan.toDrop.stream(), plan.toCreate.stream()).forEach(each -> tables.add(Schema.tableOf(each)));
-        plan.references().stream()
-                .flatMap(reference -> Stream.of(reference.child(), reference.parent()))
-                .forEach(table -> tables.add(AsciiCase.lower(table.name())));
-        List<String> expected = plan.now.definitions().values().stream()
-                .filter(each ->
-                        tables.contains(Schema.tableOf(each)) && !each.sql().startsWith("CREATE INDEX "))
-                .map(SchemaObject::sql)
-                .toList();
-        statement(
-                "CREATE TEMP TABLE " + GUARD + "(same_schema CONSTRAINT \"the schema has changed since this script was"
-                        + " written, or it has already run. Run undo again once the change is in the backup\" CHECK (same_schema))");
-        statement("INSERT INTO " + GUARD + " SELECT count(*) = " + expected.size()
-                + " AND count(*) = count(*) FILTER (WHERE sql IN ("
-                + Sql.list(expected, sql -> "\n    " + literal(sql))
-                + "))\n  FROM main.sqlite_master WHERE lower(tbl_name) IN ("
-                + Sql.list(tables, SqlLiterals::literal) + ") AND sql NOT GLOB 'CREATE INDEX *'");
-    }
-
-    /** Makes the script fail if another table has since got a foreign key to one that it changes. */
-    private void guardForeignKeys() throws IOException, SQLException {
-        long foreignKeys = plan.now.tables().values().stream()
-                .flatMap(table -> table.foreignKeys().stream())
-                .filter(key -> plan.changed.containsKey(AsciiCase.lower(key.parent())))
-                .count();
-        statement("INSERT INTO " + GUARD + " SELECT count(*) = " + foreignKeys
-                + " FROM main.sqlite_master AS s, pragma_foreign_key_list(s.name) AS f"
-                + "\n  WHERE s.type = 'table' AND f.seq = 0 AND lower(f.\"table\") IN ("
-                + Sql.list(plan.changed.keySet(), SqlLiterals::literal) + ")");
-    }
-
-    private void guardIndexes() throws IOException, SQLException {
-        for (Table index : plan.derivedTables(Upkeep.REBUILD_IF_COMPLETE)) {
-            String message = "rebuilding " + index.name()
-                    + " would add rows that it leaves out. Run undo with --except " + index.name();
-            statement("CREATE TEMP TABLE \"undo index\"(complete CONSTRAINT " + Token.quoted(message)
-                    + " CHECK (complete))");
-            statement("INSERT INTO \"undo index\" SELECT " + index.indexesAllRows());
-            statement("DROP TABLE temp.\"undo index\"");
-        }
-    }
-
     private void copyRows(ChangedTable table) throws IOException, SQLException {
         section("The rows of " + table.table().name()
                 + " before the entry (old) and after it (new). An updated row has the same number in both.");
@@ -184,9 +140,7 @@ final class UndoScript {
                     .map(table::source)
                     .toList());
             if (hasParents && rows.isOld()) {
-                values.add(table.references().stream()
-                        .map(reference -> " OR " + reference.isDangling("r", EntryStates.BEFORE))
-                        .collect(Collectors.joining("", "(0", ")")));
+                values.add(wasOrphan(table));
             }
             nextNumber = table.firstNumber() + rowsBefore(rows, table.diff());
             String target = rows.isOld() ? table.oldRows() : table.newRows();
@@ -195,12 +149,19 @@ final class UndoScript {
         }
     }
 
+    /** Returns the condition that row {@code r} lacked one of its parents before the entry. */
+    private static String wasOrphan(ChangedTable table) {
+        return table.references().stream()
+                .map(reference -> " OR " + reference.isDangling("r", EntryStates.BEFORE))
+                .collect(Collectors.joining("", "(0", ")"));
+    }
+
     /** A table's rows are numbered in the order deleted, updated, inserted. */
     private static long rowsBefore(Rows rows, TableDiff diff) {
         return switch (rows) {
             case DELETED -> 0;
-            case BEFORE_UPDATE, AFTER_UPDATE -> diff.deleted;
-            case INSERTED -> diff.deleted + diff.updated;
+            case BEFORE_UPDATE, AFTER_UPDATE -> diff.deleted();
+            case INSERTED -> diff.deleted() + diff.updated();
         };
     }
 
@@ -225,13 +186,18 @@ final class UndoScript {
         String text = key.stream()
                 .map(column -> literal(column.replace("\"", "") + "=") + " || quote(r." + column + ")")
                 .collect(Collectors.joining(" || ', ' || "));
-        statement("INSERT INTO " + REPORT + " SELECT "
-                + literal("skipped " + table.table().name() + " (") + " || substr(" + text
-                + ", 1, 120) || '): ' || coalesce(s.reason, v.reason || '; its other columns were restored')"
-                + "\n  FROM (" + keys + table.oldRows() + " UNION ALL " + keys + table.newRows() + " WHERE " + NUMBER
-                + " NOT IN (SELECT " + NUMBER + " FROM " + table.oldRows() + ")) AS r"
+        String line = literal("skipped " + table.table().name() + " (") + " || substr(" + text + ", 1, "
+                + MAX_REPORTED_KEY_CHARS
+                + ") || '): ' || coalesce(s.reason, v.reason || '; its other columns were restored')";
+        String insertedKeys = keys + table.newRows() + " WHERE " + NUMBER + " NOT IN (SELECT " + NUMBER + " FROM "
+                + table.oldRows() + ")";
+        statement("INSERT INTO " + REPORT + " SELECT " + line
+                + "\n  FROM (" + keys + table.oldRows() + " UNION ALL " + insertedKeys + ") AS r"
                 + "\n  LEFT JOIN " + SKIPPED + " AS s ON s.number = r." + NUMBER + " LEFT JOIN " + OVERWRITTEN
                 + " AS v ON v.number = r." + NUMBER + "\n  WHERE coalesce(s.reason, v.reason) IS NOT NULL");
+    }
+
+    private void forgetSkipped(ChangedTable table) throws IOException, SQLException {
         for (String rows : List.of(table.oldRows(), table.newRows())) {
             statement("DELETE FROM " + rows + " WHERE " + NUMBER + " IN (SELECT number FROM " + SKIPPED + ")");
         }
@@ -243,13 +209,13 @@ final class UndoScript {
      */
     private void reverse(ChangedTable table) throws IOException, SQLException {
         TableDiff diff = table.diff();
-        if (diff.inserted + diff.updated > 0) {
+        if (diff.inserted() + diff.updated() > 0) {
             deleteNewRows(table);
         }
-        if (diff.updated > 0 && !table.isVirtual() && !table.updatedColumns().isEmpty()) {
+        if (diff.updated() > 0 && !table.isVirtual() && !table.updatedColumns().isEmpty()) {
             updateInPlace(table);
         }
-        if (diff.deleted + diff.updated > 0) {
+        if (diff.deleted() + diff.updated() > 0) {
             insertOldRows(table);
         }
     }
@@ -265,12 +231,14 @@ final class UndoScript {
     private void updateInPlace(ChangedTable table) throws IOException, SQLException {
         statement("UPDATE" + table.conflictClause() + " " + table.live() + " AS l SET "
                 + Sql.list(table.updatedColumns(), column -> column + " = o." + column) + "\n  FROM " + table.oldRows()
-                + " AS o WHERE " + Sql.sameKey(table.key(), "l", "o") + " AND o." + isUpdate(table));
+                + " AS o WHERE " + Sql.sameKey(table.key(), "l", "o") + " AND " + isUpdate(table, "o." + NUMBER));
     }
 
     private void insertOldRows(ChangedTable table) throws IOException, SQLException {
         String order = "";
         if (table.hasHiddenRowid()) {
+            // A row gets a new rowid if a live row or a later old row has its own. Such rows are inserted last, so that
+            // their new rowids take none that another row wants.
             String rowid = table.table().rowid();
             statement("UPDATE " + table.oldRows() + " SET " + rowid + " = NULL WHERE " + rowid + " IN (SELECT " + rowid
                     + " FROM " + table.live() + ")\n  OR " + NUMBER + " NOT IN (SELECT max(" + NUMBER + ") FROM "
@@ -279,12 +247,12 @@ final class UndoScript {
         }
         String columns = String.join(", ", table.writtenColumns());
         statement("INSERT" + table.conflictClause() + " INTO " + table.live() + "(" + columns + ")\n  SELECT " + columns
-                + " FROM " + table.oldRows() + " WHERE NOT " + isUpdate(table) + order);
+                + " FROM " + table.oldRows() + " WHERE NOT " + isUpdate(table, NUMBER) + order);
     }
 
     /** Returns the condition that an old row still has its new version, and so is updated in place. */
-    private static String isUpdate(ChangedTable table) {
-        return NUMBER + " IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
+    private static String isUpdate(ChangedTable table, String number) {
+        return number + " IN (SELECT " + NUMBER + " FROM " + table.newRows() + ")";
     }
 
     /** Returns the condition that new row {@code n} can't be updated in place. */
@@ -299,7 +267,7 @@ final class UndoScript {
         for (Table index : plan.derivedTables(Upkeep.REBUILD, Upkeep.REBUILD_IF_COMPLETE)) {
             statement("INSERT INTO main." + index.quoted() + "(" + index.quoted() + ") VALUES('rebuild')");
         }
-        for (Map.Entry<String, Long> sequence : plan.sequences.entrySet()) {
+        for (Map.Entry<String, Long> sequence : plan.sequences().entrySet()) {
             String name = literal(sequence.getKey());
             statement(
                     "UPDATE main.sqlite_sequence SET seq = max(seq, " + sequence.getValue() + ") WHERE name = " + name);
@@ -308,7 +276,7 @@ final class UndoScript {
         }
     }
 
-    private void finish() throws IOException, SQLException {
+    private void reportTotals() throws IOException, SQLException {
         statement("SELECT line AS " + SqlDump.REPORT_COLUMN + " FROM " + REPORT + " ORDER BY rowid LIMIT "
                 + MAX_REPORTED_ROWS);
         statement("INSERT OR IGNORE INTO " + SKIPPED + " SELECT * FROM " + OVERWRITTEN);
@@ -323,12 +291,14 @@ final class UndoScript {
         for (String warning : plan.warnings()) {
             statement("SELECT " + literal(warning) + " AS " + SqlDump.REPORT_COLUMN);
         }
-        List<String> temporary = new ArrayList<>(List.of(GUARD, SKIPPED, NEEDS, OVERWRITTEN, REPORT));
-        plan.changed.values().forEach(table -> temporary.addAll(List.of(table.oldRows(), table.newRows())));
+    }
+
+    private void dropTemporaryTables() throws IOException, SQLException {
+        List<String> temporary = new ArrayList<>(List.of(UndoGuards.TABLE, SKIPPED, NEEDS, OVERWRITTEN, REPORT));
+        plan.changed().values().forEach(table -> temporary.addAll(List.of(table.oldRows(), table.newRows())));
         for (String table : temporary) {
             statement("DROP TABLE temp." + table);
         }
-        statement("COMMIT");
     }
 
     private void create(List<SchemaObject> definitions) throws IOException, SQLException {
