@@ -32,8 +32,10 @@ public final class DiskSpaceOnNodes {
         }
     }
 
+    private static final long MIB = 1 << 20;
+
     /** Space to leave free for the log and the database, which keep growing. */
-    private static final long MIN_FREE_DISK_BYTES = 16 << 20;
+    private static final long MIN_FREE_DISK_BYTES = 16 * MIB;
 
     private static final Logger log = LoggerFactory.getLogger(DiskSpaceOnNodes.class);
 
@@ -45,8 +47,7 @@ public final class DiskSpaceOnNodes {
     }
 
     /**
-     * Checks that the nodes have space to load a file. The compressed file goes into the log, and also into the
-     * database until the load is done; then it is uncompressed.
+     * Checks that the nodes have space to load a file.
      *
      * @param file the database to load
      * @return warnings about nodes that will wait for space while the others continue
@@ -56,34 +57,44 @@ public final class DiskSpaceOnNodes {
         Path directory = Disks.directoryOf(file);
         List<Disk> disks = members.get();
         long bytes = Files.size(file);
-        long room = Disks.freeBytes(directory) - MIN_FREE_DISK_BYTES;
-        if (room > 2 * bytes && disks.stream().noneMatch(disk -> disk.lacks(3 * bytes))) {
-            return List.of(); // fits even if it doesn't compress at all
+        boolean fitsUncompressed = spareBytes(directory) > transferBytes(bytes)
+                && disks.stream().noneMatch(disk -> disk.lacks(bytes + transferBytes(bytes)));
+        if (fitsUncompressed) {
+            return List.of();
         }
         return check(directory, bytes, packedBytes(file));
     }
 
     /** Like {@link #check(Path)}, for data of the given sizes, whose compressed form goes through the log. */
     public List<String> check(Path directory, long bytes, long packed) throws IOException {
-        long room = Disks.freeBytes(directory) - MIN_FREE_DISK_BYTES;
+        long neededBytes = bytes + transferBytes(packed);
         List<Disk> disks = members.get();
-        String need = "loading the database temporarily needs " + (bytes + 2 * packed >> 20) + " MiB, and the disk of ";
-        if (room < 2 * packed) {
+        String need = "loading the database temporarily needs " + neededBytes / MIB + " MiB, and the disk of ";
+        if (spareBytes(directory) < transferBytes(packed)) { // this node has the uncompressed data already
             throw new IOException(need + directory
                     + " has too little free space. Nothing was changed; free some space there and on all nodes");
         }
-        List<Disk> full =
-                disks.stream().filter(disk -> disk.lacks(bytes + 2 * packed)).toList();
+        List<Disk> full = disks.stream().filter(disk -> disk.lacks(neededBytes)).toList();
         if (full.isEmpty()) {
             return List.of();
         }
         String lacking = need + names(full) + " has too little free space";
-        if (2 * voters(full) >= voters(disks)) {
+        boolean leavesNoMajority = 2 * voters(full) >= voters(disks);
+        if (leavesNoMajority) {
             throw new IOException(lacking + ". Nothing was changed; free some space there, then retry");
         }
         String note = lacking + ". Free some space there: until then that node serves no reads or writes";
         log.warn("loading a database: {}", note);
         return List.of(note);
+    }
+
+    /** The compressed data is stored twice: in the log, and in the database until the load is done. */
+    private static long transferBytes(long packed) {
+        return 2 * packed;
+    }
+
+    private static long spareBytes(Path directory) throws IOException {
+        return Disks.freeBytes(directory) - MIN_FREE_DISK_BYTES;
     }
 
     private static long voters(List<Disk> disks) {

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The kinds of file that people give to {@code load} and {@code import}, and what to do with each. */
+/**
+ * The kinds of file that people give to {@code load} and {@code import}, and what to do with each. The first
+ * that matches applies.
+ */
 public enum FileFormat {
     SQLITE("a SQLite database", "\\ASQLite format 3\0", ""),
     EXCEL(
@@ -43,14 +46,23 @@ public enum FileFormat {
     /** Text that doesn't begin like SQL: a lone header, a single column, or two lines with the same delimiter. */
     CSV(
             "CSV or TSV",
-            "\\A(?![^\r\n]*\\);[\r\n]|\\s*([-/.#;]|(SELECT|WITH|VALUES|INSERT|REPLACE|UPDATE|DELETE|CREATE|DROP|ALTER|PRAGMA|BEGIN|EXPLAIN"
-                    + "|ANALYZE|VACUUM|ATTACH|SAVEPOINT|REINDEX|COMMIT|ROLLBACK)[ \r\n(;]))"
+            // The first line neither ends like a statement, nor begins like a statement, comment or dot command.
+            "\\A(?![^\r\n]*\\);[\r\n]|\\s*([-/.#;]|(SELECT|WITH|VALUES|INSERT|REPLACE|UPDATE|DELETE|CREATE|DROP|ALTER"
+                    + "|PRAGMA|BEGIN|EXPLAIN|ANALYZE|VACUUM|ATTACH|SAVEPOINT|REINDEX|COMMIT|ROLLBACK)[ \r\n(;]))"
+                    // A lone header, or a single column.
                     + "(\\w++((,\\w++)++\\s*+\\z|[\r\n]++[^;]++\\z)|"
+                    // After up to five other lines, two lines with the same delimiter.
                     + "([^\r\n]*+[\r\n]++){0,5}?[^\r\n]*?(?<d>[,\t|]|;(?=[^\r\n]))[^\r\n]*+[\r\n]++[^\r\n]*?\\k<d>)",
             "Run: lightraft import FILE"),
     UNKNOWN("", "", "");
 
     private static final int SAMPLE_BYTES = 8 << 10;
+    private static final String UTF_8_MARK = "\u00EF\u00BB\u00BF";
+    private static final String UTF_16LE_MARK = "\u00FF\u00FE";
+    private static final String UTF_16BE_MARK = "\u00FE\u00FF";
+
+    /** The first words of other databases' dumps, which could otherwise pass for CSV. */
+    private static final Pattern DUMP_COMMAND = Pattern.compile("(?i)\\s*(SET|COPY|LOCK|USE|START|PGDMP)\\b");
 
     private final String description;
     private final Pattern start;
@@ -64,23 +76,35 @@ public enum FileFormat {
 
     /** Guesses the format from the first bytes of a file. */
     public static FileFormat of(Path file) throws IOException {
+        String text = sample(file);
+        boolean isCsv = CSV.matches(text) && !DUMP_COMMAND.matcher(text).lookingAt();
+        boolean mayQuoteDump = isCsv || JSON.matches(text); // in one of its values
+        return Stream.of(values())
+                .filter(format -> !(mayQuoteDump && format.isForeignDump()))
+                .filter(format -> format.matches(text))
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    /** Returns the start of a file without its byte order mark. Except in UTF-16, each byte becomes one character. */
+    private static String sample(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(SAMPLE_BYTES);
         }
         String raw = new String(bytes, StandardCharsets.ISO_8859_1);
-        String text = raw.startsWith("\u00FF\u00FE") || raw.startsWith("\u00FE\u00FF")
-                ? new String(bytes, StandardCharsets.UTF_16)
-                : raw.replaceFirst("\\A\u00EF\u00BB\u00BF", "");
-        // A value in a table may quote a dump.
-        boolean isCsv =
-                CSV.start.matcher(text).find() && !text.matches("(?is)\\s*(SET|COPY|LOCK|USE|START|PGDMP)\\b.*");
-        boolean isTable = isCsv || JSON.start.matcher(text).find();
-        return Stream.of(values())
-                .filter(format -> !(isTable && (format == POSTGRESQL || format == MYSQL)))
-                .filter(format -> format.start.matcher(text).find())
-                .findFirst()
-                .orElse(UNKNOWN);
+        if (raw.startsWith(UTF_16LE_MARK) || raw.startsWith(UTF_16BE_MARK)) {
+            return new String(bytes, StandardCharsets.UTF_16);
+        }
+        return raw.startsWith(UTF_8_MARK) ? raw.substring(UTF_8_MARK.length()) : raw;
+    }
+
+    private boolean matches(String text) {
+        return start.matcher(text).find();
+    }
+
+    private boolean isForeignDump() {
+        return this == POSTGRESQL || this == MYSQL;
     }
 
     public boolean isBinary() {

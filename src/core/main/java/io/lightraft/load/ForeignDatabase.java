@@ -60,27 +60,27 @@ final class ForeignDatabase {
     /**
      * Checks and repairs the file in place.
      *
-     * @param madeHere whether SQLite has just built the file from a script, so that its pages need no check
+     * @param isFromScript whether SQLite has just built the file from a script, so that its pages need no check
      * @return notes for the user on what was repaired and what can't be used
      * @throws ReplicaException.Rejected if the cluster could not run with this file
      */
-    List<String> prepare(boolean madeHere) {
+    List<String> prepare(boolean isFromScript) {
         try {
-            checkText();
-            try (SQLiteConnection connection = openAlone()) {
+            checkEncodingAndNames();
+            try (SQLiteConnection connection = openWithFunctions()) {
                 JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
                 new SchemaRepair(connection, jdbc, notes).run();
             }
             DatabaseCopies.removeInternalTables(file);
-            if (!madeHere) {
-                new IntegrityCheck(this::openAlone, notes).run();
+            if (!isFromScript) {
+                new IntegrityCheck(this::openWithFunctions, notes).run();
             }
             openAsNodesDo();
             notes.replaceAll(note -> note.replaceAll("\\p{Cntrl}", "?")); // names may hold anything
             notes.forEach(note -> log.info("Note on the database being loaded: {}", note));
             return notes;
         } catch (IOException | SQLException | DataAccessException e) {
-            throw new ReplicaException.Rejected("the " + (madeHere ? "SQL script" : "SQLite file")
+            throw new ReplicaException.Rejected("the " + (isFromScript ? "SQL script" : "SQLite file")
                     + " can't be loaded: " + NodeFault.reason(e) + ". Nothing was changed.");
         } finally {
             session.setCanceller(null);
@@ -89,16 +89,16 @@ final class ForeignDatabase {
     }
 
     private void closeFunctions() {
-        for (DeterministicFunctions some : functions) {
+        for (DeterministicFunctions ofConnection : functions) {
             try {
-                some.close();
+                ofConnection.close();
             } catch (SQLException e) {
                 log.warn("Can't remove the SQL functions of a connection: {}", SqlErrors.message(e));
             }
         }
     }
 
-    private void checkText() throws SQLException, IOException {
+    private void checkEncodingAndNames() throws SQLException, IOException {
         try (SQLiteConnection connection = SqliteConnections.openCopy(file)) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
             if (!"UTF-8".equals(jdbc.queryForObject("PRAGMA encoding", String.class))) {
@@ -115,10 +115,11 @@ final class ForeignDatabase {
     }
 
     /** Opens the file with the SQL functions that nodes use, since an index may hold their results. */
-    private SQLiteConnection openAlone() throws SQLException {
+    private SQLiteConnection openWithFunctions() throws SQLException {
         SQLiteConnection connection = SqliteConnections.openNew(file, limits);
         try {
             addFunctions(connection);
+            makeCancellable(connection);
             // The integrity check evaluates indexes, and SQLite's built-in functions can't be interrupted.
             LongTextFunctions.replaceAllButLike(connection, limits.maxValueBytes());
             LongTextFunctions.replaceLike(connection);
@@ -130,9 +131,12 @@ final class ForeignDatabase {
     }
 
     private void addFunctions(SQLiteConnection connection) throws SQLException {
-        DeterministicFunctions ofNodes = new DeterministicFunctions(connection, limits.maxValueBytes(), rules);
-        functions.add(ofNodes);
-        ofNodes.use(System.currentTimeMillis(), 0, 0);
+        DeterministicFunctions added = new DeterministicFunctions(connection, limits.maxValueBytes(), rules);
+        functions.add(added);
+        added.use(System.currentTimeMillis(), 0, 0);
+    }
+
+    private void makeCancellable(SQLiteConnection connection) {
         session.setCanceller(() -> SqliteConnections.interrupt(connection));
     }
 
@@ -142,10 +146,12 @@ final class ForeignDatabase {
     private void openAsNodesDo() throws SQLException, IOException {
         try (WriteConnection writer = new WriteConnection(file, limits)) {
             addFunctions(writer.connection());
-            new NodeFunctions(writer.connection());
+            makeCancellable(writer.connection());
+            new NodeFunctions(writer.connection()); // registers them with the connection
             writer.settings().use(Settings.NONE);
             notes.addAll(SchemaReview.of(writer.jdbc(), parseSchema(writer)));
             if (!rules.allowsLikeInSchema()) {
+                // Older releases run this pragma, after which SQLite refuses LIKE in a definition.
                 writer.execute("PRAGMA case_sensitive_like = 0");
                 parseSchema(writer);
             }

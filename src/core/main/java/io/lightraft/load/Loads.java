@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Loads {
 
-    private static final String KEEP_TABLES =
+    private static final String KEEP_TABLES_ADVICE =
             " To keep them and add the file's tables, run: lightraft import FILE, or load the output of sqlite3's .dump.";
 
-    private static final byte[] FIRST_OF_GZIP = {0x1f, (byte) 0x8b};
+    private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
 
     private final Database database;
     private final SqliteStateMachine machine;
@@ -83,7 +83,7 @@ public final class Loads {
         DatabaseCopies.checkDiskSpace(bytes, directory);
         ReceivedDatabase received = new ReceivedDatabase(directory.resolve("load-" + UUID.randomUUID()));
         InputStream buffered = new BufferedInputStream(body);
-        try (InputStream content = beginsWith(buffered, FIRST_OF_GZIP) ? new GZIPInputStream(buffered) : buffered) {
+        try (InputStream content = beginsWith(buffered, GZIP_MAGIC) ? new GZIPInputStream(buffered) : buffered) {
             Files.copy(content, received.file);
             return received;
         } catch (ZipException | EOFException e) {
@@ -100,6 +100,10 @@ public final class Loads {
         boolean same = Arrays.equals(in.readNBytes(beginning.length), beginning);
         in.reset();
         return same;
+    }
+
+    private interface ScriptRunner {
+        StatementResult.Changed run(Script script) throws IOException;
     }
 
     /** An uploaded SQLite file or SQL text that is ready to be loaded. */
@@ -137,31 +141,30 @@ public final class Loads {
                         "there is nothing to load: the input is empty. Check that the file exists."
                                 + " Nothing was changed.");
             }
-            boolean adds = !replace && hasTables(options);
+            boolean mustKeepTables = !replace && hasTables(options);
             if (DatabaseSnapshot.isDatabase(file)) {
-                if (adds) {
-                    throw new ReplicaException.Rejected(LoadedDatabase.NOT_EMPTY + KEEP_TABLES);
+                if (mustKeepTables) {
+                    throw new ReplicaException.Rejected(LoadedDatabase.NOT_EMPTY + KEEP_TABLES_ADVICE);
                 }
-                prepare(file, session, false);
+                prepare(file, session, /* isFromScript= */ false);
                 replicate(file, session, replace, options.timeout());
                 return null;
             }
-            StatementResult.Changed last = run(session, adds, options);
-            if (!adds) {
-                DatabaseCopies.delete(file); // its disk space is needed
-                prepare(builtDatabase, session, true);
-                replicate(builtDatabase, session, replace, options.timeout());
+            if (mustKeepTables) {
+                return runScript(script -> new ScriptTransaction(database, session, options, report).run(script));
             }
+            StatementResult.Changed last =
+                    runScript(script -> ScriptedDatabase.make(builtDatabase, script, session, machine.limits()));
+            DatabaseCopies.delete(file); // its disk space is needed
+            prepare(builtDatabase, session, /* isFromScript= */ true);
+            replicate(builtDatabase, session, replace, options.timeout());
             return last;
         }
 
-        /** Runs the SQL text in the existing database if {@code adds} is set, or else builds a new database from it. */
-        private StatementResult.Changed run(Session session, boolean adds, ReadOptions options) throws IOException {
+        private StatementResult.Changed runScript(ScriptRunner runner) throws IOException {
             try (InputStream content = Files.newInputStream(file)) {
                 Script script = new Script(content, machine.limits().maxStatementBytes());
-                StatementResult.Changed last = adds
-                        ? new ScriptTransaction(database, session, options, report).run(script)
-                        : ScriptedDatabase.make(builtDatabase, script, session, machine.limits());
+                StatementResult.Changed last = runner.run(script);
                 notes.addAll(script.notes());
                 return last;
             } catch (SqlFailure e) {
@@ -181,9 +184,9 @@ public final class Loads {
             return new SqlFailure(failure.code(), format.advice() + ". " + original);
         }
 
-        private void prepare(Path database, Session session, boolean madeHere) throws IOException {
+        private void prepare(Path database, Session session, boolean isFromScript) throws IOException {
             Rules rules = new Rules(machine.rules().inForce().getAsInt());
-            notes.addAll(new ForeignDatabase(database, session, machine.limits(), rules).prepare(madeHere));
+            notes.addAll(new ForeignDatabase(database, session, machine.limits(), rules).prepare(isFromScript));
             notes.addAll(diskSpace.check(database));
         }
 

@@ -128,49 +128,61 @@ final class SchemaRepair {
             }
             return;
         }
+        checkForDamage(name, values);
+    }
+
+    /**
+     * Rebuilds a damaged virtual table. If that doesn't help, only damage that would stop a node refuses the file.
+     *
+     * @param values the values of a row to insert as a test
+     */
+    private void checkForDamage(String name, String values) throws SQLException, IOException {
+        String table = Token.quoted(name);
         List<String> writes = List.of(
                 "INSERT INTO " + table + " VALUES(" + values + ")",
                 "DELETE FROM " + table + " WHERE rowid = (SELECT rowid FROM " + table + " LIMIT 1)");
-        String verdict = violation(name);
-        String damage = damage(writes);
-        if (verdict == null && damage == null) {
+        String violation = integrityViolation(name);
+        String fatalError = fatalWriteError(writes);
+        if (violation == null && fatalError == null) {
             return;
         }
-        if (tryRebuild(table) && violation(name) == null && damage(writes) == null) {
+        boolean isRepaired = tryRebuild(table) && integrityViolation(name) == null && fatalWriteError(writes) == null;
+        if (isRepaired) {
             notes.add("the index of the full-text table " + table + " didn't match its rows, and was rebuilt");
-        } else if (damage != null) {
-            throw new IOException("its virtual table " + table + " is damaged (" + (verdict == null ? damage : verdict)
-                    + "). Drop or recreate it, and load the file again");
+        } else if (fatalError != null) {
+            throw new IOException("its virtual table " + table + " is damaged ("
+                    + (violation == null ? fatalError : violation) + "). Drop or recreate it, and load the file again");
         } else {
-            notes.add("the virtual table " + table + " is damaged: " + verdict);
+            notes.add("the virtual table " + table + " is damaged: " + violation);
         }
     }
 
-    private @Nullable String violation(String table) {
+    /** Returns the first message of a table's integrity check, or null if it passes. */
+    private @Nullable String integrityViolation(String table) {
         try {
-            String verdict = jdbc.queryForList("PRAGMA integrity_check(" + Token.literal(table) + ")", String.class)
+            String violation = jdbc.queryForList("PRAGMA integrity_check(" + Token.literal(table) + ")", String.class)
                     .get(0);
-            return verdict.equals("ok") ? null : verdict;
+            return violation.equals("ok") ? null : violation;
         } catch (DataAccessException e) {
             return NodeFault.reason(e);
         }
     }
 
     private boolean tryRebuild(String table) throws SQLException {
-        return attempt("INSERT INTO " + table + "(" + table + ") VALUES('rebuild')");
+        return tryWrite("INSERT INTO " + table + "(" + table + ") VALUES('rebuild')");
     }
 
     /** Tries the writes and rolls them back. Returns the error that would stop a node, or null if there is none. */
-    private @Nullable String damage(List<String> writes) throws SQLException {
+    private @Nullable String fatalWriteError(List<String> writes) throws SQLException {
         for (String write : writes) {
             SqliteConnections.execute(connection, "BEGIN");
-            boolean done = false;
+            boolean isFlushing = false;
             try {
                 SqliteConnections.execute(connection, write);
-                done = true;
+                isFlushing = true;
                 SqliteConnections.execute(connection, "SAVEPOINT written"); // makes full-text tables flush to the file
             } catch (SQLException e) {
-                if (done || SqlErrors.isDamagedFile(e)) {
+                if (isFlushing || SqlErrors.isDamagedFile(e)) {
                     return SqlErrors.message(e);
                 } // else it is an ordinary error, such as a duplicate key
             } finally {
@@ -181,7 +193,7 @@ final class SchemaRepair {
     }
 
     /** Runs a write in its own transaction. Returns false if it failed and was rolled back. */
-    private boolean attempt(String write) throws SQLException {
+    private boolean tryWrite(String write) throws SQLException {
         SqliteConnections.execute(connection, "BEGIN");
         try {
             SqliteConnections.execute(connection, write);
@@ -205,7 +217,7 @@ final class SchemaRepair {
         String renumber = "UPDATE " + Token.quoted(table) + " SET " + rowid + " = (SELECT coalesce(max(" + rowid
                 + "), 0) + 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " < " + LARGEST_ROWID + ") WHERE "
                 + rowid + " = " + LARGEST_ROWID;
-        if (isKey || hasTriggers || !attempt(renumber)) {
+        if (isKey || hasTriggers || !tryWrite(renumber)) {
             notes.add("the table " + Token.quoted(table) + " has a row with the largest rowid, " + LARGEST_ROWID
                     + ", after which SQLite picks rowids at random: give that row a smaller one");
         } else {

@@ -26,8 +26,17 @@ final class Script {
 
     private static final String CREATE_TABLE = "CREATE TABLE ";
 
+    /** Where scanning has stopped. */
+    private enum Stop {
+        /** After the semicolon that ends a statement. */
+        SEMICOLON,
+        /** Before a dot command, or a comment that starts with {@code #}. */
+        COMMAND,
+        END_OF_CHUNK
+    }
+
     private final ScriptInput text;
-    private final int longest;
+    private final int maxStatementBytes;
     private final StatementScanner scanner = new StatementScanner();
     /** The names of the virtual tables that the script has created so far. */
     private final Set<String> virtualTables = new HashSet<>();
@@ -36,18 +45,22 @@ final class Script {
     /** The last byte of the previous chunk. */
     private byte lastOfChunk = '\n';
 
-    private int next;
-    /** The number of newlines before {@link #next}. {@link #newlinesBefore} counts those before the last statement. */
+    /** The index of the next byte in the chunk. */
+    private int position;
+
+    /** The number of newlines before {@link #position}. */
     private int newlines;
 
+    /** The number of newlines before the last statement and its leading comments. */
     private int newlinesBefore;
+
     private int line = 1;
-    private boolean isEmpty = true;
+    private boolean hasNoStatement = true;
     /** The line of the first statement that is not valid UTF-8; 0 if there is none. */
     private int firstNonUtf8Line;
 
     /** Names the first command that would have saved data outside the database; null if there is none. */
-    private @Nullable String unsaved;
+    private @Nullable String skippedSave;
 
     private final List<String> notes = new ArrayList<>();
 
@@ -55,11 +68,11 @@ final class Script {
      * Opens a script.
      *
      * @param text the SQL text, of any length
-     * @param longest the maximum length of a statement, in bytes
+     * @param maxStatementBytes the maximum length of a statement, in bytes
      */
-    Script(InputStream text, int longest) throws IOException {
+    Script(InputStream text, int maxStatementBytes) throws IOException {
         this.text = new ScriptInput(text);
-        this.longest = longest;
+        this.maxStatementBytes = maxStatementBytes;
     }
 
     /**
@@ -69,28 +82,28 @@ final class Script {
      */
     @Nullable
     String next() throws IOException {
-        String sql = nextOfAll();
-        while (sql != null && createsTableOfSqlite(sql)) {
-            sql = nextOfAll();
+        String sql = readStatement();
+        while (sql != null && createsSystemTable(sql)) {
+            sql = readStatement();
         }
-        if (sql == null && isEmpty) {
+        if (sql == null && hasNoStatement) {
             throw failure(SqlErrors.ERROR, "the script contains no statement");
         }
-        isEmpty = false;
-        if (sql != null && unsaved != null && SqlText.parse(sql).kind() == SqlText.Kind.WRITE) {
+        hasNoStatement = false;
+        if (sql != null && skippedSave != null && SqlText.parse(sql).kind() == SqlText.Kind.WRITE) {
             throw failure(
                     SqlErrors.REFUSED,
-                    "this write may depend on the skipped " + unsaved + ", but a node can't write your files."
+                    "this write may depend on the skipped " + skippedSave + ", but a node can't write your files."
                             + " Save the data with the backup command, and remove that line");
         }
-        return sql == null ? null : unlessShadowTable(sql);
+        return sql == null ? null : tolerateExistingShadowTable(sql);
     }
 
     /**
      * Whether a statement creates a table that SQLite creates itself, such as sqlite_sequence. sqlite3's {@code
      * .schema} prints those too; when sqlite3 reads them back, it continues after the error.
      */
-    private static boolean createsTableOfSqlite(String sql) {
+    private static boolean createsSystemTable(String sql) {
         return startsWith(sql, CREATE_TABLE) && table(sql).startsWith("sqlite_");
     }
 
@@ -98,7 +111,7 @@ final class Script {
      * Adds IF NOT EXISTS where a virtual table may have created the table already, as {@code .schema} prints shadow
      * tables too. The name alone doesn't tell: which ones there are depends on the module and its options.
      */
-    private String unlessShadowTable(String sql) {
+    private String tolerateExistingShadowTable(String sql) {
         if (startsWith(sql, "CREATE VIRTUAL ")) {
             virtualTables.add(table(sql));
         }
@@ -123,56 +136,75 @@ final class Script {
         return table == null ? "" : table.toLowerCase(Locale.ROOT);
     }
 
-    private @Nullable String nextOfAll() throws IOException {
+    private @Nullable String readStatement() throws IOException {
         newlinesBefore = newlines;
-        FastByteArrayOutputStream bytes = new FastByteArrayOutputStream(256);
-        while (next < chunk.length || readChunk()) {
-            int start = next;
-            boolean ends = false;
-            boolean isCommand = false;
-            while (next < chunk.length && !ends && !isCommand) {
-                byte c = chunk[next];
-                isCommand = (c == '.' || c == '#') && beginsLine() && !scanner.hasBegun() && !scanner.isWithinComment();
-                if (!isCommand) {
-                    next++;
-                    newlines += c == '\n' ? 1 : 0;
-                    ends = scanner.endsAt(c);
-                }
-            }
-            bytes.write(chunk, start, next - start - (ends ? 1 : 0));
-            if (isCommand) {
+        FastByteArrayOutputStream bytes = new FastByteArrayOutputStream();
+        while (hasInput()) {
+            int start = position;
+            Stop stop = scanChunk();
+            int end = stop == Stop.SEMICOLON ? position - 1 : position;
+            bytes.write(chunk, start, end - start);
+            if (stop == Stop.COMMAND) {
                 runCommand();
             }
-            if (bytes.size() > longest) {
-                throw failure(SqlErrors.TOO_BIG, "a statement is longer than " + longest + " bytes (statementBytes)");
+            if (bytes.size() > maxStatementBytes) {
+                throw failure(
+                        SqlErrors.TOO_BIG,
+                        "a statement is longer than " + maxStatementBytes + " bytes (statementBytes)");
             }
-            if (ends && scanner.hasBegun()) {
-                return decode(bytes.toByteArray());
-            }
-            if (ends) {
-                bytes.reset();
+            if (stop == Stop.SEMICOLON) {
+                if (scanner.hasBegun()) {
+                    return decode(bytes.toByteArray());
+                }
+                bytes.reset(); // an empty statement
                 newlinesBefore = newlines;
             }
         }
         return bytes.size() > 0 && scanner.hasBegun() ? decode(bytes.toByteArray()) : null;
     }
 
+    private Stop scanChunk() {
+        while (position < chunk.length) {
+            byte c = chunk[position];
+            if (beginsCommand(c)) {
+                return Stop.COMMAND;
+            }
+            position++;
+            if (c == '\n') {
+                newlines++;
+            }
+            if (scanner.endsAt(c)) {
+                return Stop.SEMICOLON;
+            }
+        }
+        return Stop.END_OF_CHUNK;
+    }
+
+    private boolean beginsCommand(byte c) {
+        boolean isMarker = c == '.' || c == '#';
+        return isMarker && beginsLine() && !scanner.hasBegun() && !scanner.isWithinComment();
+    }
+
+    private boolean hasInput() throws IOException {
+        return position < chunk.length || readChunk();
+    }
+
     private boolean beginsLine() {
-        return (next == 0 ? lastOfChunk : chunk[next - 1]) == '\n';
+        return (position == 0 ? lastOfChunk : chunk[position - 1]) == '\n';
     }
 
     private boolean readChunk() throws IOException {
         lastOfChunk = chunk.length > 0 ? chunk[chunk.length - 1] : lastOfChunk;
         chunk = text.next();
-        next = 0;
+        position = 0;
         return chunk.length > 0;
     }
 
     /** Reads and handles the rest of a line that is a dot command of sqlite3, or a comment starting with {@code #}. */
     private void runCommand() throws IOException {
         FastByteArrayOutputStream bytes = new FastByteArrayOutputStream(64);
-        while ((next < chunk.length || readChunk()) && chunk[next] != '\n') {
-            bytes.write(chunk[next++]);
+        while (hasInput() && chunk[position] != '\n') {
+            bytes.write(chunk[position++]);
         }
         String command = bytes.toString().strip();
         String name = ShellCommand.name(command);
@@ -182,8 +214,8 @@ final class Script {
         switch (ShellCommand.of(command)) {
             case IGNORED -> {}
             case SAVES -> {
-                if (unsaved == null) {
-                    unsaved = name + " in line " + (1 + newlines);
+                if (skippedSave == null) {
+                    skippedSave = name + " in line " + (1 + newlines);
                 }
             }
             case ENDS -> {
@@ -203,7 +235,7 @@ final class Script {
     private String decode(byte[] bytes) {
         line = 1 + newlinesBefore;
         String all = StrictUtf8.decode(bytes);
-        boolean isOld = all == null;
+        boolean isNonUtf8 = all == null;
         if (all == null) {
             all = NonUtf8Text.rewrite(bytes);
         }
@@ -218,7 +250,7 @@ final class Script {
         for (int i = 0; i < start; i++) {
             line += all.charAt(i) == '\n' ? 1 : 0;
         }
-        if (isOld && firstNonUtf8Line == 0) {
+        if (isNonUtf8 && firstNonUtf8Line == 0) {
             firstNonUtf8Line = line;
         }
         return all.substring(start);
@@ -235,8 +267,8 @@ final class Script {
             all.add("some text is not in UTF-8, first in line " + firstNonUtf8Line + ", and was kept byte by byte, as"
                     + " sqlite3 does. If all of it is in another encoding, convert it with iconv, and load it again");
         }
-        if (unsaved != null) {
-            all.add("the " + unsaved + " was skipped, because a node can't write your files");
+        if (skippedSave != null) {
+            all.add("the " + skippedSave + " was skipped, because a node can't write your files");
         }
         return all;
     }

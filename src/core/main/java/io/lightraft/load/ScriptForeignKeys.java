@@ -36,12 +36,16 @@ final class ScriptForeignKeys {
     /** The line of the last pragma that sqlite3 would obey; 0 if there is none. */
     private int pragmaLine;
 
+    /** Whether the transaction has foreign keys on. Read at each pragma that sqlite3 would obey. */
     private boolean enforced;
+
+    /** Whether sqlite3 would have them on. Equal to {@link #enforced} until the first such pragma. */
     private boolean wanted;
 
     /** After any {@code foreign_keys=OFF}, a transaction drops tables as if the keys were off. */
     private boolean everOff;
 
+    /** The value of the last pragma, even of one that sqlite3 would ignore. */
     private boolean lastOn;
 
     /** The number of violations before the first write that the script wants checked, and SQLite doesn't check. */
@@ -82,8 +86,11 @@ final class ScriptForeignKeys {
             return;
         }
         Write write = new Write(table, changesRows(text));
-        if (harmless.add(write) && ClusterSchema.read(transaction, schema -> mayRunAction(write, schema))) {
-            throw refusal("this statement may run an ON DELETE or ON UPDATE action", line);
+        if (!harmless.contains(write)) {
+            if (ClusterSchema.read(transaction, schema -> mayRunAction(write, schema))) {
+                throw refusal("this statement may run an ON DELETE or ON UPDATE action", line);
+            }
+            harmless.add(write);
         }
         if (wanted && violationsBefore == NOT_COUNTED) {
             violationsBefore = number(VIOLATIONS);

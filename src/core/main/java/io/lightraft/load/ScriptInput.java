@@ -12,40 +12,48 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads SQL text and undoes what Windows did to it: the result is UTF-8, without a byte order mark, and with LF line
- * endings. If the first line ends in CRLF, every CRLF is converted, even inside values, as sqlite3 does. Otherwise a
- * CRLF is taken to be part of a value.
+ * Reads SQL text and converts it to UTF-8 without a byte order mark, and with LF line endings.
+ *
+ * <p>If the first line ends in CRLF, every CRLF is converted, even inside values, as sqlite3 does. Otherwise a CRLF
+ * is taken to be part of a value.
  */
 final class ScriptInput {
 
     private static final int CHUNK = 64 << 10;
-    private static final byte[] MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+    private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+    private static final byte[] UTF_16LE_MARK = {(byte) 0xFF, (byte) 0xFE};
+    private static final byte[] UTF_16BE_MARK = {(byte) 0xFE, (byte) 0xFF};
+
+    private enum LineEnding {
+        LF,
+        CRLF,
+        CR
+    }
 
     private final InputStream bytes;
     /** Decodes UTF-16, which PowerShell writes when it redirects a program's output to a file. Null for other text. */
-    private final @Nullable Reader wide;
+    private final @Nullable Reader utf16;
 
-    private boolean begun;
+    private final BareCrConverter bareCrs = new BareCrConverter();
+
+    /** Null until the first chunk is read. */
+    private @Nullable LineEnding lineEnding;
+
     private boolean ended;
-    private boolean ofWindows;
-    /**
-     * Whether lines end in a bare CR. Unconverted, the text would be one line, which a leading comment would swallow.
-     */
-    private boolean ofOldMacs;
-    /** The character that ends the current string or comment; 0 outside of one. */
-    private int closing;
-
-    private int previous;
 
     ScriptInput(InputStream in) throws IOException {
-        PushbackInputStream pushback = new PushbackInputStream(in, MARK.length);
-        byte[] first = pushback.readNBytes(MARK.length);
-        if (!Arrays.equals(first, MARK)) {
+        PushbackInputStream pushback = new PushbackInputStream(in, UTF_8_MARK.length);
+        byte[] first = pushback.readNBytes(UTF_8_MARK.length);
+        if (!Arrays.equals(first, UTF_8_MARK)) {
             pushback.unread(first);
         }
         bytes = pushback;
-        int mark = first.length < 2 ? 0 : (first[0] & 0xFF) << 8 | first[1] & 0xFF;
-        wide = mark == 0xFFFE || mark == 0xFEFF ? new InputStreamReader(bytes, UTF_16) : null;
+        utf16 = beginsWithUtf16Mark(first) ? new InputStreamReader(bytes, UTF_16) : null;
+    }
+
+    private static boolean beginsWithUtf16Mark(byte[] first) {
+        byte[] mark = Arrays.copyOf(first, UTF_16LE_MARK.length);
+        return Arrays.equals(mark, UTF_16LE_MARK) || Arrays.equals(mark, UTF_16BE_MARK);
     }
 
     /** Stops reading: the rest of the text is ignored. */
@@ -56,19 +64,28 @@ final class ScriptInput {
     /** Returns the next chunk of the text, or an empty array at the end. */
     byte[] next() throws IOException {
         byte[] chunk = ended ? new byte[0] : read();
-        if (!begun) {
-            begun = true;
-            int end = indexOf(chunk, '\n');
-            ofWindows = end > 0 && chunk[end - 1] == '\r';
-            ofOldMacs = end < 0 && indexOf(chunk, '\r') >= 0;
+        if (lineEnding == null) {
+            lineEnding = firstLineEnding(chunk);
         }
-        if (ofOldMacs) {
-            endLinesOfOldMacs(chunk);
+        return switch (lineEnding) {
+            case LF -> chunk;
+            case CRLF -> replaceCrLf(extendPastCr(chunk));
+            case CR -> bareCrs.convert(chunk);
+        };
+    }
+
+    private static LineEnding firstLineEnding(byte[] chunk) {
+        int lf = indexOf(chunk, '\n');
+        if (lf < 0) {
+            return indexOf(chunk, '\r') < 0 ? LineEnding.LF : LineEnding.CR;
         }
-        if (!ofWindows) {
-            return chunk;
-        }
-        while (chunk.length > 0 && chunk[chunk.length - 1] == '\r') { // its LF may be in the next chunk
+        return lf > 0 && chunk[lf - 1] == '\r' ? LineEnding.CRLF : LineEnding.LF;
+    }
+
+    /** Reads on while a chunk ends in a CR, because its LF may be in the next one. */
+    private byte[] extendPastCr(byte[] start) throws IOException {
+        byte[] chunk = start;
+        while (chunk.length > 0 && chunk[chunk.length - 1] == '\r') {
             byte[] more = read();
             if (more.length == 0) {
                 break;
@@ -77,40 +94,17 @@ final class ScriptInput {
             chunk = Arrays.copyOf(chunk, length + more.length);
             System.arraycopy(more, 0, chunk, length, more.length);
         }
-        return withPlainEnds(chunk);
-    }
-
-    /** Replaces each CR with LF, except inside quotes. */
-    private void endLinesOfOldMacs(byte[] chunk) {
-        for (int i = 0; i < chunk.length; i++) {
-            byte next = chunk[i];
-            if (next == '\r' && closing != '\'' && closing != '"') {
-                chunk[i] = '\n';
-            }
-            if (closing == '*') {
-                closing = previous == '*' && next == '/' ? 0 : closing;
-            } else if (closing != 0) {
-                closing = next == closing ? 0 : closing;
-            } else if (next == '\'' || next == '"') {
-                closing = next;
-            } else if (previous == '-' && next == '-') {
-                closing = '\r';
-            } else if (previous == '/' && next == '*') {
-                closing = '*';
-                next = 0; // this * must not also close the comment
-            }
-            previous = next;
-        }
+        return chunk;
     }
 
     private byte[] read() throws IOException {
-        if (wide == null) {
+        if (utf16 == null) {
             return bytes.readNBytes(CHUNK);
         }
         char[] characters = new char[CHUNK];
-        int count = Math.max(0, wide.read(characters, 0, CHUNK - 1));
+        int count = Math.max(0, utf16.read(characters, 0, CHUNK - 1));
         if (count > 0 && Character.isHighSurrogate(characters[count - 1])) {
-            count += Math.max(0, wide.read(characters, count, 1));
+            count += Math.max(0, utf16.read(characters, count, 1));
         }
         return new String(characters, 0, count).getBytes(UTF_8);
     }
@@ -123,7 +117,7 @@ final class ScriptInput {
         return at < chunk.length ? at : -1;
     }
 
-    private static byte[] withPlainEnds(byte[] chunk) {
+    private static byte[] replaceCrLf(byte[] chunk) {
         int length = 0;
         for (int i = 0; i < chunk.length; i++) {
             if (chunk[i] != '\r' || i + 1 == chunk.length || chunk[i + 1] != '\n') {

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -43,18 +44,19 @@ final class ScriptedDatabase {
     private static final String INSERT = "INSERT INTO ";
     private static final int MAX_CHARS_TOGETHER = 64 << 10;
 
-    private static final Pattern CREATES_VIEW =
+    private static final Pattern CREATES_VIEW_OR_TRIGGER =
             Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?(VIEW|TRIGGER)\\b", Pattern.CASE_INSENSITIVE);
+
+    private record Insert(String sql, int line) {}
 
     private final SQLiteConnection connection;
     private final Script script;
     /** The sizes of the views and tables that the script has created. */
     private final RelationSizes sizes = new RelationSizes(null, Map.of());
-    /** INSERTs waiting to run together, which loads a dump as fast as sqlite3 does. {@link #lines} has their lines. */
-    private final List<String> inserts = new ArrayList<>();
+    /** INSERTs waiting to run together, which loads a dump as fast as sqlite3 does. */
+    private final List<Insert> pending = new ArrayList<>();
 
-    private final List<Integer> lines = new ArrayList<>();
-    private int characters;
+    private int pendingChars;
     /**
      * Whether a definition may make an INSERT roll back the whole transaction. INSERTs then run one by one, since they
      * could not be repeated to find the one that failed.
@@ -82,7 +84,7 @@ final class ScriptedDatabase {
             functions.use(
                     System.currentTimeMillis(), ThreadLocalRandom.current().nextLong(), 0);
             session.setCanceller(() -> SqliteConnections.interrupt(connection));
-            return new ScriptedDatabase(connection, script).run();
+            return new ScriptedDatabase(connection, script).runScript();
         } catch (SQLException e) {
             throw new IOException("can't build a database from the script: " + SqlErrors.message(e), e);
         } finally {
@@ -90,7 +92,7 @@ final class ScriptedDatabase {
         }
     }
 
-    private StatementResult.Changed run() throws IOException, SQLException {
+    private StatementResult.Changed runScript() throws IOException, SQLException {
         for (String sql = script.next(); sql != null; sql = script.next()) {
             if (onlyInserts(sql)) {
                 insert(sql, script.line());
@@ -104,12 +106,21 @@ final class ScriptedDatabase {
             }
         }
         flushInserts();
+        checkCommitted();
+        return lastResult();
+    }
+
+    /** BEGIN fails if the script has left a transaction open. */
+    private void checkCommitted() {
         try {
             SqliteConnections.execute(connection, "BEGIN");
             SqliteConnections.execute(connection, "COMMIT");
         } catch (SQLException e) {
             throw script.unfinished();
         }
+    }
+
+    private StatementResult.Changed lastResult() throws SQLException {
         try (PreparedStatement select = connection.prepareStatement("SELECT changes(), last_insert_rowid()");
                 ResultSet row = select.executeQuery()) {
             return new StatementResult.Changed(row.getLong(1), row.getLong(2));
@@ -141,11 +152,11 @@ final class ScriptedDatabase {
     /** Refuses a statement that is too large to prepare, because SQLite can't be interrupted while it prepares one. */
     private void checkSize(SqlText text, int line) {
         String table = text.head().table();
-        boolean isView = hasAt(text.sql(), 0, "CREATE")
-                && CREATES_VIEW.matcher(text.sql()).lookingAt();
+        boolean isViewOrTrigger = hasAt(text.sql(), 0, "CREATE")
+                && CREATES_VIEW_OR_TRIGGER.matcher(text.sql()).lookingAt();
         boolean isSmall =
                 sizes.largest() < QuerySize.MAX_SMALL_SIZE && QuerySize.atMost(text.sql()) < QuerySize.MAX_SIZE;
-        if (!isView && !isSmall && QuerySize.of(text.sql(), sizes) >= QuerySize.MAX_SIZE) {
+        if (!isViewOrTrigger && !isSmall && QuerySize.of(text.sql(), sizes) >= QuerySize.MAX_SIZE) {
             throw Script.failure(SqlErrors.REFUSED, QuerySize.TOO_LARGE, line);
         }
         if (table != null && text.head().verb().equals("CREATE")) {
@@ -185,33 +196,38 @@ final class ScriptedDatabase {
             run(sql, line);
             return;
         }
-        inserts.add(sql);
-        lines.add(line);
-        characters += sql.length();
-        if (characters > MAX_CHARS_TOGETHER) {
+        pending.add(new Insert(sql, line));
+        pendingChars += sql.length();
+        if (pendingChars > MAX_CHARS_TOGETHER) {
             flushInserts();
         }
     }
 
     private void flushInserts() throws SQLException {
+        if (!tryInsertsTogether()) {
+            for (Insert insert : pending) {
+                run(insert.sql(), insert.line()); // one by one, to find the one that fails
+            }
+        }
+        pending.clear();
+        pendingChars = 0;
+    }
+
+    /** Runs the pending INSERTs in one call. If one of them fails, undoes them all and returns false. */
+    private boolean tryInsertsTogether() throws SQLException {
         SqliteConnections.execute(connection, "SAVEPOINT inserts");
-        boolean done = true;
+        boolean succeeded = true;
         try {
-            connection.getDatabase()._exec(String.join(";", inserts));
+            connection.getDatabase()._exec(pending.stream().map(Insert::sql).collect(Collectors.joining(";")));
         } catch (SQLException e) {
             if (!SqlErrors.isDeterministic(e)) { // cancelled, or a full disk: SQLite may have rolled back by itself
                 throw e;
             }
-            done = false;
+            succeeded = false;
             SqliteConnections.execute(connection, "ROLLBACK TO inserts");
         }
         SqliteConnections.execute(connection, "RELEASE inserts");
-        for (int i = 0; i < inserts.size() && !done; i++) {
-            run(inserts.get(i), lines.get(i)); // one by one, to find the one that fails
-        }
-        inserts.clear();
-        lines.clear();
-        characters = 0;
+        return succeeded;
     }
 
     private void run(String sql, int line) throws SQLException {
@@ -252,9 +268,9 @@ final class ScriptedDatabase {
             throw failure;
         }
         // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.
-        boolean unused =
+        boolean resultIsUnused =
                 isInsert && SqlErrors.message(failure).startsWith("unknown function") && !storesComputedValues(name);
-        executeWithStandIns(sql, unused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
+        executeWithStandIns(sql, resultIsUnused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
     }
 
     /** Whether an INSERT into a table may store what a function in the schema returns. A virtual column alone doesn't. */
@@ -284,12 +300,13 @@ final class ScriptedDatabase {
     }
 
     private void executeWithStandIns(String sql, StandIns.Behavior behavior) throws SQLException {
-        long ignored = SqliteConnections.number(SqliteConnections.jdbc(connection), "PRAGMA ignore_check_constraints");
+        long ignoredChecks =
+                SqliteConnections.number(SqliteConnections.jdbc(connection), "PRAGMA ignore_check_constraints");
         SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = 1");
         try (StandIns standIns = new StandIns(connection, behavior)) {
             standIns.run(() -> SqliteConnections.execute(connection, sql));
         } finally {
-            SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignored);
+            SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignoredChecks);
         }
     }
 }
