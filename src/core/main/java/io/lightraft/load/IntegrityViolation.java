@@ -26,7 +26,7 @@ record IntegrityViolation(Kind kind, String index, String message) {
         DAMAGE
     }
 
-    private static final Pattern OF_INDEX = Pattern.compile("(a row|rowid|non-unique|wrong) .* index (?<name>.*)");
+    private static final Pattern OF_INDEX = Pattern.compile("(a row|rowid|non-unique|wrong) .*? index (?<name>.*)");
     private static final Pattern OF_VALUES = Pattern.compile("\\S+ value in .*|CHECK constraint failed in .*");
 
     static IntegrityViolation parse(String line) {

@@ -105,6 +105,18 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
     }
 
     @Test
+    void rebuildsAnIndexWhoseNameContainsTheWordIndex() throws Exception {
+        Path file = file(
+                "CREATE TABLE u(a INTEGER PRIMARY KEY, b)",
+                "INSERT INTO u VALUES(1, 'x'), (5, 'q')",
+                "CREATE INDEX \"my index one\" ON u(b) WHERE a = 1",
+                "PRAGMA writable_schema = ON",
+                "UPDATE sqlite_schema SET sql = replace(sql, ' WHERE a = 1', '') WHERE name = 'my index one'");
+
+        assertCanBeUsed(file, "the index \"my index one\" didn't match its table, and was rebuilt");
+    }
+
+    @Test
     void oneThatCantBeMadeAnewIsRefused() throws Exception {
         Path file = file(
                 "CREATE TABLE u(a INTEGER PRIMARY KEY, b)",
