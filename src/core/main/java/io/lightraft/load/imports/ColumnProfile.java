@@ -51,10 +51,14 @@ final class ColumnProfile {
         NEGATIVE,
         /** Like 1.1. Together with one like 1.10, it suggests version numbers. */
         ONE_DECIMAL,
+        /** Like 1.10. */
         PADDED_DECIMAL,
-        NO_TRUTH_WORD,
-        NO_BASE64,
-        NO_TIME
+        /** Neither a number, nor a word for true or false. */
+        NOT_TRUTH_WORD,
+        /** In a column for bytes, text that is not Base64. */
+        NOT_BASE64,
+        /** In a column for times, text that SQLite's date functions don't read. */
+        NOT_ISO_TIME
     }
 
     /** The values as read in one style. */
@@ -83,7 +87,9 @@ final class ColumnProfile {
 
         private void add(long line, String text, @Nullable Number number) {
             if (number == null) {
-                other = other == null ? new Sample(line, text) : other;
+                if (other == null) {
+                    other = new Sample(line, text);
+                }
                 return;
             }
             numbers++;
@@ -208,14 +214,15 @@ final class ColumnProfile {
         if (NumberStyle.isOversized(text)) {
             mark(Trait.OVERSIZED, line, text);
         }
-        if (!has(Trait.NO_TRUTH_WORD) && !TRUTH_WORD.matcher(text).matches()) {
-            mark(Trait.NO_TRUTH_WORD, line, text);
+        if (!has(Trait.NOT_TRUTH_WORD) && !TRUTH_WORD.matcher(text).matches()) {
+            mark(Trait.NOT_TRUTH_WORD, line, text);
         }
         if (kind == TargetKind.TIME && !ISO_TIME.matcher(text).matches()) {
-            mark(Trait.NO_TIME, line, text);
+            mark(Trait.NOT_ISO_TIME, line, text);
         }
     }
 
+    /** @param rival the same text as read in the other style */
     private void addSpelling(
             NumberStyle style, long line, String text, @Nullable Number number, @Nullable Number rival) {
         if (number == null) {
@@ -233,8 +240,8 @@ final class ColumnProfile {
 
     /** Records what speaks against reading a number in a column that is not declared for them. */
     private void addShape(long line, String text, boolean isNumber, boolean isQuoted) {
-        if (kind == TargetKind.BYTES && !has(Trait.NO_BASE64) && Conversion.base64(text) == null) {
-            mark(Trait.NO_BASE64, line, text);
+        if (kind == TargetKind.BYTES && !has(Trait.NOT_BASE64) && Conversion.base64(text) == null) {
+            mark(Trait.NOT_BASE64, line, text);
         }
         if (isQuoted) {
             return;
@@ -244,7 +251,13 @@ final class ColumnProfile {
         } else if (!has(Trait.UNUSUAL_NUMBER) && (isNumber || LiteralLookalikes.matches(text))) {
             mark(Trait.UNUSUAL_NUMBER, line, text);
         }
-        int dot = isNumber ? text.indexOf('.') : -1;
+        if (isNumber) {
+            markVersionNumber(line, text);
+        }
+    }
+
+    private void markVersionNumber(long line, String text) {
+        int dot = text.indexOf('.');
         int decimals = dot < 0 ? 0 : text.length() - dot - 1;
         if (decimals == 1) {
             mark(Trait.ONE_DECIMAL, line, text);

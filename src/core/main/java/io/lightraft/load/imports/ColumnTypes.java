@@ -15,20 +15,30 @@ import org.jspecify.annotations.Nullable;
 /** Decides the type of one column and the conversion of its values, from its declared type and its own values. */
 final class ColumnTypes {
 
+    /** For a new column without a declared type. An existing column keeps its own anyway. */
+    private static final String NO_TYPE = "";
+
+    /** How PostgreSQL writes bytes. */
+    private static final Pattern HEX_BYTES = Pattern.compile("\\\\x\\p{XDigit}*");
+
+    /** Dates like 31.1.2024, 2024/1/31 or 31 Jan 2024, which SQLite doesn't read. */
     private static final Pattern LOCAL_DATE = Pattern.compile(
             "(\\d\\d?([./-])\\d\\d?\\2(\\d\\d){1,2}|\\d{4}/\\d\\d?/\\d\\d?|\\d\\d?[ -]\\p{L}{3,9}[ -]\\d{4})( .*)?");
 
     private final FileColumn column;
     private final ColumnProfile profile;
-    private final @Nullable NumberStyle given;
+    private final @Nullable NumberStyle requestedStyle;
     private final Syntax syntax;
     private final boolean fileHasDecimalCommas;
     private final String textOption;
 
-    /** @param fileHasDecimalCommas whether some column proves them. That raises doubts about others, but settles none */
-    ColumnTypes(FileColumn column, @Nullable NumberStyle given, Syntax syntax, boolean fileHasDecimalCommas) {
+    /**
+     * @param requestedStyle the value of --decimal, if any
+     * @param fileHasDecimalCommas whether some column proves them. That raises doubts about others, but settles none
+     */
+    ColumnTypes(FileColumn column, @Nullable NumberStyle requestedStyle, Syntax syntax, boolean fileHasDecimalCommas) {
         this.column = column;
-        this.given = given;
+        this.requestedStyle = requestedStyle;
         this.syntax = syntax;
         this.fileHasDecimalCommas = fileHasDecimalCommas;
         profile = column.profile;
@@ -58,7 +68,7 @@ final class ColumnTypes {
         }
         Reading reading = profile.in(style);
         Sample large = profile.first(Trait.LARGE_INTEGER);
-        return numbers("", style)
+        return asNumbers(NO_TYPE, style)
                 .notingIf(
                         reading.other != null,
                         "it is numeric, but " + reading.other
@@ -72,7 +82,7 @@ final class ColumnTypes {
 
     private ColumnDecision ofTruthValues() {
         Sample other = profile.in(POINT).other;
-        return ColumnDecision.of("", Conversion.DECIMAL_POINT)
+        return ColumnDecision.of(NO_TYPE, Conversion.DECIMAL_POINT)
                 .notingIf(
                         other != null,
                         "it is for truth values, but " + other + ", which stays text" + nullAdvice(other));
@@ -81,20 +91,20 @@ final class ColumnTypes {
     private ColumnDecision ofBytes() {
         if (profile.blobs == profile.values) {
             return ColumnDecision.TEXT;
-        } else if (syntax == Syntax.JSON && !profile.has(Trait.NO_BASE64)) {
-            return ColumnDecision.of("", Conversion.BASE64)
+        } else if (syntax == Syntax.JSON && !profile.has(Trait.NOT_BASE64)) {
+            return ColumnDecision.of(NO_TYPE, Conversion.BASE64)
                     .noting("strings were decoded from Base64. To keep them as text, use --text");
         }
-        return ColumnDecision.of("", syntax == Syntax.JSON ? Conversion.NONE : Conversion.LITERALS)
+        return ColumnDecision.of(NO_TYPE, syntax == Syntax.JSON ? Conversion.NONE : Conversion.LITERALS)
                 .noting("it is for bytes, but values other than X'00FF', \\x00ff or 0x00FF were stored as they are");
     }
 
     private ColumnDecision ofTimes() {
-        Sample other = profile.first(Trait.NO_TIME);
-        return ColumnDecision.TEXT.notingIf(other != null, keepsDates(other));
+        Sample other = profile.first(Trait.NOT_ISO_TIME);
+        return ColumnDecision.TEXT.notingIf(other != null, keptDatesNote(other));
     }
 
-    private static String keepsDates(@Nullable Sample date) {
+    private static String keptDatesNote(@Nullable Sample date) {
         return "dates were kept as they are written: " + date
                 + ". SQLite sorts and computes only with those like 2024-01-31 or 2024-01-31 12:00:00+01:00";
     }
@@ -108,7 +118,7 @@ final class ColumnTypes {
         boolean areAllNumbers = point.other == null || comma.other == null;
         boolean hasFiniteNumbers = point.hasFiniteNumbers || comma.hasFiniteNumbers;
         if (!areAllNumbers || !hasFiniteNumbers) {
-            return text(point.numbers >= comma.numbers ? point : comma);
+            return asText(point.numbers >= comma.numbers ? point : comma);
         }
         NumberStyle style = decimalMark();
         if (style == null) {
@@ -118,7 +128,7 @@ final class ColumnTypes {
                             + ". If that is a number, name its decimal mark with --decimal point or --decimal comma")
                     : askForDecimalMark();
         }
-        return profile.in(style).other == null ? undeclaredNumbers(style) : text(profile.in(style));
+        return profile.in(style).other == null ? undeclaredNumbers(style) : asText(profile.in(style));
     }
 
     /** Banks quote their amounts and nothing else, so quoted decimals alone are no sign of text. */
@@ -130,13 +140,15 @@ final class ColumnTypes {
 
     /** A column without a type may hold numbers beside text. One that also has 007 or 1.50 holds only text. */
     private boolean mixesLiterals() {
-        boolean isAmbiguous = profile.has(Trait.AMBIGUOUS) && (syntax != Syntax.COMMAS || given == COMMA);
+        boolean mayUseDecimalComma = syntax != Syntax.COMMAS || requestedStyle == COMMA;
+        boolean isAmbiguous = profile.has(Trait.AMBIGUOUS) && mayUseDecimalComma;
         return column.kind == TargetKind.ANY
                 && profile.in(POINT).other != null
                 && !profile.has(Trait.UNUSUAL_NUMBER)
                 && !isAmbiguous;
     }
 
+    /** Each value keeps the type that its spelling gives it. The column gets a type only if they all agree. */
     private ColumnDecision withOwnTypes() {
         Reading reading = profile.in(POINT);
         boolean isNew = column.kind == TargetKind.NEW;
@@ -147,18 +159,18 @@ final class ColumnTypes {
             return ColumnDecision.of("BLOB", Conversion.NONE);
         } else if (profile.literalNumbers < profile.values) {
             Sample text = reading.other != null ? reading.other : profile.first(Trait.QUOTED);
-            return ColumnDecision.of("", conversion)
+            return ColumnDecision.of(NO_TYPE, conversion)
                     .notingIf(isNew, "it has no type, as it mixes types" + (text == null ? "" : ": " + text));
         }
         String type = profile.numberType(POINT);
         boolean keepsIntegers = syntax == Syntax.EXACT && reading.hasIntegers && reading.hasReals;
-        return ColumnDecision.of(type == null || keepsIntegers ? "" : type, conversion);
+        return ColumnDecision.of(type == null || keepsIntegers ? NO_TYPE : type, conversion);
     }
 
     private ColumnDecision newTextColumn(Reading reading) {
         Sample quoted = profile.first(Trait.QUOTED);
         if (quoted == null || reading.other != null) {
-            return text(reading);
+            return asText(reading);
         }
         return ColumnDecision.TEXT.noting("it is text, as its numbers are in quotes: " + quoted
                 + ". To read them as numbers, use --decimal point");
@@ -168,10 +180,11 @@ final class ColumnTypes {
         Reading reading = profile.in(style);
         String type = profile.numberType(style);
         Sample plus = profile.first(Trait.PLUS_SIGN);
-        Sample doubtful = given == null ? doubtful(style) : null;
+        Sample doubtful = requestedStyle == null ? doubtfulNumber(style) : null;
+        boolean mayBePhoneNumbers = plus != null && !profile.has(Trait.NEGATIVE) && !reading.hasDecimalMark;
         if (type == null) {
             return ColumnDecision.TEXT.noting("it is text, as it mixes decimals with integers too long for a REAL");
-        } else if (plus != null && !profile.has(Trait.NEGATIVE) && !reading.hasDecimalMark) {
+        } else if (mayBePhoneNumbers) {
             return ColumnDecision.TEXT.noting("it is text, as it may hold phone numbers: " + plus);
         } else if (doubtful != null) {
             boolean fitsBothStyles = reading.proof == null; // the option applies to the other columns too
@@ -179,15 +192,15 @@ final class ColumnTypes {
             return ColumnDecision.TEXT.noting("it is text: " + doubtful + ". If that is a number, use --decimal "
                     + AsciiCase.lower(advised.name()));
         }
-        Sample altered = mayHaveBeenText(reading);
-        return numbers(type, style)
+        Sample altered = numberThatMayBeText(reading);
+        return asNumbers(type, style)
                 .notingIf(
                         altered != null,
                         "it holds numbers: " + altered + ". To keep them as written, use " + textOption);
     }
 
     /** Returns a value that could as well be a list, a phone number or an IP address. */
-    private @Nullable Sample doubtful(NumberStyle style) {
+    private @Nullable Sample doubtfulNumber(NumberStyle style) {
         Reading reading = profile.in(style);
         if (style == COMMA && reading.hasDecimalMark && syntax == Syntax.COMMAS) {
             return reading.proof;
@@ -198,7 +211,7 @@ final class ColumnTypes {
     }
 
     /** Returns a number whose spelling may matter: a code, a version, or one in quotes. */
-    private @Nullable Sample mayHaveBeenText(Reading reading) {
+    private @Nullable Sample numberThatMayBeText(Reading reading) {
         if (reading.grouped != null && !reading.hasDecimalMark) {
             return reading.grouped;
         } else if (profile.has(Trait.ONE_DECIMAL) && profile.has(Trait.PADDED_DECIMAL)) {
@@ -207,12 +220,12 @@ final class ColumnTypes {
         return profile.first(Trait.QUOTED);
     }
 
-    private ColumnDecision numbers(String type, NumberStyle style) {
+    private ColumnDecision asNumbers(String type, NumberStyle style) {
         ColumnDecision decision = ColumnDecision.of(type, Conversion.of(style));
         Reading reading = profile.in(style);
-        if (style == given) {
+        if (style == requestedStyle) {
             return decision;
-        } else if (given != null && reading.proof != null) {
+        } else if (requestedStyle != null && reading.proof != null) {
             return decision.noting("--decimal doesn't apply to it, as " + reading.proof);
         } else if (style == COMMA) {
             return decision.noting("numbers were read like 1.234,5");
@@ -225,9 +238,10 @@ final class ColumnTypes {
 
     /** Returns null if neither the user nor the column's own values settle it. */
     private @Nullable NumberStyle decimalMark() {
-        if (given != null) {
-            boolean isDisproved = profile.in(given).proof == null && profile.in(given.opposite()).proof != null;
-            return isDisproved && column.kind.isNumeric() ? given.opposite() : given;
+        if (requestedStyle != null) {
+            boolean isDisproved =
+                    profile.in(requestedStyle).proof == null && profile.in(requestedStyle.opposite()).proof != null;
+            return isDisproved && column.kind.isNumeric() ? requestedStyle.opposite() : requestedStyle;
         }
         boolean provesPoint = profile.in(POINT).proof != null;
         boolean provesComma = profile.in(COMMA).proof != null;
@@ -253,29 +267,32 @@ final class ColumnTypes {
     }
 
     /** Says why a column is text, where the user may expect something else. */
-    private ColumnDecision text(Reading reading) {
+    private ColumnDecision asText(Reading reading) {
         ColumnDecision text = ColumnDecision.TEXT;
         Sample first = profile.first(Trait.ANY);
         Sample unusual = profile.first(Trait.UNUSUAL_NUMBER);
+        boolean isMostlyNumbers = 2 * reading.numbers >= profile.values;
         if (first == null) {
             return text;
         } else if (unusual != null && affinity() != Affinity.BLOB) {
             return text.noting("SQLite turns text into a number in a column of its type, if it can: " + unusual);
-        } else if (reading.other != null && 2 * reading.numbers >= profile.values) {
+        } else if (reading.other != null && isMostlyNumbers) {
             return text.noting("it is text, although most of its values are numbers: " + reading.other
                     + nullAdvice(reading.other));
         } else if (LOCAL_DATE.matcher(first.text()).matches()) {
-            return text.noting(keepsDates(first));
-        } else if (syntax != Syntax.JSON
-                && CellKind.of(first.text()) == CellKind.AMOUNT
-                && !first.text().matches("\\d+")) {
+            return text.noting(keptDatesNote(first));
+        } else if (syntax != Syntax.JSON && isFormattedAmount(first.text())) {
             return text.noting("it is text, as its values are not plain numbers: " + reading.other);
-        } else if (first.text().matches("\\\\x\\p{XDigit}*")) {
+        } else if (HEX_BYTES.matcher(first.text()).matches()) {
             return text.noting("it is text: " + first + ". For bytes, create the table with a BLOB column first");
         }
         return text.notingIf(
-                reading.numbers == 0 && !profile.has(Trait.NO_TRUTH_WORD),
+                reading.numbers == 0 && !profile.has(Trait.NOT_TRUTH_WORD),
                 "true and false were kept as text. For 1 and 0, create the table with a BOOLEAN column first");
+    }
+
+    private static boolean isFormattedAmount(String text) {
+        return CellKind.of(text) == CellKind.AMOUNT && !text.matches("\\d+");
     }
 
     private static String nullAdvice(@Nullable Sample other) {

@@ -24,37 +24,46 @@ final class CsvHeader {
         if (options.header == Header.YES || options.header == Header.NO) {
             return options.header == Header.YES;
         }
-        CsvRecord first = table.get(0);
         if (existing == null) {
-            if (options.header == Header.DETECT && !options.exact) {
-                checkForNewTable(table);
-            }
-            if (!options.exact && (resemblesData(table) || !isProven(table))) {
-                notes.add("line " + first.line + " was taken as the header. If it is data, use --no-header.");
+            if (!options.exact) {
+                checkAssumedHeader(table, options, notes);
             }
             return true;
         }
-        boolean namesAColumn = mayBeHeader(first, existing);
+        CsvRecord first = table.get(0);
         if (options.header == Header.MATCH) {
-            return matches(first, namesAColumn, options.skip != null && options.skip > 0, notes);
-        } else if (!namesAColumn) {
+            return mayBeHeader(first, existing) && acceptMatch(first, options, notes);
+        }
+        if (!mayBeHeader(first, existing)) {
             throw noMatch(table, existing);
         }
         return true;
     }
 
-    /** sqlite3 inserts every row into an existing table, so its users skip the header themselves. */
-    private static boolean matches(CsvRecord first, boolean namesAColumn, boolean hasSkipped, List<String> notes) {
-        if (namesAColumn) {
-            String decision = hasSkipped
-                    ? "but follows --skip and was imported as data. If it is the header, use --header."
-                    : "and was taken as the header. If it is data, use --no-header.";
-            notes.add("line " + first.line + " names a column of the table, " + decision);
+    /** A new table's first record is taken as its header. Refuses or notes that where it is doubtful. */
+    private static void checkAssumedHeader(List<CsvRecord> table, ImportOptions options, List<String> notes) {
+        if (options.header == Header.DETECT) {
+            refuseAmbiguousHeader(table);
         }
-        return namesAColumn && !hasSkipped;
+        if (resemblesData(table) || !isProven(table)) {
+            notes.add("line " + table.get(0).line + " was taken as the header. If it is data, use --no-header.");
+        }
     }
 
-    private static void checkForNewTable(List<CsvRecord> table) {
+    /**
+     * Decides whether a first record that names a column is the header, and notes that. sqlite3 inserts every row into
+     * an existing table, so its users skip the header themselves.
+     */
+    private static boolean acceptMatch(CsvRecord first, ImportOptions options, List<String> notes) {
+        boolean hasSkipped = options.skip != null && options.skip > 0;
+        String decision = hasSkipped
+                ? "but follows --skip and was imported as data. If it is the header, use --header."
+                : "and was taken as the header. If it is data, use --no-header.";
+        notes.add("line " + first.line + " names a column of the table, " + decision);
+        return !hasSkipped;
+    }
+
+    private static void refuseAmbiguousHeader(List<CsvRecord> table) {
         CsvRecord first = table.get(0);
         CsvRecord lower = furtherDown(table);
         if (lower != null) {

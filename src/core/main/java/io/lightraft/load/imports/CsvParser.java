@@ -17,8 +17,12 @@ final class CsvParser implements Closeable {
     /** A spreadsheet may pad rows with many empty fields. */
     private static final int MAX_FIELDS = 10 * RowFile.MAX_COLUMNS;
 
-    private static final String NO_QUOTES = "--quote none if quotes are ordinary text in this file";
-    private static final String OUTSIDE = ". If the line is not part of the table, use --skip or --skip-last";
+    // FastCSV has one exception class for all its errors, so only these parts of its messages tell them apart.
+    private static final String FASTCSV_TEXT_AFTER_QUOTE = "after closing quote";
+    private static final String FASTCSV_UNCLOSED_QUOTE = "Unclosed quote";
+
+    private static final String NO_QUOTES_ADVICE = "--quote none if quotes are ordinary text in this file";
+    private static final String SKIP_ADVICE = ". If the line is not part of the table, use --skip or --skip-last";
 
     /**
      * How a file is written.
@@ -42,6 +46,8 @@ final class CsvParser implements Closeable {
     private final Dialect dialect;
     private final int skippedLines;
     private final RowLimit limit;
+
+    /** The record that is being read, so that errors can name its line. */
     private CsvRecord current = new CsvRecord(0, false);
 
     CsvParser(Reader text, Dialect dialect, int skippedLines, RowLimit limit) {
@@ -73,23 +79,22 @@ final class CsvParser implements Closeable {
         }
     }
 
-    /** FastCSV has one exception for all its errors. */
     private ImportException explain(String message) {
-        if (message.contains("after closing quote")) {
+        if (message.contains(FASTCSV_TEXT_AFTER_QUOTE)) {
             return new ImportException(
                     current.line,
                     "text follows a closing quote. Use --quote loose if quotes within quoted fields are not doubled, or "
-                            + NO_QUOTES + OUTSIDE);
-        } else if (message.contains("Unclosed quote")) {
+                            + NO_QUOTES_ADVICE + SKIP_ADVICE);
+        } else if (message.contains(FASTCSV_UNCLOSED_QUOTE)) {
             return new ImportException(
-                    current.line, "a quote is never closed. Correct it, or use " + NO_QUOTES + OUTSIDE);
+                    current.line, "a quote is never closed. Correct it, or use " + NO_QUOTES_ADVICE + SKIP_ADVICE);
         }
-        return tooLong();
+        return tooLong(); // the buffer has reached its maximum size
     }
 
     private ImportException tooLong() {
         return new ImportException(
-                current.line, limit.exceeded() + ", or has a quote that is never closed. Use " + NO_QUOTES);
+                current.line, limit.exceeded() + ", or has a quote that is never closed. Use " + NO_QUOTES_ADVICE);
     }
 
     @Override

@@ -26,15 +26,22 @@ final class CsvRows implements RowSource {
     private final RowLimit limit;
     private final CsvRecord first;
     private final boolean hasHeader;
+
+    /** Whether the file quotes ordinary text that would mean the same without quotes. */
     private final boolean quotesWithoutNeed;
+
+    /** Whether quotes around something like a number mean that it is text. */
     private final boolean quotesMarkText;
+
+    /** Grows when --ragged lets a wider row in. */
     private final List<String> names = new ArrayList<>();
 
-    /** The number of fields that each row needs, and how many it may have. */
-    private final int required;
+    private final int minFields;
 
-    private final int allowed;
+    /** Blank fields at the end of a row don't count against this. */
+    private final int maxFields;
 
+    // What the last call of read() has found.
     private Tally emptyRows = new Tally();
     private Tally unevenRows = new Tally();
     private Tally repeatedHeaders = new Tally();
@@ -63,27 +70,32 @@ final class CsvRows implements RowSource {
         this.file = file;
         this.options = options;
         this.limit = limit;
-        layout = CsvLayout.detect(file, options, existing, limit, notes);
+        layout = new CsvLayoutDetector(file, options, existing, notes).detect(limit);
         first = layout.first();
         hasHeader = CsvHeader.isPresent(layout.sample(), options, existing, notes);
         quotesWithoutNeed = !options.exact && hasNeedlessQuotes();
         quotesMarkText = options.decimal == null && !quotesWithoutNeed && hasUnquotedValue();
         if (hasHeader) {
-            first.values.forEach(name -> names.add(name.replace('\u00A0', ' ').strip()));
-            required = first.width();
-            int width =
-                    layout.sample().stream().mapToInt(CsvRecord::width).max().orElse(0);
-            if (names.size() > Math.max(width, RowFile.MAX_COLUMNS)) {
-                names.subList(width, names.size()).clear();
-            }
+            names.addAll(headerNames());
+            minFields = first.width();
         } else {
             names.addAll(existing != null ? existing.insertableNames() : Collections.nCopies(first.size(), ""));
-            required = names.size();
+            minFields = names.size();
         }
-        allowed = names.size();
+        maxFields = names.size();
         if (first.values.stream().allMatch(value -> value.startsWith("'") && value.endsWith("'"))) {
             notes.add("apostrophes around the values were kept. If they are quotes, use --quote \"'\".");
         }
+    }
+
+    /** Leaves out the blank names with which a spreadsheet pads the header, if there are too many for a table. */
+    private List<String> headerNames() {
+        int width = layout.sample().stream().mapToInt(CsvRecord::width).max().orElse(0);
+        int count = first.size() > RowFile.MAX_COLUMNS ? width : first.size();
+        return first.values.stream()
+                .limit(count)
+                .map(name -> name.replace('\u00A0', ' ').strip())
+                .toList();
     }
 
     private boolean hasNeedlessQuotes() {
@@ -131,7 +143,11 @@ final class CsvRows implements RowSource {
         int skipped = layout.skippedLines();
         try (CsvParser parser = new CsvParser(file.reader(skipped), layout.dialect(), skipped, limit)) {
             for (CsvRecord record; (record = parser.next()) != null; ) {
-                if (!isData(record)) {
+                if (isHeaderOrFiller(record)) {
+                    continue;
+                }
+                if (record.isBlank() && !keepsBlankRow(record)) {
+                    emptyRows.add(record);
                     continue;
                 }
                 if (isUneven(record)) {
@@ -147,29 +163,27 @@ final class CsvRows implements RowSource {
         }
     }
 
-    private boolean isData(CsvRecord record) {
+    /** Blank lines are filler, unless they have exactly the fields of a row. */
+    private boolean isHeaderOrFiller(CsvRecord record) {
         if (hasHeader && record.line <= first.line) {
-            return false;
-        } else if (!record.isBlank()) {
-            return true;
-        } else if (record.size() != allowed) {
-            return false;
-        }
-        boolean hasEmptyText = !record.quoted.isEmpty() && (allowed == 1 || !quotesWithoutNeed);
-        if (options.exact || hasEmptyText) {
             return true;
         }
-        emptyRows.add(record);
-        return false;
+        return record.isBlank() && record.size() != maxFields;
+    }
+
+    private boolean keepsBlankRow(CsvRecord record) {
+        boolean quotesAreMeaningful = maxFields == 1 || !quotesWithoutNeed;
+        boolean hasEmptyText = !record.quoted.isEmpty() && quotesAreMeaningful;
+        return options.exact || hasEmptyText;
     }
 
     private boolean isUneven(CsvRecord record) {
-        return record.size() < required || (record.size() > allowed && record.width() > allowed);
+        return record.size() < minFields || record.width() > maxFields;
     }
 
     private void acceptUneven(CsvRecord record, CsvParser parser) throws IOException {
         if (!options.ragged) {
-            throw new UnevenRow(layout, record, required).refusal(file, parser, hasHeader);
+            throw new UnevenRow(layout, record, minFields).refusal(file, parser, hasHeader);
         }
         unevenRows.add(record);
         while (names.size() < record.width()) {
@@ -201,7 +215,7 @@ final class CsvRows implements RowSource {
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         emptyRows.report("a row without any value was skipped. --exact imports such rows.", notes);
-        unevenRows.report("the row doesn't have " + required + " fields, and was imported as --ragged allows.", notes);
+        unevenRows.report("the row doesn't have " + minFields + " fields, and was imported as --ragged allows.", notes);
         repeatedHeaders.report("the header is repeated, and was imported as data.", notes);
         if (last != null && last.line != first.line && !options.exact && mayBeFooter(last)) {
             notes.add("line " + last.line + " looks like a row of totals or a footer, and was imported like the others."
@@ -211,7 +225,7 @@ final class CsvRows implements RowSource {
     }
 
     private boolean mayBeFooter(CsvRecord record) {
-        boolean isSetApart = record.followsBlankLine && 2 * record.filled() <= required;
+        boolean isSetApart = record.followsBlankLine && 2 * record.filled() <= minFields;
         boolean hasLabel = record.size() > 1 && record.values.stream().anyMatch(CsvRows::isTotal);
         return isSetApart || hasLabel;
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Chooses the delimiter that splits a file's first records most evenly, unless another does as well. */
@@ -64,28 +65,35 @@ final class DelimiterDetector {
         for (char delimiter : DELIMITERS) {
             boolean isPadding =
                     delimiter == '\t' && !SEPARATING_TAB.matcher(text).find();
-            if (isPadding || delimiter == quoting.quote()) {
-                continue;
-            }
-            List<CsvRecord> sample = CsvSample.tryReading(text, new Dialect(delimiter, quoting, false), 0);
-            int size = CsvSample.usualSize(sample);
-            if (size == 1) {
-                continue;
-            }
-            CsvRecord first = sample.get(0);
-            // A header may lack the delimiter with which each row ends.
-            long usual = sample.stream()
-                    .filter(record -> record.size() == size || (size > 2 && record.size() == size - 1))
-                    .count();
-            boolean splitsFirst = first.size() > 1;
-            boolean isPunctuation = !splitsFirst && 3 * usual < sample.size();
-            if (!isPunctuation) {
-                boolean isEven =
-                        splitsFirst && sample.size() > 1 && sample.stream().allMatch(row -> row.fits(first));
-                boolean splitsAll = sample.size() > 1 && sample.stream().allMatch(row -> row.size() > 1);
-                splits.add(new Split(delimiter, isEven && splitsAll, usual, splitsFirst, splitsAll));
+            if (!isPadding && delimiter != quoting.quote()) {
+                List<CsvRecord> sample = CsvSample.tryReading(text, new Dialect(delimiter, quoting, false), 0);
+                rate(delimiter, sample).ifPresent(splits::add);
             }
         }
         return splits;
+    }
+
+    /** Returns nothing if the character splits no record, or so few that it is only punctuation. */
+    private static Optional<Split> rate(char delimiter, List<CsvRecord> sample) {
+        int size = CsvSample.usualSize(sample);
+        if (size == 1) {
+            return Optional.empty();
+        }
+        CsvRecord first = sample.get(0);
+        long usual =
+                sample.stream().filter(record -> hasUsualSize(record, size)).count();
+        boolean splitsFirst = first.size() > 1;
+        boolean splitsUnderAThird = 3 * usual < sample.size();
+        if (!splitsFirst && splitsUnderAThird) {
+            return Optional.empty();
+        }
+        boolean splitsAll = sample.size() > 1 && sample.stream().allMatch(row -> row.size() > 1);
+        boolean isEven = splitsAll && sample.stream().allMatch(row -> row.fits(first));
+        return Optional.of(new Split(delimiter, isEven, usual, splitsFirst, splitsAll));
+    }
+
+    /** A header may lack the delimiter with which each row ends, and so have one field less. */
+    private static boolean hasUsualSize(CsvRecord record, int usualSize) {
+        return record.size() > 1 && (record.size() == usualSize || record.size() == usualSize - 1);
     }
 }

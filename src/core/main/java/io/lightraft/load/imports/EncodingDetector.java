@@ -26,15 +26,19 @@ import org.jspecify.annotations.Nullable;
 /** Finds an encoding in which every character of a file is valid. */
 final class EncodingDetector {
 
-    private static final Charset WESTERN = Charset.forName("windows-1252");
+    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
     private static final int BUFFER = 64 << 10;
     private static final int SAMPLE_CHARS = 1 << 20;
     private static final int MAX_MARK_BYTES = 4;
     private static final int MAX_ASCII = 0x7F;
 
-    private static final List<String> COMMON =
+    private static final List<String> SUGGESTED_ENCODINGS =
             List.of("shift_jis", "euc-kr", "gbk", "big5", "windows-1250", "windows-1251", "windows-1252", "macroman");
 
+    /** The first four bytes, in hexadecimal, of UTF-16 text that begins with two Latin characters. */
+    private static final Pattern UNMARKED_UTF_16 = Pattern.compile("..00..00|00..00..");
+
+    /** A character beyond ASCII, other than a no-break space. */
     private static final String HIGH = "[^\\x00-\\x7F\u00A0]";
 
     /** What text in another encoding looks like when it is read as windows-1252. */
@@ -63,11 +67,11 @@ final class EncodingDetector {
      * @param given the character sets that the user's name may mean; empty if there is none
      */
     Charset detect(List<Charset> given) throws IOException {
-        String start;
+        String firstBytesHex;
         try (InputStream in = Files.newInputStream(path)) {
-            start = HexFormat.of().formatHex(in.readNBytes(MAX_MARK_BYTES));
+            firstBytesHex = HexFormat.of().formatHex(in.readNBytes(MAX_MARK_BYTES));
         }
-        Charset marked = byMark(start);
+        Charset marked = byByteOrderMark(firstBytesHex);
         if (marked != null && given.isEmpty()) {
             return firstValid(List.of(marked));
         } else if (marked != null && firstInvalid(marked) == null) {
@@ -77,11 +81,11 @@ final class EncodingDetector {
             return marked;
         } else if (!given.isEmpty()) {
             return firstValid(given);
-        } else if (start.matches("..00..00|00..00..")) {
-            return firstValid(List.of(start.startsWith("00") ? UTF_16BE : UTF_16LE));
+        } else if (UNMARKED_UTF_16.matcher(firstBytesHex).matches()) {
+            return firstValid(List.of(firstBytesHex.startsWith("00") ? UTF_16BE : UTF_16LE));
         }
         Invalid invalid = firstInvalid(UTF_8);
-        return invalid == null ? UTF_8 : notUtf8(invalid);
+        return invalid == null ? UTF_8 : fallBackToWindows1252(invalid);
     }
 
     /** Compares the names up to their first digit, so that UTF-16LE is like UTF-16BE, but not like UTF-8. */
@@ -89,15 +93,15 @@ final class EncodingDetector {
         return given.name().regionMatches(0, marked.name(), 0, "UTF-8".length());
     }
 
-    private static @Nullable Charset byMark(String start) {
-        if (start.equals("fffe0000") || start.equals("0000feff")) {
+    private static @Nullable Charset byByteOrderMark(String firstBytesHex) {
+        if (firstBytesHex.equals("fffe0000") || firstBytesHex.equals("0000feff")) {
             return Charset.forName("UTF-32");
-        } else if (start.startsWith("fffe")) {
+        } else if (firstBytesHex.startsWith("fffe")) {
             return UTF_16LE;
-        } else if (start.startsWith("feff")) {
+        } else if (firstBytesHex.startsWith("feff")) {
             return UTF_16BE;
         }
-        return start.startsWith("efbbbf") ? UTF_8 : null;
+        return firstBytesHex.startsWith("efbbbf") ? UTF_8 : null;
     }
 
     private Charset firstValid(List<Charset> charsets) throws IOException {
@@ -112,23 +116,23 @@ final class EncodingDetector {
         throw refusal(line, "invalid " + charsets.get(0) + " text. Correct it, or name the file's encoding");
     }
 
-    private Charset notUtf8(Invalid invalid) throws IOException {
+    private Charset fallBackToWindows1252(Invalid invalid) throws IOException {
         if (invalid.followsValidText) {
             throw refusal(invalid.line, "invalid UTF-8 text. Correct it, or name the file's encoding");
         }
-        String sample = new TextFile(path, WESTERN).start(invalid.line - 1, SAMPLE_CHARS);
-        if (firstInvalid(WESTERN) != null || NOT_WESTERN.matcher(sample).find()) {
+        String sample = new TextFile(path, WINDOWS_1252).start(invalid.line - 1, SAMPLE_CHARS);
+        if (firstInvalid(WINDOWS_1252) != null || NOT_WESTERN.matcher(sample).find()) {
             throw refusal(invalid.line, "the text is not UTF-8, and its encoding is ambiguous. Name it");
         }
         notes.add("the file is not UTF-8 (line " + invalid.line + "), and was read as windows-1252. If its letters"
                 + " look wrong, use --encoding.");
-        return WESTERN;
+        return WINDOWS_1252;
     }
 
     /** Suggests only encodings in which the file can be read. */
     private ImportException refusal(long line, String problem) throws IOException {
         List<String> possible = new ArrayList<>();
-        for (String name : COMMON) {
+        for (String name : SUGGESTED_ENCODINGS) {
             List<Charset> charsets = Encodings.named(name);
             if (!charsets.isEmpty() && firstInvalid(charsets.get(0)) == null) {
                 possible.add(name);
