@@ -41,7 +41,7 @@ final class ColumnTypes {
         this.requestedStyle = requestedStyle;
         this.syntax = syntax;
         this.fileHasDecimalCommas = fileHasDecimalCommas;
-        profile = column.profile;
+        profile = column.profile();
         textOption = "--text \"" + column.name + "\"";
     }
 

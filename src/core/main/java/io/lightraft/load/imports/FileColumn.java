@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** A column of a text file. Converts its values as was decided last, and gathers the facts for the next decision. */
 final class FileColumn {
 
+    /** The length of the prefix of a blob in hexadecimal. */
+    private static final int HEX_PREFIX_CHARS = 2;
+
     final String name;
 
     /** Null if the table is new, or has no such column. */
@@ -16,8 +19,8 @@ final class FileColumn {
 
     final TargetKind kind;
     private final Syntax syntax;
-    ColumnProfile profile;
-    ColumnDecision decision = ColumnDecision.TEXT;
+    private ColumnProfile profile;
+    private ColumnDecision decision = ColumnDecision.TEXT;
 
     FileColumn(String name, @Nullable TableColumn target, TargetKind kind, Syntax syntax) {
         this.name = name;
@@ -25,6 +28,22 @@ final class FileColumn {
         this.kind = kind;
         this.syntax = syntax;
         profile = new ColumnProfile(kind);
+    }
+
+    /** What is known about the values since {@link #forgetValues}. */
+    ColumnProfile profile() {
+        return profile;
+    }
+
+    ColumnDecision decision() {
+        return decision;
+    }
+
+    /** Converts later values as decided. Returns whether that differs from the conversion so far. */
+    boolean follow(ColumnDecision next) {
+        boolean changesConversion = next.conversion() != decision.conversion();
+        decision = next;
+        return changesConversion;
     }
 
     void forgetValues() {
@@ -41,7 +60,8 @@ final class FileColumn {
         if (text.isBlank()) {
             return decision.conversion().readsNumbers() ? null : text;
         }
-        byte[] blob = kind == TargetKind.AS_WRITTEN || value instanceof Quoted ? null : Literals.blob(text);
+        boolean mayBeBlob = kind != TargetKind.AS_WRITTEN && !(value instanceof Quoted);
+        byte[] blob = mayBeBlob ? Literals.blob(text) : null;
         if (blob != null) {
             profile.addTyped(line, blob, text);
             return blob;
@@ -68,9 +88,8 @@ final class FileColumn {
     }
 
     private Object interpret(long line, String text, boolean isQuoted) {
-        boolean mayBeHex = kind == TargetKind.BYTES
-                && (text.startsWith("\\x") || (syntax != Syntax.JSON && text.startsWith("0x")));
-        byte[] bytes = mayBeHex ? Literals.hex(text, 2, text.length()) : null;
+        boolean mayBeHex = kind == TargetKind.BYTES && hasHexPrefix(text);
+        byte[] bytes = mayBeHex ? Literals.hex(text, HEX_PREFIX_CHARS, text.length()) : null;
         if (bytes != null) {
             profile.addTyped(line, bytes, text);
             return bytes;
@@ -84,5 +103,9 @@ final class FileColumn {
         profile.addText(line, text, digits, isQuoted);
         Object converted = decision.conversion().apply(digits, isQuoted);
         return converted != null ? converted : text;
+    }
+
+    private boolean hasHexPrefix(String text) {
+        return text.startsWith("\\x") || (syntax != Syntax.JSON && text.startsWith("0x"));
     }
 }

@@ -25,6 +25,9 @@ public final class ImportOptions {
 
     private static final Pattern EXTENSIONS = Pattern.compile("(?i)(\\.[a-z]\\w{0,6})?(\\.gz)?$");
 
+    /** In {@code --text}, stands for every column. */
+    private static final String ALL_COLUMNS = "*";
+
     /** Whether the first row names the columns. */
     enum Header {
         DETECT,
@@ -37,7 +40,7 @@ public final class ImportOptions {
     /** The name of the file. */
     private final String name;
 
-    /** In lower case; {@code *} stands for all. */
+    /** The columns of {@code --text}, in lower case. */
     private final Set<String> textColumns;
 
     private final Map<Setting, Boolean> settings = new EnumMap<>(Setting.class);
@@ -72,10 +75,7 @@ public final class ImportOptions {
 
     private ImportOptions(Function<String, @Nullable String> given) {
         name = Objects.requireNonNullElse(given.apply("name"), "");
-        table = given.apply("table");
-        if (table != null && (table.isBlank() || table.indexOf(0) >= 0)) {
-            throw invalid("table", table, "a name");
-        }
+        table = table(given.apply("table"));
         format = choice(given, "format", "csv", "tsv", "json", "ndjson", "sqlite");
         encodings = encodings(given.apply("encoding"));
         Character named = character(given, "delimiter");
@@ -86,17 +86,8 @@ public final class ImportOptions {
         }
         skip = lines(given, "skip");
         skipLast = Objects.requireNonNullElse(lines(given, "skip-last"), 0);
-        header = switch (String.valueOf(choice(given, "header", "true", "false", "match"))) {
-            case "true" -> Header.YES;
-            case "false" -> Header.NO;
-            case "match" -> Header.MATCH;
-            default -> Header.DETECT;
-        };
-        decimal = switch (String.valueOf(choice(given, "decimal", "point", "comma", ".", ","))) {
-            case "point", "." -> NumberStyle.POINT;
-            case "comma", "," -> NumberStyle.COMMA;
-            default -> null;
-        };
+        header = header(given);
+        decimal = decimal(given);
         nullText = Objects.requireNonNullElse(given.apply("null"), "");
         String text = given.apply("text");
         textColumns = text == null ? Set.of() : parts(text);
@@ -135,7 +126,7 @@ public final class ImportOptions {
     }
 
     boolean keepsText(String column) {
-        return textColumns.contains("*") || textColumns.containsAll(parts(column));
+        return textColumns.contains(ALL_COLUMNS) || textColumns.containsAll(parts(column));
     }
 
     /** Splits a list of columns. A name with commas, such as "Price, EUR", is matched by its parts. */
@@ -148,16 +139,49 @@ public final class ImportOptions {
     /** Refuses a misspelled column, which would not be kept as text. */
     void checkTextColumns(List<String> columns) {
         for (String wanted : textColumns) {
-            if (!wanted.equals("*")
-                    && columns.stream().noneMatch(column -> parts(column).contains(wanted))) {
+            boolean exists = columns.stream().anyMatch(column -> parts(column).contains(wanted));
+            if (!exists && !wanted.equals(ALL_COLUMNS)) {
                 throw new ImportException("--text names " + ImportException.shown(wanted)
                         + ", but the file's columns are: " + String.join(", ", columns));
             }
         }
     }
 
+    boolean hasJsonExtension() {
+        return hasExtension("json|ndjson|jsonl");
+    }
+
     boolean hasExtension(String regex) {
         return name.matches("(?is).*\\.(" + regex + ")(\\.gz)?");
+    }
+
+    private static @Nullable String table(@Nullable String name) {
+        if (name == null) {
+            return null;
+        } else if (name.isBlank() || name.indexOf('\0') >= 0) {
+            throw invalid("table", name, "a name");
+        }
+        return name;
+    }
+
+    private static Header header(Function<String, @Nullable String> given) {
+        String value = choice(given, "header", "true", "false", "match");
+        if (value == null) {
+            return Header.DETECT;
+        }
+        return switch (value) {
+            case "true" -> Header.YES;
+            case "false" -> Header.NO;
+            default -> Header.MATCH;
+        };
+    }
+
+    private static @Nullable NumberStyle decimal(Function<String, @Nullable String> given) {
+        String value = choice(given, "decimal", "point", "comma", ".", ",");
+        if (value == null) {
+            return null;
+        }
+        return value.equals("point") || value.equals(".") ? NumberStyle.POINT : NumberStyle.COMMA;
     }
 
     private static boolean isOn(Function<String, @Nullable String> given, String option) {
@@ -194,7 +218,7 @@ public final class ImportOptions {
     }
 
     private static Quoting quoting(Function<String, @Nullable String> given) {
-        return switch (String.valueOf(given.apply("quote"))) {
+        return switch (Objects.requireNonNullElse(given.apply("quote"), "\"")) {
             case "none" -> Quoting.NONE;
             case "loose" -> Quoting.LOOSE;
             default -> new Quoting(Objects.requireNonNullElse(character(given, "quote"), '"'), false);

@@ -22,12 +22,21 @@ final class ImportPlan {
     private static final int ROW_COLUMN = 1;
     private static final int LINE_COLUMN = 2;
 
-    final List<ImportStep> steps = new ArrayList<>();
-    final List<ImportResult.Table> tables = new ArrayList<>();
-    final List<String> notes = new ArrayList<>();
+    /**
+     * Returns a row if the insert into a table needs no watching: the table is stored, its definition mentions neither
+     * REPLACE, AUTOINCREMENT nor ROWID, its rowids are below 2^62, and it has no trigger. Takes the table's name as a
+     * literal, and as an identifier.
+     */
+    private static final String HAS_SMALL_ROWIDS = """
+            SELECT 1 FROM main.sqlite_schema WHERE name = %s COLLATE NOCASE AND rootpage > 0
+            AND NOT instr(lower(sql), 'replace') AND NOT instr(lower(sql), 'autoincrement')
+            AND NOT instr(lower(sql), 'rowid') AND coalesce((SELECT max(rowid) FROM main.%s), 0) < 1 << 62
+            AND NOT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE type = 'trigger' AND tbl_name = %1$s COLLATE NOCASE)""";
 
-    /** Tells the user how the file was read. */
-    String readAs = "";
+    private final List<ImportStep> steps = new ArrayList<>();
+    private final List<ImportResult.Table> tables = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private String readAs = "";
 
     /** For each step that reads rows, describes one of them by its rowid and line. */
     private final Map<Integer, Location> locations = new HashMap<>();
@@ -38,19 +47,41 @@ final class ImportPlan {
         String of(long row, long line);
     }
 
-    /** Adds a statement, unless the cluster would refuse it from a client. */
-    void run(String sql) {
-        steps.add(new ImportStep(ImportStep.Kind.STATEMENT, checked(sql)));
+    List<ImportStep> steps() {
+        return steps;
     }
 
-    private static String checked(String sql) {
+    /** The notes for the user, to which each stage of the import adds its own. */
+    List<String> notes() {
+        return notes;
+    }
+
+    /** Tells the user how the file was read. */
+    void setReadAs(String description) {
+        readAs = description;
+    }
+
+    void addTable(ImportResult.Table table) {
+        tables.add(table);
+    }
+
+    ImportResult result(boolean dryRun) {
+        return new ImportResult(tables, notes, readAs, dryRun);
+    }
+
+    /** Adds a statement, unless the cluster would refuse it from a client. */
+    void addStatement(String sql) {
         SqlText text = SqlText.parse(sql);
+        checkIsAllowed(text, sql);
+        steps.add(new ImportStep(ImportStep.Kind.STATEMENT, text.sql()));
+    }
+
+    private static void checkIsAllowed(SqlText text, String sql) {
         if (text.kind() != SqlText.Kind.WRITE) {
             // A client's writes to Lightraft's own tables are ignored rather than refused, and so have no reason.
             String reason = text.refusal().isEmpty() ? "names beginning with _lightraft_ are reserved" : text.refusal();
             throw new ImportException("can't run " + ImportException.shown(sql) + ": " + reason);
         }
-        return text.sql();
     }
 
     /**
@@ -66,17 +97,16 @@ final class ImportPlan {
      * elsewhere. The nodes check that when they get there, as the database may change until then.
      */
     void expectSmallRowids(String table) {
-        steps.add(new ImportStep(ImportStep.Kind.UNWATCHED_IF, """
-        SELECT 1 FROM main.sqlite_schema WHERE name = %s COLLATE NOCASE AND rootpage > 0
-        AND NOT instr(lower(sql), 'replace') AND NOT instr(lower(sql), 'autoincrement')
-        AND NOT instr(lower(sql), 'rowid') AND coalesce((SELECT max(rowid) FROM main.%s), 0) < 1 << 62
-        AND NOT EXISTS(SELECT 1 FROM main.sqlite_schema WHERE type = 'trigger' AND tbl_name = %1$s COLLATE NOCASE)""".formatted(Token.literal(table), quoted(table))));
+        String query = HAS_SMALL_ROWIDS.formatted(Token.literal(table), quoted(table));
+        steps.add(new ImportStep(ImportStep.Kind.UNWATCHED_IF, query));
     }
 
     void insert(Rows rows) {
         String into = "INSERT INTO main." + quoted(rows.table) + "("
                 + rows.values.keySet().stream().map(Token::quoted).collect(Collectors.joining(", ")) + ")";
-        checked(into + " SELECT 1");
+        // Only the table and its columns are checked, not the query for the rows.
+        String withoutRows = into + " SELECT 1";
+        checkIsAllowed(SqlText.parse(withoutRows), withoutRows);
         locations.put(steps.size(), rows.location);
         steps.add(new ImportStep(
                 ImportStep.Kind.INSERT,
@@ -102,17 +132,21 @@ final class ImportPlan {
     }
 
     /** Corrects the report if an existing table has taken fewer rows than the file has. */
-    void count(long inserted) {
-        long ignored = mayIgnoreRows ? tables.get(0).rows() - inserted : 0;
+    void correctRowCount(long inserted) {
+        if (!mayIgnoreRows) {
+            return;
+        }
+        ImportResult.Table filled = tables.get(0);
+        long ignored = filled.rows() - inserted;
         if (ignored > 0) {
-            notes.add(ignored + " of the file's " + tables.get(0).rows()
+            notes.add(ignored + " of the file's " + filled.rows()
                     + " rows were not stored, because of the table's ON CONFLICT IGNORE or a trigger.");
-            tables.set(0, tables.get(0).withRows(inserted));
+            tables.set(0, filled.withRows(inserted));
         }
     }
 
-    /** Throws the failure among the results of the import's entry, if there is one. */
-    void check(List<StatementResult> results) {
+    /** Throws the failure of the import's entry, if any. It is the last result; the first may name the row to blame. */
+    void checkResults(List<StatementResult> results) {
         if (!(results.get(results.size() - 1) instanceof StatementResult.Failed failed)) {
             return;
         }

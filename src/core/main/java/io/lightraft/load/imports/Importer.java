@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
 /** Imports one uploaded file: all of it, or nothing. Confined to the request, except for {@link #cancel}. */
@@ -34,8 +35,17 @@ public final class Importer {
     /** The rows are on each node's disk three times for a moment: unpacked, in the write-ahead log, in the database. */
     private static final int COPIES_ON_DISK = 3;
 
-    private static final Pattern JSON_START = Pattern.compile(
-            "(\\s|//[^\r\n]*+|/\\*(?s:.*?)\\*/)*+(\\{\\s*[\"'}/]|\\[\\s*([\\[{\\]/]|(\"[^\"]*\"|-?[\\d.]+|null)\\s*[,\\]]))");
+    /** How much of a file's start is searched for signs of JSON. */
+    private static final int START_CHARS = 2_000;
+
+    private static final String SPACE_AND_COMMENTS = "(\\s|//[^\r\n]*+|/\\*(?s:.*?)\\*/)*+";
+    private static final String OBJECT_START = "\\{\\s*[\"'}/]";
+
+    /** A bracket alone is no proof: a CSV header may begin with a name such as {@code [id]}. */
+    private static final String ARRAY_START = "\\[\\s*([\\[{\\]/]|(\"[^\"]*\"|-?[\\d.]+|null)\\s*[,\\]])";
+
+    private static final Pattern JSON_START =
+            Pattern.compile(SPACE_AND_COMMENTS + "(" + OBJECT_START + "|" + ARRAY_START + ")");
 
     private final Loads node;
     private final ImportOptions options;
@@ -68,26 +78,14 @@ public final class Importer {
     public ImportResult run(Path upload) throws IOException {
         Path packed = node.directory().resolve("import-" + UUID.randomUUID());
         try (SqlSession sql = new SqlSession(node.database(), reading)) {
-            sql.rows("SELECT 1"); // this node now knows the cluster's rules and limits
-            Rules rules = new Rules(node.machine().rules().inForce().getAsInt());
-            if (!rules.allowImports()) {
-                throw new ImportException("a node of the cluster runs an older release that does not support imports."
-                        + " Upgrade all nodes, then retry");
-            }
+            Rules rules = rulesForImport(sql);
             ClusterLimits limits = node.machine().limits();
-            long bytes;
-            try (RowFile rows = new RowFile(
-                    packed,
-                    RowLimit.ofBytes(limits.maxValueBytes()),
-                    count -> report(String.format(Locale.ROOT, "read %,d rows", count)))) {
-                read(upload, sql, rows, limits);
-                bytes = rows.finish();
-            }
-            plan.notes.addAll(node.diskSpace().check(node.directory(), COPIES_ON_DISK * bytes, Files.size(packed)));
+            long bytes = pack(upload, packed, sql, limits);
+            plan.notes().addAll(node.diskSpace().check(node.directory(), COPIES_ON_DISK * bytes, Files.size(packed)));
             if (!options.dryRun) {
                 commit(packed, bytes, options.settings(limits.settings()), rules);
             }
-            return new ImportResult(plan.tables, plan.notes, plan.readAs, options.dryRun);
+            return plan.result(options.dryRun);
         } catch (ImportException | SqlFailure e) {
             throw new ReplicaException.Rejected(
                     String.valueOf(e.getMessage()).replaceFirst("\\.$", "") + ". Nothing was imported.");
@@ -96,14 +94,34 @@ public final class Importer {
         }
     }
 
+    /** Returns the cluster's rules, unless they are too old for an import. */
+    private Rules rulesForImport(SqlSession sql) {
+        sql.rows("SELECT 1"); // this node now knows the cluster's rules and limits
+        Rules rules = new Rules(node.machine().rules().inForce().getAsInt());
+        if (!rules.allowImports()) {
+            throw new ImportException("a node of the cluster runs an older release that does not support imports."
+                    + " Upgrade all nodes, then retry");
+        }
+        return rules;
+    }
+
+    /** Writes the upload's rows to the packed file, and returns that file's length when it is unpacked. */
+    private long pack(Path upload, Path packed, SqlSession sql, ClusterLimits limits) throws IOException {
+        LongConsumer onProgress = count -> report(String.format(Locale.ROOT, "read %,d rows", count));
+        try (RowFile rows = new RowFile(packed, RowLimit.ofBytes(limits.maxValueBytes()), onProgress)) {
+            read(upload, sql, rows, limits);
+            return rows.finish();
+        }
+    }
+
     private void commit(Path packed, long bytes, Settings settings, Rules rules) throws IOException {
         Settings deferred = settings.with(Setting.DEFER_FOREIGN_KEYS, true); // a row may refer to a later one
         try (InputStream outgoing = new Outgoing(packed)) {
-            Command.Import command = new Command.Import(deferred, bytes, plan.steps, () -> outgoing);
+            Command.Import command = new Command.Import(deferred, bytes, plan.steps(), () -> outgoing);
             List<StatementResult> results = node.database().commands().importRows(command, reading.timeout());
-            plan.check(results);
+            plan.checkResults(results);
             if (rules.countImportedRows() && results.get(0) instanceof StatementResult.Changed inserted) {
-                plan.count(inserted.rowsAffected());
+                plan.correctRowCount(inserted.rowsAffected());
             }
         }
     }
@@ -117,18 +135,28 @@ public final class Importer {
         if (format == FileFormat.SQLITE || "sqlite".equals(options.format)) {
             new SqliteImport(sql, options, plan, rows).run(upload, checksForeignKeys);
             return;
-        } else if (!format.isImportable() && (options.format == null || format.isBinary())) {
-            throw new ImportException(
-                    format.advice() + (format.isBinary() ? "" : ". If it is CSV after all, use --format csv"));
         }
-        Charset charset = new EncodingDetector(upload, plan.notes).detect(options.encodings);
+        checkIsText(format);
+        Charset charset = new EncodingDetector(upload, plan.notes()).detect(options.encodings);
         TextFile text = new TextFile(upload, charset).withoutLast(options.skipLast);
         RowLimit limit = RowLimit.ofChars(limits.maxValueBytes());
         TargetTable existing = TargetTable.read(sql, options.tableName());
         RowSource source = isJson(text)
                 ? new JsonRows(text, options, existing, limit)
-                : new CsvRows(text, options, existing, limit, plan.notes);
+                : new CsvRows(text, options, existing, limit, plan.notes());
         new TableImport(source, options, existing, plan).run(rows, checksForeignKeys);
+    }
+
+    /** Refuses a file that seems to be of another format. Unless that is binary, {@code --format} overrules the guess. */
+    private void checkIsText(FileFormat detected) {
+        if (detected.isImportable()) {
+            return;
+        }
+        if (detected.isBinary()) {
+            throw new ImportException(detected.advice());
+        } else if (options.format == null) {
+            throw new ImportException(detected.advice() + ". If it is CSV after all, use --format csv");
+        }
     }
 
     private boolean isJson(TextFile text) throws IOException {
@@ -136,13 +164,13 @@ public final class Importer {
         if (format != null) {
             return format.endsWith("json");
         }
-        String start = text.start(Objects.requireNonNullElse(options.skip, 0), 2_000);
+        String start = text.start(Objects.requireNonNullElse(options.skip, 0), START_CHARS);
         if (start.startsWith("```")) {
             throw new ImportException(1, "the file begins with a Markdown code fence. Use --skip 1 --skip-last 1");
         }
         boolean looksLikeJson =
                 options.delimiter == null && JSON_START.matcher(start).lookingAt();
-        return looksLikeJson || options.hasExtension("json|ndjson|jsonl");
+        return looksLikeJson || options.hasJsonExtension();
     }
 
     private void report(String message) {

@@ -47,18 +47,25 @@ final class JsonWrapper {
         if (array != null) {
             advice.add("--key \"" + array.path + "\" for the rows of that array");
         }
-        if (object != null && (array == null || object.rows > array.rows || array.path.startsWith(object.path))) {
-            advice.add("--key \"" + object.path + JsonRows.EACH_KEY + "\" for a row per key");
+        if (object != null && competesWith(object, array)) {
+            advice.add("--key \"" + object.path + JsonKeyPath.EACH_KEY + "\" for a row per key");
         }
         return advice;
+    }
+
+    /** Whether an object is worth naming beside the array: it has more rows, or contains the array. */
+    private static boolean competesWith(Candidate object, @Nullable Candidate array) {
+        return array == null || object.rows > array.rows || array.path.startsWith(object.path);
     }
 
     private void inObject(String prefix) {
         long values = 0;
         long objects = 0;
-        for (String key; (key = in.nextName()) != null; ) {
+        for (String key = in.nextName(); key != null; key = in.nextName()) {
             JsonToken token = in.nextToken();
-            values += token == JsonToken.VALUE_NULL ? 0 : 1;
+            if (token != JsonToken.VALUE_NULL) {
+                values++;
+            }
             if (token == JsonToken.START_OBJECT) {
                 objects++;
                 inObject(prefix + key + ".");
@@ -67,7 +74,8 @@ final class JsonWrapper {
             }
         }
         boolean mayHoldRows = objects > 1 && objects >= MIN_SHARE_OF_OBJECTS * values;
-        if (mayHoldRows && (largestObject == null || objects >= largestObject.rows)) {
+        boolean isLargest = largestObject == null || objects >= largestObject.rows;
+        if (mayHoldRows && isLargest) {
             largestObject = new Candidate(prefix, objects);
         }
     }
@@ -75,10 +83,13 @@ final class JsonWrapper {
     private void inArray(String path) {
         long rows = 0;
         while (in.nextToken() != JsonToken.END_ARRAY) {
-            rows += in.currentToken().isStructStart() ? 1 : 0;
+            if (in.currentToken().isStructStart()) {
+                rows++;
+            }
             in.skipChildren();
         }
-        if (rows > 0 && (longestArray == null || rows > longestArray.rows)) {
+        boolean isLongest = longestArray == null || rows > longestArray.rows;
+        if (rows > 0 && isLongest) {
             longestArray = new Candidate(path, rows);
         }
     }

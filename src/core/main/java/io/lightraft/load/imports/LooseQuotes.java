@@ -9,12 +9,15 @@ import java.io.Reader;
 final class LooseQuotes extends Reader {
 
     private static final char QUOTE = '"';
+    private static final char BACKSLASH = '\\';
     private static final int END = -1;
 
     private final BufferedReader in;
     private final Dialect dialect;
     private boolean atFieldStart = true;
     private boolean inQuotes;
+
+    /** Whether the next character to return is the second of a doubled quote. */
     private boolean owesQuote;
 
     LooseQuotes(Reader text, Dialect dialect) {
@@ -41,24 +44,31 @@ final class LooseQuotes extends Reader {
         }
         int c = in.read();
         if (!inQuotes) {
+            boolean isPadding = atFieldStart && c == ' ' && dialect.padded();
             inQuotes = atFieldStart && c == QUOTE;
-            atFieldStart = endsField(c) || (atFieldStart && c == ' ' && dialect.padded());
+            atFieldStart = endsField(c) || isPadding;
             return c;
         }
-        if (c != QUOTE && c != '\\') {
-            return c;
-        }
+        return c == QUOTE || c == BACKSLASH ? quoteOrBackslash(c) : c;
+    }
+
+    /** Returns what stands for such a character within a quoted field, which depends on the two after it. */
+    private int quoteOrBackslash(int c) throws IOException {
         in.mark(2);
         int second = in.read();
         int third = in.read();
         in.reset();
-        if (second == QUOTE && (c == '\\' || !endsField(third))) {
+        boolean isEscapedQuote = c == BACKSLASH && second == QUOTE;
+        // Of two quotes at a field's end, the first is part of the text and the second closes the field.
+        boolean isDoubledQuote = c == QUOTE && second == QUOTE && !endsField(third);
+        if (isEscapedQuote || isDoubledQuote) {
             owesQuote = true;
             return in.read();
         }
         if (c == QUOTE) {
-            inQuotes = !endsField(second);
-            owesQuote = inQuotes;
+            boolean closesField = endsField(second);
+            inQuotes = !closesField;
+            owesQuote = !closesField;
         }
         return c;
     }

@@ -58,7 +58,10 @@ enum NumberStyle {
         String ungrouped =
                 wholeEnd > firstGroupEnd ? number.replace(String.valueOf(number.charAt(firstGroupEnd)), "") : number;
         String plain = inJavaSyntax(ungrouped);
-        return wholeEnd == length ? exactLong(plain) : (Number) exactDouble(plain);
+        if (wholeEnd == length) {
+            return exactLong(plain);
+        }
+        return exactDouble(plain);
     }
 
     private String inJavaSyntax(String number) {
@@ -79,6 +82,7 @@ enum NumberStyle {
         return length > start && length <= SAFE_DIGITS && !hasLeadingZero && skipDigits(text, start) == length;
     }
 
+    /** Skips groups of three digits, each after the same separator as the first. */
     private int skipGroups(String number, int from) {
         int at = from;
         if (at < number.length() && grouping.indexOf(number.charAt(at)) >= 0) {
@@ -116,7 +120,7 @@ enum NumberStyle {
     /** Whether a number has thousands separators. */
     boolean isGrouped(String text) {
         String number = text.strip();
-        int at = skipDigits(number, 1);
+        int at = skipDigits(number, 1); // the first character may be a sign
         return number.charAt(0) != mark && at < number.length() && grouping.indexOf(number.charAt(at)) >= 0;
     }
 
@@ -144,21 +148,25 @@ enum NumberStyle {
             double value = NumberInput.parseDouble(decimal, true);
             if (!Double.isFinite(value)) {
                 return null;
-            } else if (decimal.length() <= SAFE_DIGITS && Math.abs(value) > Double.MIN_NORMAL) {
-                return value;
             }
-            String shortest = NumberOutput.toString(value, true);
-            if (shortest.equals(decimal)) {
-                return value;
-            }
-            BigDecimal written = new BigDecimal(decimal);
-            if (new BigDecimal(shortest).compareTo(written) == 0) {
-                return value;
-            }
-            BigDecimal rounded = new BigDecimal(value).round(new MathContext(written.precision()));
-            return rounded.compareTo(written) == 0 ? value : null;
+            boolean isSurelyExact = decimal.length() <= SAFE_DIGITS && Math.abs(value) > Double.MIN_NORMAL;
+            return isSurelyExact || printsAs(value, decimal) ? value : null;
         } catch (NumberFormatException e) {
             return null;
         }
+    }
+
+    /** Whether the decimal is the double's shortest form, or the double rounded to as many digits as it has. */
+    private static boolean printsAs(double value, String decimal) {
+        String shortest = NumberOutput.toString(value, true);
+        if (shortest.equals(decimal)) {
+            return true;
+        }
+        BigDecimal written = new BigDecimal(decimal);
+        if (new BigDecimal(shortest).compareTo(written) == 0) {
+            return true;
+        }
+        BigDecimal rounded = new BigDecimal(value).round(new MathContext(written.precision()));
+        return rounded.compareTo(written) == 0;
     }
 }

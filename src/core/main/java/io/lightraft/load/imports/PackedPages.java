@@ -32,32 +32,35 @@ final class PackedPages implements Closeable {
     private final DeflaterOutputStream out;
     private CompletableFuture<?> writing = CompletableFuture.completedFuture(null);
     private List<byte[]> batch = new ArrayList<>();
-    private int count = 1;
+
+    /** The number of the page that was added last. Page 1 is left for {@link #finish}. */
+    private int lastPage = 1;
 
     PackedPages(Path path) throws IOException {
         file = Files.newOutputStream(path);
         out = new DeflaterOutputStream(file, deflater, 2 * PAGE_BYTES);
     }
 
+    /** Returns the number of the next page that may hold data. */
     static int after(int page) {
         return page + 1 == LOCK_PAGE ? page + 2 : page + 1;
     }
 
     int nextNumber() {
-        return after(count);
+        return after(lastPage);
     }
 
     /** Appends a page, and returns its number. */
     int add(byte[] page) throws IOException {
-        if (count + 1 == LOCK_PAGE) {
+        if (lastPage + 1 == LOCK_PAGE) {
             batch.add(new byte[PAGE_BYTES]);
         }
         batch.add(page);
         if (batch.size() >= PAGES_PER_BATCH) {
             flush();
         }
-        count = nextNumber();
-        return count;
+        lastPage = nextNumber();
+        return lastPage;
     }
 
     /** Returns the length of the SQLite file. */
@@ -66,24 +69,24 @@ final class PackedPages implements Closeable {
         flush();
         await();
         out.finish();
-        return (long) count * PAGE_BYTES;
+        return (long) lastPage * PAGE_BYTES;
     }
 
     private void flush() throws IOException {
         await();
         List<byte[]> pages = batch;
         batch = new ArrayList<>();
-        writing = CompletableFuture.runAsync(
-                () -> {
-                    try {
-                        for (byte[] page : pages) {
-                            out.write(page);
-                        }
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                },
-                thread);
+        writing = CompletableFuture.runAsync(() -> write(pages), thread);
+    }
+
+    private void write(List<byte[]> pages) {
+        try {
+            for (byte[] page : pages) {
+                out.write(page);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void await() throws IOException {
@@ -99,7 +102,7 @@ final class PackedPages implements Closeable {
 
     @Override
     public void close() throws IOException {
-        writing.exceptionally(failure -> null).join();
+        writing.exceptionally(failure -> null).join(); // the deflater may still be in use
         thread.shutdown();
         deflater.end();
         file.close();

@@ -13,6 +13,9 @@ record RowLimit(int size, String origin) {
 
     private static final int HEAP_PER_BYTE = 6;
 
+    /** A character takes up to three bytes in UTF-8, and a row has to fit into one array. */
+    private static final int MAX_CHARS = Integer.MAX_VALUE / 4;
+
     /** Returns the limit for a row as it is stored. */
     static RowLimit ofBytes(int valueBytes) {
         return withinHeap(valueBytes, HEAP_PER_BYTE);
@@ -20,7 +23,7 @@ record RowLimit(int size, String origin) {
 
     /** Returns the limit for a row as it is written in a file, where a byte of a blob takes two characters. */
     static RowLimit ofChars(int valueBytes) {
-        return withinHeap(Math.min(2L * valueBytes, Integer.MAX_VALUE / 4), HEAP_PER_CHAR);
+        return withinHeap(Math.min(2L * valueBytes, MAX_CHARS), HEAP_PER_CHAR);
     }
 
     private static RowLimit withinHeap(long wanted, int heapPerUnit) {

@@ -43,12 +43,16 @@ final class SqliteImport {
                     (SchemaObject object) -> object.type() != SchemaObject.Type.TABLE)
             .thenComparing(object -> object.type() == SchemaObject.Type.TRIGGER);
 
+    /** A full-text table that stores no content, or has a hidden column for the language. */
     private static final Pattern NOT_COPYABLE =
             Pattern.compile("(?i)\\bcontent\\s*=\\s*(''|\"\"|[,)])|\\blanguageid\\s*=");
+
+    /** A virtual table that only shows what is stored or computed elsewhere. */
     private static final Pattern WITHOUT_OWN_ROWS =
             Pattern.compile("(?i)\\busing\\s+\\W?(fts5vocab|fts4aux|fts3tokenize|dbstat)");
 
     private static final Pattern FTS5 = Pattern.compile("(?i)\\busing\\s+\\W?fts5\\b");
+    private static final Pattern FULL_TEXT = Pattern.compile("(?i)\\busing\\s+\\W?fts");
 
     private final SqlSession live;
     private final ImportOptions options;
@@ -63,7 +67,7 @@ final class SqliteImport {
     }
 
     void run(Path path, boolean checksForeignKeys) throws IOException {
-        plan.readAs = "a SQLite database";
+        plan.setReadAs("a SQLite database");
         try (SQLiteConnection source = SqliteConnections.openCopy(path)) {
             List<SchemaObject> chosen = choose(objectsOfUser(source));
             TargetTable existing = options.table == null ? null : TargetTable.read(live, options.tableName());
@@ -101,17 +105,21 @@ final class SqliteImport {
                 .filter(one -> wanted == null || AsciiCase.lower(one.table()).equals(AsciiCase.lower(wanted)))
                 .toList();
         if (chosen.isEmpty() || chosen.get(0).type() != SchemaObject.Type.TABLE) {
-            List<String> tables = all.stream()
-                    .filter(one -> one.type() == SchemaObject.Type.TABLE)
-                    .map(SchemaObject::name)
-                    .toList();
-            throw new ImportException(
-                    wanted == null || tables.isEmpty()
-                            ? "the SQLite file has no tables"
-                            : "the SQLite file has no table " + shown(wanted) + ". Its tables are: "
-                                    + String.join(", ", tables));
+            throw missingTable(all);
         }
         return chosen;
+    }
+
+    private ImportException missingTable(List<SchemaObject> all) {
+        List<String> tables = all.stream()
+                .filter(one -> one.type() == SchemaObject.Type.TABLE)
+                .map(SchemaObject::name)
+                .toList();
+        if (options.table == null || tables.isEmpty()) {
+            return new ImportException("the SQLite file has no tables");
+        }
+        return new ImportException("the SQLite file has no table " + shown(options.table) + ". Its tables are: "
+                + String.join(", ", tables));
     }
 
     /** These belong to the whole database, which keeps its own. */
@@ -120,8 +128,9 @@ final class SqliteImport {
             long value = Queries.list(source, "PRAGMA " + pragma, row -> row.getLong(1))
                     .get(0);
             if (value != 0) {
-                plan.notes.add("the file's " + pragma + " was left out. To take it over, run: PRAGMA " + pragma + " = "
-                        + value);
+                plan.notes()
+                        .add("the file's " + pragma + " was left out. To take it over, run: PRAGMA " + pragma + " = "
+                                + value);
             }
         }
     }
@@ -147,11 +156,11 @@ final class SqliteImport {
         Predicate<SchemaObject> isTable = object -> object.type() == SchemaObject.Type.TABLE;
         Predicate<SchemaObject> precedesRows =
                 isTable.or(object -> checksForeignKeys && object.sql().startsWith("CREATE UNIQUE INDEX"));
-        objects.stream().filter(precedesRows).forEach(object -> plan.run(object.sql()));
+        objects.stream().filter(precedesRows).forEach(object -> plan.addStatement(object.sql()));
         for (SchemaObject table : objects.stream().filter(isTable).toList()) {
             copyTable(source, table);
         }
-        objects.stream().filter(precedesRows.negate()).forEach(object -> plan.run(object.sql()));
+        objects.stream().filter(precedesRows.negate()).forEach(object -> plan.addStatement(object.sql()));
     }
 
     private void copyTable(SQLiteConnection source, SchemaObject definition) throws SQLException, IOException {
@@ -166,7 +175,7 @@ final class SqliteImport {
         List<ImportResult.Column> columns = columns(source, name);
         List<String> names =
                 new ArrayList<>(columns.stream().map(ImportResult.Column::name).toList());
-        String rowid = rowidName(source, definition);
+        String rowid = rowidAlias(source, definition);
         if (rowid != null) {
             names.add(rowid); // a full-text index may refer to it
         }
@@ -185,8 +194,8 @@ final class SqliteImport {
     private void copySequence(SQLiteConnection source, String table) throws SQLException {
         String query = "SELECT seq FROM sqlite_sequence WHERE name = ? LIMIT 1";
         for (long last : Queries.list(source, query, row -> row.getLong(1), table)) {
-            plan.run("DELETE FROM sqlite_sequence WHERE name = " + Token.literal(table));
-            plan.run("INSERT INTO sqlite_sequence VALUES(" + Token.literal(table) + ", " + last + ")");
+            plan.addStatement("DELETE FROM sqlite_sequence WHERE name = " + Token.literal(table));
+            plan.addStatement("INSERT INTO sqlite_sequence VALUES(" + Token.literal(table) + ", " + last + ")");
         }
     }
 
@@ -199,24 +208,26 @@ final class SqliteImport {
         String query =
                 "SELECT quote(k) || ', ' || quote(v) FROM " + quoted(table + "_config") + " WHERE k <> 'version'";
         for (String option : Queries.list(source, query, row -> row.getString(1))) {
-            plan.run("INSERT INTO " + quoted(table) + "(" + quoted(table) + ", rank) VALUES(" + option + ")");
+            plan.addStatement("INSERT INTO " + quoted(table) + "(" + quoted(table) + ", rank) VALUES(" + option + ")");
         }
     }
 
     private void report(ImportPlan.Rows rows, boolean created, List<ImportResult.Column> columns, FirstRows firstRows) {
         List<Integer> positions = IntStream.range(0, columns.size()).boxed().toList();
         long count = rows.last() - rows.first() + 1;
-        plan.tables.add(new ImportResult.Table(rows.table(), created, count, columns, firstRows.select(positions)));
+        plan.addTable(new ImportResult.Table(rows.table(), created, count, columns, firstRows.select(positions)));
     }
 
-    private static @Nullable String rowidName(SQLiteConnection source, SchemaObject table) throws SQLException {
+    /** Returns the name under which the rowid is copied; null if there is no rowid, or columns hide all its names. */
+    private static @Nullable String rowidAlias(SQLiteConnection source, SchemaObject table) throws SQLException {
+        SchemaReader schema = SchemaReader.of(source);
         boolean hasRowid = table.isVirtualTable()
-                ? table.sql().matches("(?is).*\\busing\\s+\\W?fts.*")
-                : SchemaReader.of(source).table(table).hasRowid();
+                ? isVirtual(table, FULL_TEXT)
+                : schema.table(table).hasRowid();
         if (!hasRowid) {
             return null;
         }
-        String name = SchemaReader.of(source).rowidName(table);
+        String name = schema.rowidName(table);
         return name != null && TableDefinition.ROWID_ALIASES.contains(name) ? name : null;
     }
 
@@ -251,15 +262,28 @@ final class SqliteImport {
                 .toList();
     }
 
+    /** Appends a table's rows to the row file. Each column in {@code from} is for the one at its place in {@code to}. */
     private ImportPlan.Rows copy(
             SQLiteConnection source, String table, List<String> from, List<String> to, FirstRows firstRows)
             throws SQLException, IOException {
         if (from.size() > RowFile.MAX_COLUMNS) {
             throw new ImportException("table " + shown(table) + " has too many columns to import. Use load instead");
         }
+        long first = file.rows() + 1;
+        appendRows(source, table, from, firstRows);
+        file.widen(from.size());
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String name : to) {
+            values.put(name, RowFile.column(values.size()));
+        }
+        return new ImportPlan.Rows(
+                table, values, first, file.rows(), (row, number) -> "row " + number + " of table " + shown(table));
+    }
+
+    private void appendRows(SQLiteConnection source, String table, List<String> from, FirstRows firstRows)
+            throws SQLException, IOException {
         boolean isUtf8 =
                 Queries.list(source, "PRAGMA encoding", row -> row.getString(1)).contains("UTF-8");
-        long first = file.rows() + 1;
         String columns = from.stream().map(Token::quoted).collect(Collectors.joining(", "));
         try (PreparedStatement select = source.prepareStatement("SELECT " + columns + " FROM " + quoted(table));
                 ResultSet row = select.executeQuery()) {
@@ -275,10 +299,5 @@ final class SqliteImport {
                 firstRows.add(values);
             }
         }
-        file.widen(from.size());
-        Map<String, String> values = new LinkedHashMap<>();
-        to.forEach(name -> values.put(name, RowFile.column(values.size())));
-        return new ImportPlan.Rows(
-                table, values, first, file.rows(), (row, number) -> "row " + number + " of table " + shown(table));
     }
 }

@@ -59,33 +59,29 @@ final class TableImport {
     void run(RowFile file, boolean checksForeignKeys) throws IOException {
         readSample();
         decide();
+        boolean hasMisread;
         do {
             readInto(file);
-        } while (decide());
+            hasMisread = decide();
+        } while (hasMisread);
         options.checkTextColumns(columns.stream().map(column -> column.name).toList());
         addToPlan(file, checksForeignKeys);
     }
 
     private void addToPlan(RowFile file, boolean checksForeignKeys) {
+        List<Integer> positions = chooseColumns();
         Map<String, String> values = new LinkedHashMap<>();
         List<ImportResult.Column> filled = new ArrayList<>();
-        List<Integer> positions = new ArrayList<>();
-        for (int i = 0; i < columns.size(); i++) {
-            FileColumn column = columns.get(i);
-            if (isImported(column, source.names().get(i))) {
-                TableColumn target = column.target;
-                ImportResult.Column result = target == null
-                        ? new ImportResult.Column(column.name, column.decision.type())
-                        : TargetTable.reported(target);
-                values.put(result.name(), expression(RowFile.column(i), target));
-                filled.add(result);
-                positions.add(i);
-            }
+        for (int position : positions) {
+            FileColumn column = columns.get(position);
+            ImportResult.Column reported = reported(column);
+            values.put(reported.name(), expression(RowFile.column(position), column.target));
+            filled.add(reported);
         }
-        plan.readAs = source.description();
-        plan.notes.addAll(source.notes());
+        plan.setReadAs(source.description());
+        plan.notes().addAll(source.notes());
         addColumnNotes(positions.stream().map(columns::get).toList());
-        plan.tables.add(new ImportResult.Table(table, existing == null, rows, filled, firstRows.select(positions)));
+        plan.addTable(new ImportResult.Table(table, existing == null, rows, filled, firstRows.select(positions)));
         if (!values.isEmpty()) {
             file.widen(columns.size());
             addSteps(values, filled, checksForeignKeys);
@@ -94,31 +90,32 @@ final class TableImport {
         }
     }
 
+    private static ImportResult.Column reported(FileColumn column) {
+        TableColumn target = column.target;
+        return target == null
+                ? new ImportResult.Column(column.name, column.decision().type())
+                : TargetTable.reported(target);
+    }
+
     private void addColumnNotes(List<FileColumn> imported) {
         Map<String, List<String>> namesByNote = new LinkedHashMap<>();
         for (FileColumn column : imported) {
-            for (String note : column.decision.notes()) {
+            for (String note : column.decision().notes()) {
                 namesByNote.computeIfAbsent(note, key -> new ArrayList<>()).add(shown(column.name));
             }
         }
-        namesByNote.forEach((note, names) -> plan.notes.add(
-                (names.size() == 1 ? "column " : "columns ") + String.join(", ", names) + ": " + note + "."));
+        namesByNote.forEach((note, names) -> plan.notes()
+                .add((names.size() == 1 ? "column " : "columns ") + String.join(", ", names) + ": " + note + "."));
     }
 
     private void addSteps(Map<String, String> values, List<ImportResult.Column> filled, boolean checksForeignKeys) {
-        boolean isJson = source.syntax() == Syntax.JSON;
-        ImportPlan.Rows all = new ImportPlan.Rows(
-                table,
-                values,
-                1,
-                rows,
-                (row, line) -> "line " + line + (isJson && row != line ? " (object " + row + ")" : ""));
+        ImportPlan.Rows all = new ImportPlan.Rows(table, values, 1, rows, this::locate);
         if (existing == null) {
-            plan.run(filled.stream()
+            plan.addStatement(filled.stream()
                     .map(column -> (quoted(column.name()) + " " + column.type()).strip())
                     .collect(Collectors.joining(", ", "CREATE TABLE " + quoted(table) + "(", ")")));
         }
-        if (columns.stream().allMatch(TableImport::isNoLargeKey)) {
+        if (columns.stream().allMatch(TableImport::keepsRowidsSmall)) {
             plan.expectSmallRowids(table);
         }
         if (existing == null) {
@@ -128,17 +125,23 @@ final class TableImport {
         }
     }
 
-    private static boolean isNoLargeKey(FileColumn column) {
+    private String locate(long row, long line) {
+        boolean namesObject = source.syntax() == Syntax.JSON && row != line;
+        return "line " + line + (namesObject ? " (object " + row + ")" : "");
+    }
+
+    /** Whether a column can't supply a large rowid: it is text or no key, or all its values are small integers. */
+    private static boolean keepsRowidsSmall(FileColumn column) {
         TableColumn target = column.target;
         if (target == null || target.keyPosition() == 0 || column.kind == TargetKind.TEXT) {
             return true;
         }
-        ColumnProfile.Reading values = column.profile.in(NumberStyle.POINT);
-        boolean areAllIntegers = values.numbers == column.profile.values && !values.hasReals;
+        ColumnProfile.Reading values = column.profile().in(NumberStyle.POINT);
+        boolean areAllIntegers = values.numbers == column.profile().values && !values.hasReals;
         return target.defaultSql() == null
                 && areAllIntegers
-                && !column.profile.has(Trait.AMBIGUOUS)
-                && !column.profile.has(Trait.LARGE_INTEGER);
+                && !column.profile().has(Trait.AMBIGUOUS)
+                && !column.profile().has(Trait.LARGE_INTEGER);
     }
 
     private void readSample() throws IOException {
@@ -221,52 +224,71 @@ final class TableImport {
             name = wanted + "_" + number;
         }
         if (!name.equals(wanted)) {
-            plan.notes.add("the header repeats the column " + shown(wanted) + "; the duplicate was renamed to "
-                    + shown(name) + ".");
+            plan.notes()
+                    .add("the header repeats the column " + shown(wanted) + "; the duplicate was renamed to "
+                            + shown(name) + ".");
         }
         return name;
     }
 
     /** Decides the types from what was read last, and returns whether a conversion has changed. */
     private boolean decide() {
-        boolean hasDecimalCommas = columns.stream().anyMatch(column -> column.profile.provesDecimalComma());
+        boolean hasDecimalCommas =
+                columns.stream().anyMatch(column -> column.profile().provesDecimalComma());
         boolean changed = false;
         for (FileColumn column : columns) {
-            Conversion before = column.decision.conversion();
-            column.decision = new ColumnTypes(column, options.decimal, source.syntax(), hasDecimalCommas).decide();
-            changed |= before != column.decision.conversion();
+            changed |=
+                    column.follow(new ColumnTypes(column, options.decimal, source.syntax(), hasDecimalCommas).decide());
         }
         return changed;
     }
 
-    private boolean isImported(FileColumn column, String given) {
-        TableColumn target = column.target;
-        if (given.isEmpty() && column.profile.values == 0 && options.header != ImportOptions.Header.NO) {
-            return false; // a delimiter at the end of each line
-        } else if (existing != null && target == null) {
-            if (!options.ignoreUnknown) {
-                throw unknownColumn(column, existing);
+    /** Returns the positions of the columns to import. Refuses the file if one can't be imported or left out. */
+    private List<Integer> chooseColumns() {
+        List<Integer> positions = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            FileColumn column = columns.get(i);
+            String given = source.names().get(i);
+            TableColumn target = column.target;
+            if (isTrailingDelimiter(column, given)) {
+                continue;
             }
-            return false;
-        } else if (target != null && target.generated()) {
-            plan.notes.add("column " + shown(given) + " was skipped, because it is a generated column.");
-            return false;
+            if (existing != null && target == null) {
+                if (!options.ignoreUnknown) {
+                    throw unknownColumn(column, existing);
+                }
+            } else if (target != null && target.generated()) {
+                plan.notes().add("column " + shown(given) + " was skipped, because it is a generated column.");
+            } else {
+                checkValues(column, given);
+                positions.add(i);
+            }
         }
-        Sample oversized = column.profile.first(Trait.OVERSIZED);
+        return positions;
+    }
+
+    /** Whether the column only exists because each line ends with a delimiter. */
+    private boolean isTrailingDelimiter(FileColumn column, String given) {
+        return given.isEmpty() && column.profile().values == 0 && options.header != ImportOptions.Header.NO;
+    }
+
+    private static void checkValues(FileColumn column, String given) {
+        TableColumn target = column.target;
+        Sample oversized = column.profile().first(Trait.OVERSIZED);
         if (target != null && oversized != null && convertsToInteger(target)) {
             throw new ImportException(
                     "column " + shown(given) + " is " + target.type().toUpperCase(Locale.ROOT)
                             + ", and would round an integer beyond 64 bits: " + oversized
                             + ". Import it into a TEXT column, or use --table NAME for a new table");
-        } else if (column.decision.question() != null) {
-            throw new ImportException("column " + shown(column.name) + ": " + column.decision.question());
+        } else if (column.decision().question() != null) {
+            throw new ImportException(
+                    "column " + shown(column.name) + ": " + column.decision().question());
         }
-        return true;
     }
 
     private ImportException unknownColumn(FileColumn column, TargetTable target) {
         String problem = column.name.isEmpty()
-                ? "a column of the file has no name: " + column.profile.first(Trait.ANY)
+                ? "a column of the file has no name: " + column.profile().first(Trait.ANY)
                 : "table " + shown(table) + " has no column " + shown(column.name);
         boolean isHeaderGuessed =
                 options.header == ImportOptions.Header.MATCH || options.header == ImportOptions.Header.DETECT;

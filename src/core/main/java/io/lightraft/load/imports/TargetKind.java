@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 enum TargetKind {
     /** The import creates the column. */
     NEW,
-    /** The user has named it in {@code --text}. */
+    /** The user has named it in {@code --text}, or it is not imported. */
     AS_WRITTEN,
     TEXT,
     INTEGER,
@@ -19,6 +19,9 @@ enum TargetKind {
     TIME,
     /** It has no type, or one that says nothing about its values. */
     ANY;
+
+    /** The length of "false" with a space on each side. */
+    private static final int MAX_TRUTH_CHARS = 7;
 
     static TargetKind of(@Nullable TableColumn column) {
         if (column == null) {
@@ -51,23 +54,30 @@ enum TargetKind {
     /** Returns 1 or 0 for a word that is a truth value in such a column, and otherwise null. */
     @Nullable
     Long truthValue(String text) {
-        boolean mayBeWord = (this == BOOLEAN || this == INTEGER) && text.length() <= " false ".length();
-        if (!mayBeWord) {
+        if (text.length() > MAX_TRUTH_CHARS) {
             return null;
         }
-        // In an INTEGER column, F or N is more likely a code.
-        boolean mayBeCode = this == INTEGER && text.length() == 1;
-        String word = mayBeCode ? text : AsciiCase.lower(text.strip());
-        if (this == INTEGER) {
-            return switch (word) {
-                case "t", "true" -> 1L;
-                case "f", "false" -> 0L;
-                default -> null;
-            };
-        }
-        return switch (word) {
+        return switch (this) {
+            case BOOLEAN -> truthInBooleanColumn(text);
+            case INTEGER -> truthInIntegerColumn(text);
+            default -> null;
+        };
+    }
+
+    private static @Nullable Long truthInBooleanColumn(String text) {
+        return switch (AsciiCase.lower(text.strip())) {
             case "t", "true", "y", "yes", "on" -> 1L;
             case "f", "false", "n", "no", "off" -> 0L;
+            default -> null;
+        };
+    }
+
+    /** A single letter counts only in lower case, as PostgreSQL writes it. A T or F is more likely a code. */
+    private static @Nullable Long truthInIntegerColumn(String text) {
+        String word = text.length() == 1 ? text : AsciiCase.lower(text.strip());
+        return switch (word) {
+            case "t", "true" -> 1L;
+            case "f", "false" -> 0L;
             default -> null;
         };
     }

@@ -97,27 +97,31 @@ record TargetTable(SchemaObject definition, List<TableColumn> columns, List<Fore
      * @param values the expression for each column that is filled, by its name
      */
     List<String> orphanQueries(Map<String, String> values, long first, long last) {
-        List<String> queries = new ArrayList<>();
-        for (ForeignKey key : foreignKeys) {
-            if (key.parentColumns().size() < key.columns().size()
-                    || !values.keySet().containsAll(key.columns())) {
-                continue;
-            }
-            List<String> given = new ArrayList<>();
-            List<String> ofParent = new ArrayList<>();
-            List<String> ofChild = new ArrayList<>();
-            for (int i = 0; i < key.columns().size(); i++) {
-                String from = key.columns().get(i);
-                String value = "+(" + values.get(from) + ")"; // the + lets the other side's affinity apply
-                given.add(value + " NOT NULL");
-                ofParent.add("t." + quoted(key.parentColumns().get(i)) + " = " + value);
-                ofChild.add("t." + quoted(from) + " = " + value);
-            }
-            queries.add("SELECT r.rowid FROM " + ImportStep.ROWS + " r WHERE r.rowid BETWEEN " + first + " AND " + last
-                    + " AND CASE WHEN " + String.join(" AND ", given) + " AND NOT " + exists(key.parent(), ofParent)
-                    + " THEN " + exists(name(), ofChild) + " END ORDER BY r.rowid LIMIT 1");
+        return foreignKeys.stream()
+                .filter(key -> key.parentColumns().size() >= key.columns().size())
+                .filter(key -> values.keySet().containsAll(key.columns()))
+                .map(key -> "SELECT r.rowid FROM " + ImportStep.ROWS + " r WHERE r.rowid BETWEEN " + first + " AND "
+                        + last + " AND " + isOrphan(key, values) + " ORDER BY r.rowid LIMIT 1")
+                .toList();
+    }
+
+    /**
+     * Returns the condition that the row {@code r} has the whole key, lacks a parent, and was stored. CASE keeps SQLite
+     * from searching this table for rows that have a parent.
+     */
+    private String isOrphan(ForeignKey key, Map<String, String> values) {
+        List<String> given = new ArrayList<>();
+        List<String> ofParent = new ArrayList<>();
+        List<String> ofChild = new ArrayList<>();
+        for (int i = 0; i < key.columns().size(); i++) {
+            String from = key.columns().get(i);
+            String value = "+(" + values.get(from) + ")"; // the + lets the other side's affinity apply
+            given.add(value + " NOT NULL");
+            ofParent.add("t." + quoted(key.parentColumns().get(i)) + " = " + value);
+            ofChild.add("t." + quoted(from) + " = " + value);
         }
-        return queries;
+        String lacksParent = String.join(" AND ", given) + " AND NOT " + exists(key.parent(), ofParent);
+        return "CASE WHEN " + lacksParent + " THEN " + exists(name(), ofChild) + " END";
     }
 
     private static String exists(String table, List<String> conditions) {

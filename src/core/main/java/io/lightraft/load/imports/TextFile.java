@@ -45,8 +45,11 @@ final class TextFile {
         try (Reader in = open()) {
             int previous = 0;
             for (int c = in.read(); c >= 0; c = in.read()) {
-                line += endsLine(previous, c) ? 1 : 0;
-                last = Character.isWhitespace(c) ? last : line;
+                if (endsLine(previous, c)) {
+                    line++;
+                } else if (!Character.isWhitespace(c)) {
+                    last = line;
+                }
                 previous = c;
             }
         }
@@ -63,13 +66,7 @@ final class TextFile {
         BufferedReader in = open();
         try {
             skipIf(in, BYTE_ORDER_MARK);
-            long skipped = 0;
-            for (int c; skipped < skippedLines && (c = in.read()) >= 0; ) {
-                if (c == '\r') {
-                    skipIf(in, '\n');
-                }
-                skipped += c == '\r' || c == '\n' ? 1 : 0;
-            }
+            skipLines(in, skippedLines);
             return lines == ALL_LINES ? in : new FirstLines(in, lines - skippedLines);
         } catch (IOException e) {
             in.close();
@@ -79,6 +76,21 @@ final class TextFile {
 
     private BufferedReader open() throws IOException {
         return new BufferedReader(new InputStreamReader(Files.newInputStream(path), charset));
+    }
+
+    private static void skipLines(BufferedReader in, long count) throws IOException {
+        long skipped = 0;
+        while (skipped < count) {
+            int c = in.read();
+            if (c < 0) {
+                return;
+            } else if (c == '\r') {
+                skipIf(in, '\n');
+                skipped++;
+            } else if (c == '\n') {
+                skipped++;
+            }
+        }
     }
 
     private static void skipIf(BufferedReader in, char expected) throws IOException {
@@ -100,6 +112,7 @@ final class TextFile {
         return text.flip().toString();
     }
 
+    /** Ends a text after a number of lines. */
     private static final class FirstLines extends Reader {
         private final Reader in;
         private long remaining;

@@ -35,32 +35,43 @@ final class UnevenRow {
         if (start != null) {
             advice.add("If the table begins on line " + start.line + ", use --skip " + (start.line - 1));
         }
-        boolean followsData =
-                layout.sample().stream().skip(hasHeader ? 1 : 0).anyMatch(record -> record.line < row.line);
         long linesToEnd = file.lastLineWithText() - row.line + 1;
-        String footer = followsData && endsTable(rest, linesToEnd)
-                ? "If the table ends before " + row.shown() + ", use --skip-last " + linesToEnd
-                : null;
+        boolean mayBeFooter = followsData(hasHeader) && endsTable(rest, linesToEnd);
         boolean isLikeData = !row.followsBlankLine && resemblesEarlierRows();
-        if (footer != null && start == null && !isLikeData) {
-            advice.add(footer);
+        if (mayBeFooter && !isLikeData && start == null) {
+            advice.add(footerAdvice(linesToEnd));
         }
-        if (layout.first().size() == 1 && expected == 1 && layout.dialect().delimiter() != '\t') {
+        if (mayHaveOneColumn()) {
             advice.add("If the file has one column, use --delimiter tab");
         }
-        advice.add(
-                row.size() < expected
-                        ? "To fill short rows with NULL, use --ragged"
-                        : "Put quotes around a value that contains "
-                                + layout.dialect().shownDelimiter()
-                                + ", or use --ragged to keep extra fields in further columns");
-        if (footer != null && isLikeData) {
-            advice.add(footer);
+        advice.add(raggedAdvice());
+        if (mayBeFooter && isLikeData) { // then it is less likely a footer than a ragged row
+            advice.add(footerAdvice(linesToEnd));
         }
         if (row.size() == 1 && row.line == layout.first().line) {
             advice.add("If the delimiter is not " + layout.dialect().shownDelimiter() + ", use --delimiter");
         }
         return advice;
+    }
+
+    private String footerAdvice(long linesToEnd) {
+        return "If the table ends before " + row.shown() + ", use --skip-last " + linesToEnd;
+    }
+
+    private String raggedAdvice() {
+        if (row.size() < expected) {
+            return "To fill short rows with NULL, use --ragged";
+        }
+        return "Put quotes around a value that contains " + layout.dialect().shownDelimiter()
+                + ", or use --ragged to keep extra fields in further columns";
+    }
+
+    private boolean followsData(boolean hasHeader) {
+        return layout.sample().stream().skip(hasHeader ? 1 : 0).anyMatch(earlier -> earlier.line < row.line);
+    }
+
+    private boolean mayHaveOneColumn() {
+        return layout.first().size() == 1 && expected == 1 && layout.dialect().delimiter() != '\t';
     }
 
     /** Returns the first record of a table further down, with or without a header; or null. */
@@ -99,6 +110,7 @@ final class UnevenRow {
         return true;
     }
 
+    /** A short row is compared with the second record, if that comes before it. Any other row counts as data. */
     private boolean resemblesEarlierRows() {
         List<CsvRecord> sample = layout.sample();
         boolean hasModel = sample.size() > 1 && sample.get(1).line < row.line;
