@@ -217,11 +217,7 @@ public final class Loads {
     /** Sends a database file to all nodes through the log. The file is deleted along the way. */
     private void replicate(Path file, Session session, boolean replace, Duration timeout) throws IOException {
         try {
-            StatementResult.Failed failure =
-                    database.commands().load(OutgoingDatabase.command(file, replace, session), timeout);
-            if (failure != null) {
-                throw new ReplicaException.Rejected(failure.message());
-            }
+            database.commands().load(OutgoingDatabase.command(file, replace, session), timeout);
         } finally {
             session.setCanceller(null);
         }

@@ -33,18 +33,21 @@ public final class ClusterCommands {
     private final Replicator<List<StatementResult>> replicator;
     private final ReaderPool readers;
     private final IntSupplier rulesVersion;
-    private final Duration work;
+    private final Duration installTime;
 
     /**
      * @param rulesVersion supplies the version of the rules that is in force on all nodes
-     * @param work how long it may take to install a loaded database, once all nodes have it
+     * @param installTime how long it may take to install a loaded database, once all nodes have it
      */
     ClusterCommands(
-            Replicator<List<StatementResult>> replicator, ReaderPool readers, IntSupplier rulesVersion, Duration work) {
+            Replicator<List<StatementResult>> replicator,
+            ReaderPool readers,
+            IntSupplier rulesVersion,
+            Duration installTime) {
         this.replicator = replicator;
         this.readers = readers;
         this.rulesVersion = rulesVersion;
-        this.work = work;
+        this.installTime = installTime;
     }
 
     /**
@@ -90,10 +93,12 @@ public final class ClusterCommands {
      * Replaces the whole database, on all nodes at the same log entry. May take hours.
      *
      * @param timeout how long each step may wait for a leader and for other writers
-     * @return null on success, otherwise the failure
+     * @throws ReplicaException.Rejected if the nodes refuse the database
      */
-    public StatementResult.@Nullable Failed load(Command.Load load, Duration timeout) {
-        return send(load, load.packedFile(), timeout).get(0) instanceof StatementResult.Failed failed ? failed : null;
+    public void load(Command.Load load, Duration timeout) {
+        if (send(load, load.packedFile(), timeout).get(0) instanceof StatementResult.Failed failed) {
+            throw new ReplicaException.Rejected(failed.message());
+        }
     }
 
     /** Imports rows, like {@link #load}. Returns the results that {@code sql.apply.ImportRunner} describes. */
@@ -107,7 +112,7 @@ public final class ClusterCommands {
             return append(
                     command,
                     (entry, last) -> last
-                            ? replicator.propose(entry, timeout.plus(work))
+                            ? replicator.propose(entry, timeout.plus(installTime))
                             : replicator.proposeRepeatable(entry, timeout),
                     Deadline.in(MAX_LOAD_TIME));
         } catch (IOException e) {
@@ -132,8 +137,9 @@ public final class ClusterCommands {
     List<StatementResult> propose(Command command, Deadline deadline) {
         byte[] bytes = encode(command);
         // A command sent in parts can't be proposed again: it refers to its parts, which are gone once it is applied.
-        boolean repeatable =
-                bytes.length <= Command.PART_BYTES && command instanceof Command.Write write && write.key() != null;
+        boolean isOneEntry = bytes.length <= Command.PART_BYTES;
+        boolean hasKey = command instanceof Command.Write write && write.key() != null;
+        boolean repeatable = isOneEntry && hasKey;
         return append(
                 new ByteArrayInputStream(bytes),
                 (entry, last) -> last && !repeatable
