@@ -28,6 +28,9 @@ public record DotCommand(String name, String argument, String line) {
                             + " .separator .show .tables .timeout .timer .width")
                     .split(" "));
 
+    /** From this length, dot included, an ambiguous abbreviation means the first command that it fits. */
+    private static final int MIN_AMBIGUOUS_CHARS = 4;
+
     private static final Pattern ONCE = Pattern.compile("(?is)\\.once\\s+\\S+(?<gap>\\s+)(?<sql>.*)");
     private static final Pattern NAME_AND_PASSWORD = Pattern.compile("\\S+\\s+(\\S+)\\s(.+)", Pattern.DOTALL);
 
@@ -48,6 +51,7 @@ public record DotCommand(String name, String argument, String line) {
         }
         Matcher once = ONCE.matcher(line);
         if (once.matches()) {
+            // Before a write it is Lightraft's .once KEY, and otherwise sqlite3's .once FILE.
             SqlHead head = SqlHead.of(once.group("sql"));
             return !head.countsRows() && !head.changesSchema();
         }
@@ -81,7 +85,7 @@ public record DotCommand(String name, String argument, String line) {
     private static String expandAbbreviation(String command) {
         List<String> meant =
                 ABBREVIATED.stream().filter(name -> name.startsWith(command)).toList();
-        boolean takesFirstMatch = !meant.isEmpty() && command.length() > 3;
+        boolean takesFirstMatch = !meant.isEmpty() && command.length() >= MIN_AMBIGUOUS_CHARS;
         boolean known = meant.size() == 1 || takesFirstMatch;
         return known ? meant.get(0) : command;
     }

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs commands that begin with a dot, such as {@code .help}, {@code .status} and {@code .tables}. Confined to the session.
@@ -94,50 +95,50 @@ final class DotCommands {
         return Stream.of(text.split("(?m)^(?=\\.)")).sorted().toList();
     }
 
-    void dispatch(DotCommand typed, ResultPrinter table) throws IOException {
-        if (host.run(typed, table)) {
+    void dispatch(DotCommand typed, ResultPrinter printer) throws IOException {
+        if (host.run(typed, printer)) {
             return;
         }
         String command = typed.name();
         String argument = typed.argument();
         if (WITHOUT_ARGUMENT.contains(command) && !argument.isEmpty()) {
-            table.error(command + " takes no argument, but got \"" + argument + "\". Usage: " + command);
+            printer.error(command + " takes no argument, but got \"" + argument + "\". Usage: " + command);
             return;
         }
         switch (command) {
-            case ".bail" -> bail(argument, table);
-            case ".consistency" -> consistency(argument, table);
-            case ".databases" -> schema.listDatabases(table);
+            case ".bail" -> bail(argument, printer);
+            case ".consistency" -> consistency(argument, printer);
+            case ".databases" -> schema.listDatabases(printer);
             case ".continue" -> out.notice(failures.resume());
-            case ".errorcodes" -> out.showErrorCodes(onOrOff(command, argument, out.showsErrorCodes(), table));
-            case ".fullschema" -> schema.print("", table);
-            case ".help" -> help(argument, table);
-            case ".indexes", ".indices" -> schema.listIndexes(argument, table);
-            case ".headers" -> formats.headers(argument, table);
-            case ".mode" -> formats.mode(typed.words(), table);
-            case ".nullvalue" -> formats.nullValue(typed.words(), table);
-            case ".separator" -> formats.separator(typed, table);
-            case ".multiline" -> settings.multiline = onOrOff(command, argument, settings.multiline, table);
-            case ".nodes" -> StatusTables.nodes(backend.status(), table);
-            case ".once" -> once(typed, table);
-            case ".parameter" -> parameters.run(argument, table);
+            case ".errorcodes" -> out.showErrorCodes(readSwitch(command, argument, out.showsErrorCodes(), printer));
+            case ".fullschema" -> schema.print("", printer);
+            case ".help" -> help(argument, printer);
+            case ".indexes", ".indices" -> schema.listIndexes(argument, printer);
+            case ".headers" -> formats.headers(argument, printer);
+            case ".mode" -> formats.mode(typed.words(), printer);
+            case ".nullvalue" -> formats.nullValue(typed.words(), printer);
+            case ".separator" -> formats.separator(typed, printer);
+            case ".multiline" -> settings.multiline = readSwitch(command, argument, settings.multiline, printer);
+            case ".nodes" -> StatusTables.nodes(backend.status(), printer);
+            case ".once" -> once(typed, printer);
+            case ".parameter" -> parameters.run(argument, printer);
             case ".print" -> out.write(String.join(" ", typed.words()) + "\n");
             case ".quit", ".exit" -> settings.quit = true;
-            case ".schema" -> schema.print(argument, table);
+            case ".schema" -> schema.print(argument, printer);
             case ".show" -> show();
-            case ".status" -> StatusTables.status(backend.status(), table);
-            case ".tables" -> schema.listTables(argument, table);
-            case ".timer" -> settings.timer = onOrOff(command, argument, settings.timer, table);
+            case ".status" -> StatusTables.status(backend.status(), printer);
+            case ".tables" -> schema.listTables(argument, printer);
+            case ".timer" -> settings.timer = readSwitch(command, argument, settings.timer, printer);
             default -> {
                 if (!WITHOUT_EFFECT.contains(command)) {
-                    table.error("unknown command " + command + ". Type .help for a list.");
+                    printer.error("unknown command " + command + ". Type .help for a list.");
                 }
             }
         }
     }
 
     /** Prints the whole help, or only the entries of the commands that begin with the argument. */
-    private void help(String argument, ResultPrinter table) throws IOException {
+    private void help(String argument, ResultPrinter printer) throws IOException {
         String beginning = argument.startsWith(".") ? argument : "." + argument;
         StringBuilder found = new StringBuilder();
         helpEntries().stream().filter(entry -> entry.startsWith(beginning)).forEach(found::append);
@@ -145,57 +146,51 @@ final class DotCommands {
                 .filter(line -> argument.isEmpty() || line.startsWith(beginning))
                 .forEach(line -> found.append(line).append('\n'));
         if (found.isEmpty()) {
-            table.error("no help for " + beginning + ". Type .help for a list of commands.");
+            printer.error("no help for " + beginning + ". Type .help for a list of commands.");
         } else {
             out.write(found.toString());
         }
     }
 
     private void show() throws IOException {
-        out.write("        bail: " + failures.bail().name().toLowerCase(Locale.ROOT) + "\n"
+        out.write("        bail: " + name(failures.bail()) + "\n"
                 + " consistency: " + name(settings.readLevel) + "\n"
-                + "   multiline: " + (settings.multiline ? "on" : "off") + "\n"
-                + "       timer: " + (settings.timer ? "on" : "off") + "\n");
+                + "   multiline: " + onOrOff(settings.multiline) + "\n"
+                + "       timer: " + onOrOff(settings.timer) + "\n");
     }
 
-    private void bail(String argument, ResultPrinter table) throws IOException {
+    private void bail(String argument, ResultPrinter printer) throws IOException {
         if (argument.isEmpty()) {
-            out.write(failures.bail().name().toLowerCase(Locale.ROOT) + "\n");
+            out.write(name(failures.bail()) + "\n");
             return;
         }
-        for (Failures.Bail known : Failures.Bail.values()) {
-            if (known.name().equalsIgnoreCase(argument)) {
-                failures.bail(known);
-                return;
-            }
+        Failures.Bail mode = named(Failures.Bail.values(), argument);
+        if (mode == null) {
+            printer.error("invalid argument \"" + argument + "\". Usage: .bail on|off|auto");
+        } else {
+            failures.bail(mode);
         }
-        table.error("invalid argument \"" + argument + "\". Usage: .bail on|off|auto");
     }
 
-    private void consistency(String argument, ResultPrinter table) throws IOException {
+    private void consistency(String argument, ResultPrinter printer) throws IOException {
         if (argument.isEmpty()) {
             out.write(name(settings.readLevel)
                     + (settings.freshness == null ? "" : " " + settings.freshness.toMillis() + "ms") + "\n");
             return;
         }
         String[] words = argument.split("\\s+", 2);
-        ReadLevel level = null;
-        for (ReadLevel known : ReadLevel.values()) {
-            if (name(known).equalsIgnoreCase(words[0])) {
-                level = known;
-            }
-        }
+        ReadLevel level = named(ReadLevel.values(), words[0]);
         if (level == null) {
-            table.error("unknown level \"" + words[0] + "\". Usage: .consistency LEVEL, one of " + levels() + ".");
+            printer.error("unknown level \"" + words[0] + "\". Usage: .consistency LEVEL, one of " + levels() + ".");
             return;
         }
         if (words.length > 1 && level != ReadLevel.NONE) {
-            table.error("a maximum staleness can be set only for the level none. Usage: .consistency none 2s");
+            printer.error("a maximum staleness can be set only for the level none. Usage: .consistency none 2s");
             return;
         }
         Duration freshness = words.length > 1 ? DurationText.parseOrSeconds(words[1]) : null;
         if (words.length > 1 && freshness == null) {
-            table.error("\"" + words[1]
+            printer.error("\"" + words[1]
                     + "\" is not a duration. Usage: .consistency none TIME, where TIME is the maximum time"
                     + " since the last contact with the leader, such as 500ms, 2s or 1m.");
             return;
@@ -204,18 +199,18 @@ final class DotCommands {
         settings.readLevel = level;
     }
 
-    private void once(DotCommand typed, ResultPrinter table) throws IOException {
+    private void once(DotCommand typed, ResultPrinter printer) throws IOException {
         String[] words = typed.argument().split("\\s+", 2);
         if (words.length < 2 || typed.savesQuery()) {
-            table.error("the key or the statement is missing. Usage: .once KEY STATEMENT");
+            printer.error("the key or the statement is missing. Usage: .once KEY STATEMENT");
             return;
         }
         if (backend.isInTransaction() || failures.lostTransaction()) {
-            table.error(".once can't be used while a transaction is open. COMMIT or ROLLBACK it first.");
+            printer.error(".once can't be used while a transaction is open. COMMIT or ROLLBACK it first.");
             return;
         }
         if (failures.holdsWrites()) {
-            table.error("not run: it may depend on an earlier write that failed. Type .continue to let writes"
+            printer.error("not run: it may depend on an earlier write that failed. Type .continue to let writes"
                     + " run again.");
             return;
         }
@@ -223,12 +218,12 @@ final class DotCommands {
                 .map(sql -> parameters.bind(Statement.of(sql)))
                 .toList();
         try {
-            backend.writeOnce(words[0], statements, table);
-            if (statements.size() > 1 && table.hasFailed()) {
-                table.error("no statement on this line was applied");
+            backend.writeOnce(words[0], statements, printer);
+            if (statements.size() > 1 && printer.hasFailed()) {
+                printer.error("no statement on this line was applied");
             }
         } catch (KeyReusedException e) {
-            table.failed(SqlErrors.KEY_REUSED, String.valueOf(e.getMessage()));
+            printer.failed(SqlErrors.KEY_REUSED, String.valueOf(e.getMessage()));
         }
     }
 
@@ -236,22 +231,34 @@ final class DotCommands {
         return Arrays.stream(ReadLevel.values()).map(DotCommands::name).collect(Collectors.joining(", "));
     }
 
-    private static String name(ReadLevel level) {
-        return level.name().toLowerCase(Locale.ROOT);
+    private static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    private boolean onOrOff(String command, String argument, boolean now, ResultPrinter table) throws IOException {
-        switch (argument.toLowerCase(Locale.ROOT)) {
-            case "on":
-                return true;
-            case "off":
-                return false;
-            case "":
-                out.write(now ? "on\n" : "off\n");
-                return now;
-            default:
-                table.error("invalid argument \"" + argument + "\". Usage: " + command + " on|off");
-                return now;
+    private static <E extends Enum<E>> @Nullable E named(E[] constants, String name) {
+        for (E constant : constants) {
+            if (constant.name().equalsIgnoreCase(name)) {
+                return constant;
+            }
         }
+        return null;
+    }
+
+    private static String onOrOff(boolean isOn) {
+        return isOn ? "on" : "off";
+    }
+
+    /** Returns a switch's new value. Without an argument it prints the current one, and after a wrong one keeps it. */
+    private boolean readSwitch(String command, String argument, boolean now, ResultPrinter printer) throws IOException {
+        String word = argument.toLowerCase(Locale.ROOT);
+        if (word.equals("on") || word.equals("off")) {
+            return word.equals("on");
+        }
+        if (word.isEmpty()) {
+            out.write(onOrOff(now) + "\n");
+        } else {
+            printer.error("invalid argument \"" + argument + "\". Usage: " + command + " on|off");
+        }
+        return now;
     }
 }

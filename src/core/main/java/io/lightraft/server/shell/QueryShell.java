@@ -152,20 +152,20 @@ public final class QueryShell implements StatementReader.Receiver {
         if (isOver() || (typed.needsLogin() && !isLoggedIn())) {
             return;
         }
-        ResultPrinter table = new ResultPrinter(out, line);
+        ResultPrinter printer = new ResultPrinter(out, line);
         boolean timed = settings.timer;
         startNanos = System.nanoTime();
         try {
-            dotCommands.dispatch(typed, table);
+            dotCommands.dispatch(typed, printer);
         } catch (RuntimeException | OutOfMemoryError e) {
-            report(e, table);
+            report(e, printer);
         }
-        out.answered(false);
+        out.commandAnswered();
         if (timed) {
             printTime();
         }
-        if (table.hasFailed()) {
-            failures.failed(TypedStatement.of(Statement.of(command), line), table.code(), "", false);
+        if (printer.hasFailed()) {
+            failures.failed(TypedStatement.of(Statement.of(command), line), printer.code(), "", false);
         }
     }
 
@@ -227,16 +227,16 @@ public final class QueryShell implements StatementReader.Receiver {
         private final TypedStatement typed;
         private final boolean beginsLine;
         private final TransactionControl control;
-        private final ResultPrinter table;
+        private final ResultPrinter printer;
         private boolean hasRows;
         /** Whether it is a failed savepoint statement, after which a transaction should still be open. */
-        private boolean losesTransaction;
+        private boolean failedAsSavepoint;
 
         QueuedInput(TypedStatement typed, boolean beginsLine) {
             this.typed = typed;
             this.beginsLine = beginsLine;
             control = typed.parsed().control();
-            table = new ResultPrinter(out, typed.line());
+            printer = new ResultPrinter(out, typed.line());
         }
 
         @Override
@@ -266,7 +266,7 @@ public final class QueryShell implements StatementReader.Receiver {
             if (!failures.mayRun(typed)) {
                 String notice = failures.notRun(typed, backend.isInTransaction());
                 if (notice != null) {
-                    table.failed(SqlErrors.REFUSED, notice);
+                    printer.failed(SqlErrors.REFUSED, notice);
                 }
                 printPrompts();
                 return false;
@@ -274,7 +274,7 @@ public final class QueryShell implements StatementReader.Receiver {
             String whyNotCommitted = failures.commits(control) ? failures.whyNotCommitted() : null;
             if (whyNotCommitted != null) {
                 backend.rollBack();
-                table.failed(SqlErrors.REFUSED, whyNotCommitted);
+                printer.failed(SqlErrors.REFUSED, whyNotCommitted);
             } else if (failures.lostTransaction() && control.ends()) {
                 failures.succeeded(control);
                 out.confirm("OK\n");
@@ -291,17 +291,17 @@ public final class QueryShell implements StatementReader.Receiver {
         @Override
         public void columns(List<Column> columns) throws IOException {
             hasRows = !columns.isEmpty();
-            table.columns(columns);
+            printer.columns(columns);
         }
 
         @Override
         public void row(@Nullable Object[] values) throws IOException {
-            table.row(values);
+            printer.row(values);
         }
 
         @Override
         public void endOfRows() throws IOException {
-            table.endOfRows();
+            printer.endOfRows();
             succeeded();
             if (hasRows) {
                 out.flush(); // the next statement may take long
@@ -310,7 +310,7 @@ public final class QueryShell implements StatementReader.Receiver {
 
         @Override
         public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
-            table.changed(rowsAffected, lastInsertRowid);
+            printer.changed(rowsAffected, lastInsertRowid);
             succeeded();
         }
 
@@ -325,13 +325,18 @@ public final class QueryShell implements StatementReader.Receiver {
 
         @Override
         public void failed(int code, String message) throws IOException {
-            table.failed(code, message);
-            // A later COMMIT must roll back after a failure within a transaction, or of the statement that opens one.
-            boolean mustRollBack =
-                    control.isNone() || control.isSavepoint() ? wasInTransaction : !wasInTransaction && control.opens();
-            failures.failed(typed, code, message, mustRollBack);
-            losesTransaction = wasInTransaction && control.isSavepoint() && !failures.commits(control);
+            printer.failed(code, message);
+            failures.failed(typed, code, message, failureSpoilsCommit());
+            failedAsSavepoint = wasInTransaction && control.isSavepoint() && !failures.commits(control);
             answered();
+        }
+
+        /** A later COMMIT must roll back after a failure within a transaction, or of the statement that opens one. */
+        private boolean failureSpoilsCommit() {
+            if (control.isNone() || control.isSavepoint()) {
+                return wasInTransaction;
+            }
+            return !wasInTransaction && control.opens();
         }
 
         @Override
@@ -341,7 +346,7 @@ public final class QueryShell implements StatementReader.Receiver {
         }
 
         private void answered() throws IOException {
-            out.answered(true);
+            out.statementAnswered();
             if (settings.timer) {
                 printTime();
             }
@@ -349,15 +354,24 @@ public final class QueryShell implements StatementReader.Receiver {
             printPrompts();
         }
 
+        /** Notes that the transaction has ended, if none is open after this statement. */
         private void followTransaction() {
             if (backend.isInTransaction()) {
                 return;
             }
-            if (control.isNone() ? wasInTransaction : control.isBegin() || losesTransaction) {
+            if (expectsTransaction()) {
                 failures.transactionLost();
             } else if (!control.isNone()) {
                 failures.transactionEnded();
             }
+        }
+
+        /** Whether the statements after this one were written for an open transaction. */
+        private boolean expectsTransaction() {
+            if (control.isNone()) {
+                return wasInTransaction;
+            }
+            return control.isBegin() || failedAsSavepoint;
         }
 
         private void printPrompts() throws IOException {

@@ -6,6 +6,7 @@ import io.lightraft.server.format.OutputFormat;
 import io.lightraft.server.format.OutputMode;
 import java.io.IOException;
 import java.io.Writer;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,28 +16,39 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShellOutput extends Writer {
 
+    /** How long results go to a file. */
+    public enum Lifetime {
+        NEXT_RESULT,
+        UNTIL_CLOSED
+    }
+
     private final Writer console;
     private final Writer errors;
+    private final boolean errorsOnConsole;
     private final boolean coloured;
     private final OutputFormat format = new OutputFormat();
     private boolean consoleUsed;
     private @Nullable Redirect redirect;
     private Consumer<String> onFileFailure = name -> {};
-    private @Nullable String source = "";
+    private InputSource source = new InputSource.Main();
     private int errorCount;
     private boolean errorCodes;
 
     private static final class Redirect {
-        Writer file;
         final String name;
-        final boolean once;
-        boolean marked;
-        boolean used;
+        final Lifetime lifetime;
+        Writer file;
+        boolean hasByteOrderMark;
+        boolean hasResults;
 
-        Redirect(Writer file, String name, boolean once) {
+        Redirect(Writer file, String name, Lifetime lifetime) {
             this.file = file;
             this.name = name;
-            this.once = once;
+            this.lifetime = lifetime;
+        }
+
+        boolean isEmpty() {
+            return !hasByteOrderMark && !hasResults;
         }
     }
 
@@ -47,6 +59,7 @@ public final class ShellOutput extends Writer {
     public ShellOutput(Writer console, Writer errors, boolean coloured) {
         this.console = console;
         this.errors = errors;
+        this.errorsOnConsole = errors == console;
         this.coloured = coloured;
     }
 
@@ -54,19 +67,17 @@ public final class ShellOutput extends Writer {
         return format;
     }
 
-    /**
-     * Sends results to a file until {@link #close}.
-     *
-     * @param once whether to close the file after the next result
-     * @param marked whether the file begins with a byte order mark
-     */
-    public void redirect(Writer file, String name, boolean once, boolean marked) throws IOException {
+    /** Sends results to a file, after closing the one before. */
+    public void redirect(Writer file, String name, Lifetime lifetime) throws IOException {
         close();
-        redirect = new Redirect(file, name, once);
-        redirect.marked = marked;
-        if (marked) {
-            withFile(redirect, opened -> opened.write(OutputFormat.BYTE_ORDER_MARK));
-        }
+        redirect = new Redirect(file, name, lifetime);
+    }
+
+    /** Begins the file of the {@link #redirect} that was just made with a byte order mark. */
+    public void writeByteOrderMark() throws IOException {
+        Redirect target = Objects.requireNonNull(redirect);
+        target.hasByteOrderMark = true;
+        withFile(target, file -> file.write(OutputFormat.BYTE_ORDER_MARK));
     }
 
     /** Sets what to call, with the file's name, when results could not be saved. */
@@ -76,13 +87,20 @@ public final class ShellOutput extends Writer {
 
     /** Whether nothing has been written yet to where results go. */
     public boolean isEmpty() {
-        return redirect == null ? !consoleUsed : !redirect.used && !redirect.marked;
+        return redirect == null ? !consoleUsed : redirect.isEmpty();
     }
 
-    /** Ends a {@code .once}. Commands that print nothing, such as {@code .mode}, don't use it up. */
-    void answered(boolean statement) throws IOException {
-        if (redirect != null && redirect.once && (statement || redirect.used)) {
+    /** Ends a {@code .once}. */
+    void statementAnswered() throws IOException {
+        if (redirect != null && redirect.lifetime == Lifetime.NEXT_RESULT) {
             close();
+        }
+    }
+
+    /** Ends a {@code .once}, unless the command has printed nothing, as {@code .mode} does. */
+    void commandAnswered() throws IOException {
+        if (redirect != null && redirect.hasResults) {
+            statementAnswered();
         }
     }
 
@@ -102,7 +120,7 @@ public final class ShellOutput extends Writer {
             consoleUsed |= length > 0;
             console.write(text, offset, length);
         } else {
-            redirect.used |= length > 0;
+            redirect.hasResults |= length > 0;
             withFile(redirect, file -> file.write(text, offset, length));
         }
     }
@@ -155,7 +173,7 @@ public final class ShellOutput extends Writer {
     }
 
     private void writeMessage(String text) throws IOException {
-        if (errors == console) {
+        if (errorsOnConsole) {
             console.write(text);
         } else if (!text.isEmpty()) {
             console.flush(); // keeps the order on a terminal
@@ -170,12 +188,7 @@ public final class ShellOutput extends Writer {
     }
 
     void error(String message, int line) throws IOException {
-        if (source == null) {
-            error(message);
-            return;
-        }
-        String ofFile = source.isEmpty() ? "" : " of " + source;
-        error(message + " (line " + line + ofFile + ")");
+        error(source.withPlace(message, line));
     }
 
     boolean showsErrorCodes() {
@@ -190,14 +203,11 @@ public final class ShellOutput extends Writer {
         return errorCount;
     }
 
-    /**
-     * Sets where the input comes from, and returns the previous value.
-     *
-     * @param name the file that errors name; empty for the main input, and null for errors without a line number
-     */
-    public @Nullable String source(@Nullable String name) {
-        String previous = source;
-        source = name;
-        return previous;
+    public InputSource source() {
+        return source;
+    }
+
+    public void setSource(InputSource source) {
+        this.source = source;
     }
 }

@@ -10,7 +10,6 @@ import io.lightraft.server.shell.QueryShell;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.server.shell.ShellSettings;
 import io.lightraft.server.shell.StatementReader;
-import io.lightraft.server.tcp.TcpConnections.State;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SqlEngine;
 import java.io.BufferedWriter;
@@ -63,9 +62,12 @@ final class QuerySession implements Runnable {
     private final SessionLogin login;
     private final QueryShell shell;
     private final CountDownLatch ended = new CountDownLatch(1);
+
+    /** Whether input is being run, rather than awaited. */
     private volatile boolean working;
+
     /** Whether the client was sent a probe byte, to see whether it is still there. Used only by the watchdog. */
-    private boolean asked;
+    private boolean probed;
 
     private volatile boolean stopping;
 
@@ -138,8 +140,8 @@ final class QuerySession implements Runnable {
                 wire.setSoTimeout(0);
             } catch (SSLException e) {
                 refusedCertificates.handshakeFailed(wire.getInetAddress().getHostAddress(), e);
-                String words = "this port is encrypted. Connect with ncat --ssl";
-                wire.getOutputStream().write(Ansi.error(words).getBytes(StandardCharsets.UTF_8));
+                String message = "this port is encrypted. Connect with ncat --ssl";
+                wire.getOutputStream().write(Ansi.error(message).getBytes(StandardCharsets.UTF_8));
                 hangUp(wire);
                 throw e;
             }
@@ -157,10 +159,12 @@ final class QuerySession implements Runnable {
                     work(shell::runPending);
                     out.flush();
                 }
-                int count = shell.isOver() ? 0 : in.read(bytes);
-                if (count < 0 && !stopping) {
-                    out.write('\n');
-                    work(reader::end);
+                if (shell.isOver()) {
+                    break;
+                }
+                int count = in.read(bytes);
+                if (count < 0) {
+                    endInput();
                     break;
                 }
                 work(() -> reader.take(bytes, count));
@@ -172,6 +176,14 @@ final class QuerySession implements Runnable {
         }
         if (stopping) {
             out.write("\n" + Ansi.error("this node is shutting down. Connect to another one."));
+        }
+    }
+
+    /** Runs a last statement that lacks its semicolon, unless {@link #stop} has cut the input short. */
+    private void endInput() throws IOException {
+        if (!stopping) {
+            out.write('\n');
+            work(reader::end);
         }
     }
 
@@ -203,9 +215,9 @@ final class QuerySession implements Runnable {
         socket.shutdownOutput();
         socket.setSoTimeout(LINGER_MILLIS);
         long startNanos = System.nanoTime();
-        byte[] waste = new byte[8192];
+        byte[] discarded = new byte[CHUNK_BYTES];
         try {
-            while (socket.getInputStream().read(waste) >= 0) {
+            while (socket.getInputStream().read(discarded) >= 0) {
                 if (System.nanoTime() - startNanos > TimeUnit.MILLISECONDS.toNanos(LINGER_MILLIS)) {
                     return;
                 }
@@ -267,10 +279,15 @@ final class QuerySession implements Runnable {
 
     /** Whether the client is gone. The end of the input doesn't prove it: {@code nc -N} ends it and goes on reading. */
     private boolean hasLostClient(TcpConnections connections) {
-        State state = connections.of(wire);
-        boolean inputJustEnded = state == State.INPUT_ENDED && !asked;
-        boolean asks = state == State.CLOSED || inputJustEnded;
-        asked |= asks;
-        return asks && !watchedOutput.reachesClient();
+        boolean needsProbe = switch (connections.of(wire)) {
+            case OPEN -> false;
+            case INPUT_ENDED -> !probed; // only once, as further probes could show in the client's text
+            case CLOSED -> true;
+        };
+        if (!needsProbe) {
+            return false;
+        }
+        probed = true;
+        return !watchedOutput.reachesClient();
     }
 }

@@ -5,6 +5,7 @@ import io.lightraft.cli.command.ExitCode;
 import io.lightraft.cli.remote.OutcomeUnknownException;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.shell.DotCommand;
+import io.lightraft.server.shell.InputSource;
 import io.lightraft.server.shell.QueryShell;
 import io.lightraft.server.shell.ResultPrinter;
 import io.lightraft.server.shell.ShellHost;
@@ -216,13 +217,14 @@ final class ClientShell implements ShellHost {
             throw new IOException(
                     "scripts are nested more than " + MAX_DEPTH + " deep. Check whether one reads itself.");
         }
-        String outer = out.source(words.get(0));
+        InputSource outer = out.source();
+        out.setSource(new InputSource.Script(words.get(0)));
         depth++;
         try (InputStream in = Files.newInputStream(FileCommands.path(words.get(0)))) {
             shell.runScript(() -> runScript(in));
         } finally {
             depth--;
-            out.source(outer);
+            out.setSource(outer);
         }
     }
 

@@ -80,7 +80,11 @@ final class FileCommands {
         Writer file = name.equals("off")
                 ? Writer.nullWriter()
                 : new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(path(name)), StandardCharsets.UTF_8));
-        out.redirect(file, name, once, names.size() < words.size());
+        out.redirect(file, name, once ? ShellOutput.Lifetime.NEXT_RESULT : ShellOutput.Lifetime.UNTIL_CLOSED);
+        boolean wantsByteOrderMark = names.size() < words.size();
+        if (wantsByteOrderMark) {
+            out.writeByteOrderMark();
+        }
     }
 
     void backup(List<String> words) throws IOException {

@@ -4,6 +4,7 @@ import io.lightraft.app.config.FileErrors;
 import io.lightraft.cli.command.ExitCode;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Users;
+import io.lightraft.server.shell.InputSource;
 import io.lightraft.server.shell.QueryShell;
 import io.lightraft.server.shell.ShellOutput;
 import io.lightraft.server.shell.StatementReader;
@@ -81,7 +82,7 @@ final class Interactive {
 
     static int run(ClientShell client, ClusterConnection connection, ShellOutput out) throws IOException {
         QueryShell shell = client.shell();
-        out.source(null);
+        out.setSource(new InputSource.Terminal());
         try (Terminal terminal = terminal();
                 StatementReader statements = ClientShell.reader(shell)) {
             terminal.handle(Terminal.Signal.INT, signal -> {
