@@ -62,7 +62,7 @@ final class BatchRun implements Condition.Progress {
             queued.add(new QueuedStep(i));
         }
         if (mayGroup(queued)) {
-            new StatementQueue(stream.engine, session, stream.options::reading).runAll(queued);
+            new StatementQueue(stream.engine, session, stream.options()::reading).runAll(queued);
         } else {
             for (QueuedStep step : queued) {
                 step.runAlone();
@@ -98,7 +98,7 @@ final class BatchRun implements Condition.Progress {
         void runAlone() throws IOException {
             try {
                 if (takeTurn()) {
-                    stream.engine.run(session, given(), stream.options.reading(), this);
+                    stream.engine.run(session, given(), stream.options().reading(), this);
                 }
             } catch (RuntimeException | OutOfMemoryError e) {
                 if (answered) {
@@ -181,7 +181,8 @@ final class BatchRun implements Condition.Progress {
             stream.succeeded(parsed().control());
             SqlHead head = parsed().text().head();
             boolean inserts = head.verb().equals("INSERT") || head.verb().equals("REPLACE");
-            sink.done(head.countsRows() ? rowsAffected : 0, inserts ? session.lastInsertRowid() : null);
+            Long insertedRowid = inserts ? session.lastInsertRowid() : null;
+            sink.done(head.countsRows() ? rowsAffected : 0, insertedRowid);
             succeeded.set(index);
             answered = true;
         }
@@ -197,12 +198,13 @@ final class BatchRun implements Condition.Progress {
             if (thrown instanceof JacksonIOException e) {
                 throw e.getCause(); // the client is gone
             }
-            sink.failed(
-                    index,
-                    thrown instanceof RuntimeException e
-                            ? stream.error(e)
-                            : HranaError.unknown("outcome unknown: " + thrown.getMessage()
-                                    + ". Check what was applied before retrying."));
+            if (thrown instanceof RuntimeException e) {
+                sink.failed(index, stream.error(e));
+            } else {
+                String message =
+                        "outcome unknown: " + thrown.getMessage() + ". Check what was applied before retrying.";
+                sink.failed(index, HranaError.unknown(message));
+            }
             return true;
         }
     }

@@ -28,10 +28,12 @@ public final class ClientStream {
     final Session session;
     private final Map<Integer, String> texts = new HashMap<>();
     private final @Nullable HranaException expiredError;
+
+    /** Whether the client has begun a transaction, and has yet to end it. */
     private boolean begun;
+
     private boolean hasKey;
-    /** The options of the current request. */
-    RequestOptions options = RequestOptions.NONE;
+    private RequestOptions options = RequestOptions.NONE;
 
     ClientStream(SqlEngine engine) {
         this(engine, newSession(), null);
@@ -71,7 +73,8 @@ public final class ClientStream {
         return new Session(Settings.NONE.with(Setting.FOREIGN_KEYS, true));
     }
 
-    boolean isOver() {
+    /** Whether it only stands in for a stream that is gone. */
+    boolean isExpired() {
         return expiredError != null;
     }
 
@@ -83,15 +86,20 @@ public final class ClientStream {
      */
     public void run(List<DriverStep> steps, ReadOptions reading, @Nullable String key, StepSink sink)
             throws IOException {
-        options = new RequestOptions(reading, true);
-        useKey(key);
+        beginRequest(RequestOptions.ofDriver(reading), key);
         new BatchRun(this, steps, sink).runSteps();
     }
 
-    /** Sets the idempotency key of the request that begins; null for none. */
-    void useKey(@Nullable String key) {
+    /** Sets the options and the idempotency key, null for none, of the request that begins. */
+    void beginRequest(RequestOptions requested, @Nullable String key) {
+        options = requested;
         hasKey = key != null;
         session.useKey(key);
+    }
+
+    /** The options of the current request. */
+    RequestOptions options() {
+        return options;
     }
 
     boolean hasKey() {
@@ -100,7 +108,7 @@ public final class ClientStream {
 
     /** Gives the sink the columns of a statement, as a step without rows. The statement doesn't run. */
     public void describe(String sql, ReadOptions reading, StepSink sink) throws IOException {
-        options = new RequestOptions(reading, true);
+        options = RequestOptions.ofDriver(reading);
         try {
             sink.columns(0, engine.describe(session, single(sql), reading).columns());
             sink.done(0, null);

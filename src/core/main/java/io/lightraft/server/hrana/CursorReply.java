@@ -46,7 +46,7 @@ final class CursorReply implements ReplyWriter, StepSink {
         json.writeEndObject();
         DriverHints hints = new DriverHints(stream, leadership);
         batch.runSteps();
-        if (stream.options.driver()) {
+        if (stream.options().driver()) {
             portableBaton = hints.portableBaton();
             mayDeferCommit = hints.mayDeferCommit();
         }

@@ -26,7 +26,7 @@ final class FrameEndpoint implements HttpRequestHandler {
     final BodyReader bodies;
     final ClientWatch clients;
     final Login login;
-    final AtomicInteger openSessions = new AtomicInteger();
+    private final AtomicInteger openSessions = new AtomicInteger();
 
     FrameEndpoint(
             ClientStreams streams,
@@ -41,6 +41,18 @@ final class FrameEndpoint implements HttpRequestHandler {
         this.bodies = bodies;
         this.clients = clients;
         this.login = login;
+    }
+
+    void sessionOpened() {
+        openSessions.incrementAndGet();
+    }
+
+    void sessionClosed() {
+        openSessions.decrementAndGet();
+    }
+
+    int openSessions() {
+        return openSessions.get();
     }
 
     @Override

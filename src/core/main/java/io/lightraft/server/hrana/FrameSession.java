@@ -30,7 +30,7 @@ final class FrameSession implements UpgradedConnection.Handler {
     /** The longest timeout that JDBC can express. */
     private static final long MAX_TIMEOUT_MILLIS = Integer.MAX_VALUE * 1_000L;
 
-    private final FrameEndpoint node;
+    private final FrameEndpoint endpoint;
     private final UpgradedConnection connection;
     private final Credentials credentials;
     private final FrameWriter reply;
@@ -41,8 +41,8 @@ final class FrameSession implements UpgradedConnection.Handler {
 
     private ReadLevel level = ReadLevel.LINEARIZABLE;
 
-    FrameSession(FrameEndpoint node, UpgradedConnection connection, Credentials credentials) {
-        this.node = node;
+    FrameSession(FrameEndpoint endpoint, UpgradedConnection connection, Credentials credentials) {
+        this.endpoint = endpoint;
         this.connection = connection;
         this.credentials = credentials;
         reply = new FrameWriter(connection);
@@ -50,14 +50,14 @@ final class FrameSession implements UpgradedConnection.Handler {
 
     @Override
     public boolean answer(byte type) throws IOException {
-        try (RequestMemory.Share memory = node.bodies.share(ReadOptions.DEFAULT.timeout())) {
+        try (RequestMemory.Share memory = endpoint.bodies.share(ReadOptions.DEFAULT.timeout())) {
             FrameReader request = read(memory);
             ClientStream opened = stream;
             if (opened == null) {
                 open(type, request);
                 return true;
             }
-            return answer(opened, type, request, memory);
+            return dispatch(opened, type, request, memory);
         } catch (LoginRefusedException e) {
             reply.refuse(new HranaError(String.valueOf(e.getMessage()), e.code()));
         } catch (BodyReader.BodyTooLongException e) {
@@ -73,7 +73,7 @@ final class FrameSession implements UpgradedConnection.Handler {
 
     private FrameReader read(RequestMemory.Share memory) throws IOException {
         connection.read(lengthField.array());
-        int length = node.bodies.claim(Integer.toUnsignedLong(lengthField.getInt(0)), memory);
+        int length = endpoint.bodies.claim(Integer.toUnsignedLong(lengthField.getInt(0)), memory);
         byte[] body = new byte[length];
         connection.read(body);
         return new FrameReader(body);
@@ -88,35 +88,47 @@ final class FrameSession implements UpgradedConnection.Handler {
         if (baton != null && !PortableBaton.isPortable(baton)) {
             throw ClientStreams.expired();
         }
-        stream = node.streams.take(baton);
-        node.openSessions.incrementAndGet();
+        stream = endpoint.streams.take(baton);
+        endpoint.sessionOpened();
         reply.confirm(true);
     }
 
-    private boolean answer(ClientStream opened, byte type, FrameReader request, RequestMemory.Share memory)
+    /** Answers a frame of an open session. Returns whether the connection stays open. */
+    private boolean dispatch(ClientStream opened, byte type, FrameReader request, RequestMemory.Share memory)
             throws IOException {
-        if (type == Frames.PING) {
-            ping(opened);
-            return true;
-        } else if (type == Frames.END_TRANSACTION) {
-            opened.endTransaction();
-            reply.confirm(true);
-            return true;
-        } else if (type != Frames.RUN && type != Frames.DESCRIBE) {
-            throw FrameReader.invalid("unknown type");
+        switch (type) {
+            case Frames.PING -> ping(opened);
+            case Frames.END_TRANSACTION -> {
+                opened.endTransaction();
+                reply.confirm(true);
+            }
+            case Frames.RUN, Frames.DESCRIBE -> {
+                boolean hasDeferredCommit = request.flag();
+                if (hasDeferredCommit) {
+                    opened.endTransaction(); // it has only read, so a rollback does as well
+                }
+                if (mustLeave(opened)) {
+                    reply.goAway();
+                    return false;
+                }
+                admit(opened);
+                answerStatements(opened, type, request, memory);
+            }
+            default -> throw FrameReader.invalid("unknown type");
         }
-        boolean hasDeferredCommit = request.flag();
-        if (hasDeferredCommit) {
-            opened.endTransaction();
-        }
-        if (mustLeave(opened)) {
-            reply.goAway();
-            return false;
-        }
-        User.applyTo(opened.session, credentials.admit(node.login, UserRole.READ), credentials.address());
+        return true;
+    }
+
+    /** Checks the login, which may have changed since the last frame, and that the node can take new work. */
+    private void admit(ClientStream opened) {
+        User.applyTo(opened.session, credentials.admit(endpoint.login, UserRole.READ), credentials.address());
         if (!opened.isInTransaction()) {
-            node.clients.checkCapacity();
+            endpoint.clients.checkCapacity();
         }
+    }
+
+    private void answerStatements(ClientStream opened, byte type, FrameReader request, RequestMemory.Share memory)
+            throws IOException {
         ReadOptions reading = reading(request.number());
         if (type == Frames.RUN) {
             String key = request.optionalText();
@@ -126,7 +138,6 @@ final class FrameSession implements UpgradedConnection.Handler {
             String sql = request.text();
             run(opened, () -> opened.describe(sql, reading, reply));
         }
-        return true;
     }
 
     /** A node that stops lets open transactions finish, for as long as it waits for requests. */
@@ -134,6 +145,7 @@ final class FrameSession implements UpgradedConnection.Handler {
         return connection.isPortPaused() || (connection.isPortStopping() && !opened.isInTransaction());
     }
 
+    /** The driver sends a timeout of 0 if the application has set none. */
     private ReadOptions reading(long timeoutMillis) {
         if (timeoutMillis < 0 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
             throw FrameReader.invalid("the timeout is out of range");
@@ -148,18 +160,18 @@ final class FrameSession implements UpgradedConnection.Handler {
     }
 
     private void run(ClientStream opened, Work work) throws IOException {
-        DriverHints hints = new DriverHints(opened, node.leadership);
-        Runnable answered = node.clients.watch(connection::isClientGone, opened::cancel);
+        DriverHints hints = new DriverHints(opened, endpoint.leadership);
+        Runnable stopWatching = endpoint.clients.watch(connection::isClientGone, opened::cancel);
         try {
             work.run();
         } finally {
-            answered.run(); // before the client can send its next request
+            stopWatching.run(); // before the client can send its next request
         }
         reply.end(opened.hasOpenTransaction(), hints.mayDeferCommit(), hints.portableBaton());
     }
 
     private void ping(ClientStream opened) throws IOException {
-        ReplicaStatus now = node.status.get();
+        ReplicaStatus now = endpoint.status.get();
         reply.confirm(now.ready() && now.failure() == null && !mustLeave(opened));
     }
 
@@ -182,7 +194,7 @@ final class FrameSession implements UpgradedConnection.Handler {
         ClientStream opened = stream;
         if (opened != null) {
             opened.end();
-            node.openSessions.decrementAndGet();
+            endpoint.sessionClosed();
         }
     }
 }

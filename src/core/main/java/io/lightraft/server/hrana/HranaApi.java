@@ -107,7 +107,7 @@ public final class HranaApi implements AutoCloseable {
 
     /** How many streams wait for their next request, or belong to a connection of the driver. */
     public int openStreams() {
-        return streams.count() + frames.openSessions.get();
+        return streams.count() + frames.openSessions();
     }
 
     @Override

@@ -73,18 +73,21 @@ final class Json {
         return new HranaException(reason + ". Nothing was done.", "REQUEST_INVALID");
     }
 
+    /** Says where in the body the failure is, as in {@code : see requests[0].stmt}; empty if that is unknown. */
     private static String place(JacksonException failure) {
-        StringBuilder place = new StringBuilder();
-        if (failure instanceof DatabindException) {
-            for (JacksonException.Reference step : failure.getPath()) {
-                place.append(
-                        step.getPropertyName() == null ? "[" + step.getIndex() + "]" : "." + step.getPropertyName());
-            }
+        if (!(failure instanceof DatabindException) || failure.getPath().isEmpty()) {
+            return "";
         }
-        String type = failure instanceof InvalidTypeIdException unknown && unknown.getTypeId() != null
-                ? ", whose type \"" + StringUtils.truncate(unknown.getTypeId(), MAX_SHOWN_CHARS) + "\" is not known"
-                : "";
-        return place.isEmpty() ? "" : ": see " + place.substring(1) + type;
+        StringBuilder path = new StringBuilder();
+        for (JacksonException.Reference step : failure.getPath()) {
+            path.append(step.getPropertyName() == null ? "[" + step.getIndex() + "]" : "." + step.getPropertyName());
+        }
+        String place = ": see " + path.substring(1); // without the first dot
+        if (failure instanceof InvalidTypeIdException unknown && unknown.getTypeId() != null) {
+            String type = StringUtils.truncate(unknown.getTypeId(), MAX_SHOWN_CHARS);
+            return place + ", whose type \"" + type + "\" is not known";
+        }
+        return place;
     }
 
     /** Returns a generator that writes each top-level value on a line of its own. */

@@ -74,13 +74,16 @@ final class PipelineReply implements ReplyWriter {
                 long before = stream.session.totalRowsAffected();
                 runSequence(stream.text(sequence.sql(), sequence.sqlId()));
                 Json.beginResponse(json, "sequence");
-                if (stream.options.driver()) {
+                if (stream.options().driver()) {
                     json.writeNumberProperty("affected_row_count", stream.session.totalRowsAffected() - before);
                 }
                 Json.endResponse(json);
             } else if (request instanceof Describe describe) {
                 ParsedStatement parsed = ClientStream.single(stream.text(describe.sql(), describe.sqlId()));
-                write(parsed, stream.engine.describe(stream.session, parsed, stream.options.reading()));
+                write(
+                        parsed,
+                        stream.engine.describe(
+                                stream.session, parsed, stream.options().reading()));
             } else if (request instanceof StoreSql store) {
                 stream.store(store.sqlId(), store.sql());
                 writeDone("store_sql");
@@ -106,7 +109,7 @@ final class PipelineReply implements ReplyWriter {
     private void runSequence(String sql) throws IOException {
         List<SqlFailure> failures = new ArrayList<>();
         ResultSink onlyFailures = (code, message) -> failures.add(new SqlFailure(code, message));
-        stream.engine.run(stream.session, Statement.of(sql), stream.options.reading(), onlyFailures);
+        stream.engine.run(stream.session, Statement.of(sql), stream.options().reading(), onlyFailures);
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }
@@ -124,7 +127,7 @@ final class PipelineReply implements ReplyWriter {
         json.writeEndArray();
         Json.writeColumns(
                 json,
-                stream.options.driver()
+                stream.options().driver()
                         ? description.columns()
                         : description.columns().stream()
                                 .map(column -> new Column(column.name(), column.declaredType()))

@@ -30,11 +30,7 @@ record RequestOptions(ReadOptions reading, boolean driver) {
     static RequestOptions of(HttpServletRequest request) {
         String timeout = parameter(request, "timeout");
         String level = parameter(request, "level");
-        String age = parameter(request, "freshness");
-        Duration freshness = age == null ? null : DurationText.parseOrSeconds(age);
-        if (age != null && freshness == null) {
-            throw new HranaException("freshness must be a duration such as 2500ms or 2s.", "ARGS_INVALID");
-        }
+        Duration freshness = freshness(request);
         Duration limit = timeout == null ? ReadOptions.DEFAULT.timeout() : DurationText.parseOrSeconds(timeout);
         ReadLevel readLevel = level == null ? ReadLevel.LINEARIZABLE : parseLevel(level);
         if (limit == null || readLevel == null) {
@@ -46,6 +42,22 @@ record RequestOptions(ReadOptions reading, boolean driver) {
         }
         boolean driver = "jdbc".equals(request.getHeader(CLIENT_HEADER));
         return new RequestOptions(new ReadOptions(readLevel, freshness, limit, timeout != null), driver);
+    }
+
+    static RequestOptions ofDriver(ReadOptions reading) {
+        return new RequestOptions(reading, true);
+    }
+
+    private static @Nullable Duration freshness(HttpServletRequest request) {
+        String text = parameter(request, "freshness");
+        if (text == null) {
+            return null;
+        }
+        Duration freshness = DurationText.parseOrSeconds(text);
+        if (freshness == null) {
+            throw new HranaException("freshness must be a duration such as 2500ms or 2s.", "ARGS_INVALID");
+        }
+        return freshness;
     }
 
     /**
@@ -82,7 +94,7 @@ record RequestOptions(ReadOptions reading, boolean driver) {
         }
     }
 
-    /** The driver gets the cause as the code itself if another node may run the request. */
+    /** Converts a failure. If another node may run the request, the driver gets the extended code as the main one. */
     HranaError error(RuntimeException failure) {
         boolean isOfThisNode =
                 failure instanceof ReplicaException.NoLeader || failure instanceof ReplicaException.Stopped;

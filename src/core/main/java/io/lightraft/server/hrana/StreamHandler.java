@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.HttpRequestHandler;
 import tools.jackson.core.JsonGenerator;
@@ -32,7 +33,7 @@ final class StreamHandler implements HttpRequestHandler {
     record Replies(ReplyWriter.Kind kind, String contentType, boolean keepsStreams) {}
 
     /** Clients that are answered within this time are not checked for having hung up. */
-    private static final long PATIENT_NANOS = 100_000_000;
+    private static final long QUICK_REPLY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /**
      * The path prefix of Hrana 3. There a reply can say that a transaction is over, so an expired stream is reported in
@@ -96,7 +97,8 @@ final class StreamHandler implements HttpRequestHandler {
             stream = streams.expiredStream(e);
         }
         checkCapacity(stream, baton);
-        stream.options = options;
+        User.applyTo(stream.session, request);
+        stream.beginRequest(options, request.getHeader(RequestOptions.KEY_HEADER));
         answer(body, stream, request, response);
     }
 
@@ -111,7 +113,7 @@ final class StreamHandler implements HttpRequestHandler {
         try {
             clients.checkCapacity();
         } catch (ReplicaException.Busy e) {
-            if (baton != null && !stream.isOver()) {
+            if (baton != null && !stream.isExpired()) {
                 streams.keep(ClientStreams.withoutSuffix(baton), stream);
             }
             throw e;
@@ -127,23 +129,22 @@ final class StreamHandler implements HttpRequestHandler {
                 : HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
     }
 
+    /** Runs the request, and then keeps the stream under a new baton or ends it. A failure always ends it. */
     private void answer(
             HranaRequestBody body, ClientStream stream, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
-        User.applyTo(stream.session, request);
-        stream.useKey(request.getHeader(RequestOptions.KEY_HEADER));
-        boolean closes = !replies.keepsStreams || body.closes() || stream.isOver();
+        boolean closes = !replies.keepsStreams || body.closes() || stream.isExpired();
         String nextBaton = streams.newBaton();
         boolean kept = false;
         long startNanos = System.nanoTime();
-        Runnable answered = clients.watch(request, stream::cancel);
+        Runnable stopWatching = clients.watch(request, stream::cancel);
         try {
             response.setContentType(replies.contentType);
             OutputStream out = response.getOutputStream();
             JsonGenerator json = Json.generator(out);
             ReplyWriter reply = replies.kind.to(body, stream, closes ? null : nextBaton, json);
             reply.writeResults();
-            answered.run(); // before another request can use the stream
+            stopWatching.run(); // before another request can use the stream
             if (stream.session.isInTransaction() && hasClientLeft(request, startNanos)) {
                 throw new IOException("the client disconnected, and its open transaction would block other writers");
             }
@@ -152,16 +153,18 @@ final class StreamHandler implements HttpRequestHandler {
                 streams.keep(nextBaton, stream);
                 kept = true;
             } else {
-                stream.end();
+                stream.end(); // before the client has the whole reply
             }
-            reply.finish(StreamUrl.next(request, kept && closes ? nextBaton : null));
+            // A client that has closed its stream got no baton in the body, and so needs it in the URL.
+            String batonInUrl = closes && transactionGoesOn ? nextBaton : null;
+            reply.finish(StreamUrl.next(request, batonInUrl));
             json.close();
             out.close();
         } catch (IOException | RuntimeException e) {
             streams.end(nextBaton); // the client never got this baton
             throw e;
         } finally {
-            answered.run();
+            stopWatching.run();
             if (!kept) {
                 stream.end();
             }
@@ -169,7 +172,7 @@ final class StreamHandler implements HttpRequestHandler {
     }
 
     private boolean hasClientLeft(HttpServletRequest request, long startNanos) {
-        return System.nanoTime() - startNanos > PATIENT_NANOS && clients.isGone(request);
+        return System.nanoTime() - startNanos > QUICK_REPLY_NANOS && clients.isGone(request);
     }
 
     /** Refuses a request. The text is sent as both "message" and "error", as clients differ in which they read. */
