@@ -62,24 +62,33 @@ public final class BrowserGuard {
         String host = request.getServerName();
         String origin = request.getHeader("Origin");
         if (!isKnown(host)) {
-            return refuse(
+            refuse(
                     response,
                     "the host name \"" + host
                             + "\" is not allowed. Add it to allowedHosts in the [http] block of lightraft.toml, or"
                             + " use an IP address.");
-        } else if (origin == null) {
-            return !"no-cors".equals(request.getHeader("Sec-Fetch-Mode"))
-                    || "same-origin".equals(request.getHeader("Sec-Fetch-Site"))
-                    || refuse(response, "web pages are not allowed to embed this node's responses.");
-        } else if (isOwn(origin, request)) {
+            return false;
+        }
+        if (origin == null && isEmbeddedElsewhere(request)) {
+            refuse(response, "web pages are not allowed to embed this node's responses.");
+            return false;
+        }
+        if (origin == null || isOwn(origin, request)) {
             return true;
-        } else if (allowed.checkOrigin(origin) == null) {
-            return refuse(
+        }
+        if (allowed.checkOrigin(origin) == null) {
+            refuse(
                     response,
                     "requests from the origin " + origin + " are not allowed. To allow them, add \"" + origin
                             + "\" to allowedOrigins in the [http] block of lightraft.toml.");
+            return false;
         }
         return cors.processRequest(allowed, request, response);
+    }
+
+    private static boolean isEmbeddedElsewhere(HttpServletRequest request) {
+        return "no-cors".equals(request.getHeader("Sec-Fetch-Mode"))
+                && !"same-origin".equals(request.getHeader("Sec-Fetch-Site"));
     }
 
     /**
@@ -110,7 +119,7 @@ public final class BrowserGuard {
                                 member.httpAddress().toLowerCase(Locale.ROOT).startsWith(name + ":"));
     }
 
-    private static boolean refuse(HttpServletResponse response, String message) throws IOException {
-        return Refusal.send(response, HttpServletResponse.SC_FORBIDDEN, "BLOCKED", message);
+    private static void refuse(HttpServletResponse response, String message) throws IOException {
+        Refusal.send(response, HttpServletResponse.SC_FORBIDDEN, "BLOCKED", message);
     }
 }

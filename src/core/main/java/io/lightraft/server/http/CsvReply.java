@@ -119,8 +119,8 @@ final class CsvReply implements ResultSink {
     @Override
     public void failed(int code, String message) {
         if (failure == null) {
-            boolean mayPass = ErrorCode.general(code) == SqlErrors.NOT_DONE;
-            int status = mayPass ? HttpServletResponse.SC_SERVICE_UNAVAILABLE : HttpServletResponse.SC_BAD_REQUEST;
+            boolean isTemporary = ErrorCode.general(code) == SqlErrors.NOT_DONE;
+            int status = isTemporary ? HttpServletResponse.SC_SERVICE_UNAVAILABLE : HttpServletResponse.SC_BAD_REQUEST;
             failure = new HttpError(status, code, message);
         }
     }

@@ -12,7 +12,9 @@ import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.function.Consumer;
 import org.apache.coyote.BadRequestException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -58,11 +60,7 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
         clients.checkCapacity();
         // The body comes first: a client that is still sending would not read an error.
         try (ReceivedDatabase upload = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
-            Importer importer = new Importer(
-                    loads,
-                    ImportOptions.of(name -> onlyPreviews && name.equals("dry-run") ? "true" : query.get(name)),
-                    new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout()),
-                    query.has("progress") ? message -> report(response, message) : message -> {});
+            Importer importer = importer(query, response);
             Runnable answered = clients.watch(request, importer::cancel);
             try {
                 return importer.run(upload.file());
@@ -74,6 +72,17 @@ final class ImportEndpoint implements ApiHandler.Endpoint {
         } catch (IOException e) {
             throw new HttpError(HttpError.INSUFFICIENT_STORAGE, "not imported: " + e.getMessage());
         }
+    }
+
+    private Importer importer(QueryString query, HttpServletResponse response) {
+        ImportOptions options = ImportOptions.of(name -> option(query, name));
+        ReadOptions reading = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout());
+        Consumer<String> progress = query.has("progress") ? message -> report(response, message) : message -> {};
+        return new Importer(loads, options, reading, progress);
+    }
+
+    private @Nullable String option(QueryString query, String name) {
+        return onlyPreviews && name.equals("dry-run") ? "true" : query.get(name);
     }
 
     private static void report(HttpServletResponse response, String message) {

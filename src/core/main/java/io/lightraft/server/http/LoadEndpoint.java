@@ -6,6 +6,7 @@ import io.lightraft.load.Loads.ReceivedDatabase;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.User;
+import io.lightraft.server.http.result.ResultWriter;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
@@ -62,7 +63,7 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         ReadOptions options = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout());
         Outcome outcome = load(request, query.has("replace"), options, response);
-        Replies.results(response, query.format(), false, sink -> {
+        Replies.results(response, query.format(), ResultWriter.Kind.READ, sink -> {
             writeResult(outcome.result(), sink);
             writeReport(outcome.report(), sink);
         });

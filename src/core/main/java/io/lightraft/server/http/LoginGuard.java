@@ -40,7 +40,8 @@ final class LoginGuard {
                     user.remember(request);
                 }
             } catch (LoginRefusedException e) {
-                return refuse(request, response, e);
+                refuse(request, response, e);
+                return false;
             }
         }
         if (needed == UserRole.ADMIN || request.getServletPath().equals("/admin/login")) {
@@ -49,8 +50,7 @@ final class LoginGuard {
         return true;
     }
 
-    private static boolean refuse(
-            HttpServletRequest request, HttpServletResponse response, LoginRefusedException refusal)
+    private static void refuse(HttpServletRequest request, HttpServletResponse response, LoginRefusedException refusal)
             throws IOException {
         if (refusal.retryAfterSeconds() > 0) {
             response.setHeader("Retry-After", Integer.toString(refusal.retryAfterSeconds()));
@@ -59,7 +59,7 @@ final class LoginGuard {
         if (asksForLogin && !SCRIPT.equalsIgnoreCase(request.getHeader("X-Requested-With"))) {
             response.setHeader("WWW-Authenticate", "Basic realm=\"lightraft\", charset=\"UTF-8\"");
         }
-        return Refusal.send(response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
+        Refusal.send(response, refusal.status(), refusal.code(), String.valueOf(refusal.getMessage()));
     }
 
     /** Logs the call with its raw path: a decoded path could contain spaces, and so fake another user's name. */

@@ -26,6 +26,9 @@ final class QueryString {
     /** The longest timeout. It keeps deadlines in nanoseconds from overflowing a long. */
     private static final Duration MAX_TIMEOUT = Duration.ofHours(24);
 
+    /** How much of a client's timeout the request may use. */
+    private static final int USABLE_PERCENT = 90;
+
     private final Map<String, String> values;
 
     private QueryString(Map<String, String> values) {
@@ -72,16 +75,18 @@ final class QueryString {
      * and would not read the error. Zero or less means the default; rqlite-jdbc sends that for "no limit of mine".
      */
     Duration timeout() {
-        return asked().map(asked -> asked.multipliedBy(9).dividedBy(10)).orElse(DEFAULT_TIMEOUT);
+        return requestedTimeout()
+                .map(asked -> asked.multipliedBy(USABLE_PERCENT).dividedBy(100))
+                .orElse(DEFAULT_TIMEOUT);
     }
 
     /** Whether the client has set a timeout of its own, at which its running statements are cancelled. */
     boolean hasTimeout() {
-        return asked().isPresent();
+        return requestedTimeout().isPresent();
     }
 
     /** Returns the shorter of {@code timeout} and {@code db_timeout}, as both end the request. */
-    private Optional<Duration> asked() {
+    private Optional<Duration> requestedTimeout() {
         return Stream.of("timeout", "db_timeout")
                 .map(this::duration)
                 .filter(asked -> asked != null && !asked.isZero() && !asked.isNegative())

@@ -11,16 +11,11 @@ final class Refusal {
 
     private Refusal() {}
 
-    /**
-     * Sends the refusal. The message appears under every name that clients of this port read errors from.
-     *
-     * @return always false, as the request is not admitted
-     */
-    static boolean send(HttpServletResponse response, int status, String code, String message) throws IOException {
+    /** Sends the refusal. The message appears under every name that clients of this port read errors from. */
+    static void send(HttpServletResponse response, int status, String code, String message) throws IOException {
         response.setStatus(status);
         response.setHeader(Replies.CODE_HEADER, code);
         response.setContentType("application/json");
         response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(new Body(message, message, code)));
-        return false;
     }
 }

@@ -33,9 +33,9 @@ final class Replies {
      * Writes the results of a request that reads. A failure of the whole request becomes an HTTP status if nothing has
      * been sent yet; later it is reported in the body.
      */
-    static void results(HttpServletResponse response, ReplyFormat format, boolean stopsAtFailure, Work work)
+    static void results(HttpServletResponse response, ReplyFormat format, ResultWriter.Kind kind, Work work)
             throws IOException {
-        ResultWriter results = writer(response, format, true, stopsAtFailure);
+        ResultWriter results = writer(response, format, kind);
         try {
             work.run(results);
             results.finish(null);
@@ -55,10 +55,10 @@ final class Replies {
         }
     }
 
-    static ResultWriter writer(HttpServletResponse response, ReplyFormat format, boolean reads, boolean stopsAtFailure)
+    static ResultWriter writer(HttpServletResponse response, ReplyFormat format, ResultWriter.Kind kind)
             throws IOException {
         response.setContentType("application/json; charset=utf-8");
-        return new ResultWriter(response.getOutputStream(), format, reads, stopsAtFailure);
+        return new ResultWriter(response.getOutputStream(), format, kind);
     }
 
     /** Answers a failure with its status, and its message as a line of text. Nothing may have been sent yet. */
@@ -83,7 +83,7 @@ final class Replies {
         response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    static String message(RuntimeException failure) {
+    static String message(Throwable failure) {
         String message = failure.getMessage();
         return message == null ? failure.getClass().getSimpleName() : message;
     }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,8 @@ final class SqlEndpoints {
     private final RequestBody body;
     private final ClientWatch clients;
     /** The last sequence number given to a {@code queue} request. The numbers increase, also across restarts. */
-    private final AtomicLong lastNumber = new AtomicLong(System.currentTimeMillis() * 1_000_000);
+    private final AtomicLong lastSequenceNumber =
+            new AtomicLong(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
 
     SqlEndpoints(SqlEngine engine, RequestBody body, ClientWatch clients) {
         this.clients = clients;
@@ -110,7 +112,8 @@ final class SqlEndpoints {
     private void read(
             ParsedRequest statements, HttpServletRequest request, QueryString query, HttpServletResponse response)
             throws IOException {
-        Replies.results(response, query.format(), query.has("transaction"), reading(statements, request, query));
+        ResultWriter.Kind kind = query.has("transaction") ? ResultWriter.Kind.ATOMIC_READ : ResultWriter.Kind.READ;
+        Replies.results(response, query.format(), kind, reading(statements, request, query));
     }
 
     private Replies.Work reading(ParsedRequest statements, HttpServletRequest request, QueryString query) {
@@ -125,7 +128,7 @@ final class SqlEndpoints {
             throws IOException {
         boolean atomic = query.has("transaction");
         String key = key(request);
-        ResultWriter results = Replies.writer(response, query.format(), false, false);
+        ResultWriter results = Replies.writer(response, query.format(), ResultWriter.Kind.WRITE);
         WriteOptions options = new WriteOptions(atomic, query.timeout(), query.hasTimeout(), key);
         Failed error = null;
         try {
@@ -136,19 +139,19 @@ final class SqlEndpoints {
         } catch (KeyReusedException e) {
             throw new HttpError(UNPROCESSABLE, SqlErrors.KEY_REUSED, Replies.message(e));
         } catch (ReplicaException e) {
-            if (key != null || !(e instanceof ReplicaException.OutcomeUnknown)) {
+            boolean isSafeToRetry = key != null || !(e instanceof ReplicaException.OutcomeUnknown);
+            if (isSafeToRetry) {
                 throw e;
             }
             error = new Failed(SqlErrors.OUTCOME_UNKNOWN, Replies.message(e));
         } catch (RuntimeException | OutOfMemoryError e) { // for example from a long result, after the commit
             log.error("A write failed unexpectedly", e);
-            String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-            error = new Failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + reason);
+            error = new Failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + Replies.message(e));
         }
         if (error != null) {
             results.failRest(atomic ? 1 : statements.given().size(), error.code(), error.message());
         }
-        results.finish(error, query.has("queue") ? lastNumber.incrementAndGet() : null);
+        results.finish(error, query.has("queue") ? lastSequenceNumber.incrementAndGet() : null);
     }
 
     /** Runs the statements of a request, if it has any. Cancels them if the client disconnects. */
@@ -166,14 +169,14 @@ final class SqlEndpoints {
         clients.checkCapacity();
         Session session = new Session();
         User.applyTo(session, request);
-        Runnable answered = clients.watch(request, session::cancel);
+        Runnable stopWatching = clients.watch(request, session::cancel);
         try {
             ResultSink sink = query.has(QualifiedColumns.KEY)
                     ? QualifiedColumns.wrap(results, engine, session, statements, options)
                     : results;
             work.callEngine(session, sink);
         } finally {
-            answered.run();
+            stopWatching.run();
             engine.close(session);
         }
     }

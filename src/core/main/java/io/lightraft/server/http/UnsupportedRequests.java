@@ -28,23 +28,28 @@ final class UnsupportedRequests {
     static boolean admits(HttpServletRequest request, HttpServletResponse response) throws IOException {
         if ("websocket".equalsIgnoreCase(request.getHeader("Upgrade"))) {
             String url = request.getScheme() + "://" + request.getServerName() + ":" + request.getServerPort();
-            return Refusal.send(
+            Refusal.send(
                     response,
                     HttpServletResponse.SC_BAD_REQUEST,
                     "BLOCKED",
                     "WebSockets are not supported. Use the URL " + url + " instead.");
+            return false;
         }
         for (String header : List.of("x-namespace", "x-namespace-bin")) {
             String name = request.getHeader(header);
-            if (name != null
-                    && !name.isEmpty()
-                    && !name.equals(DEFAULT)
-                    && !name.replace("=", "").equals(ENCODED_DEFAULT)) {
-                return Refusal.send(
+            if (name != null && !meansDefault(name)) {
+                Refusal.send(
                         response, HttpServletResponse.SC_NOT_FOUND, "BLOCKED", ONE_DATABASE.formatted("namespace"));
+                return false;
             }
         }
         return true;
+    }
+
+    private static boolean meansDefault(String namespace) {
+        return namespace.isEmpty()
+                || namespace.equals(DEFAULT)
+                || namespace.replace("=", "").equals(ENCODED_DEFAULT);
     }
 
     /** Answers a request that no route matches. */

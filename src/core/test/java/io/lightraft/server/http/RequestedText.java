@@ -17,7 +17,7 @@ public final class RequestedText {
     public static String of(List<StatementResult> results) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         ReplyFormat format = new ReplyFormat(false, false, true, false, false);
-        ResultWriter json = new ResultWriter(text, format, false, false);
+        ResultWriter json = new ResultWriter(text, format, ResultWriter.Kind.WRITE);
         for (StatementResult result : results) {
             Oracle.deliver(result, json);
         }

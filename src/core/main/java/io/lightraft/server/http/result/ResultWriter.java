@@ -23,6 +23,15 @@ public final class ResultWriter implements ResultSink {
     /** Thrown to end a request whose remaining results are not wanted. */
     public static final class StopResultsException extends IOException {}
 
+    /** The kinds of requests, which differ in how a statement's failure is reported. */
+    public enum Kind {
+        WRITE,
+        /** In the associative form, its failures have an empty list of rows. */
+        READ,
+        /** A read whose first failure ends it. */
+        ATOMIC_READ
+    }
+
     private final JsonGenerator json;
     private final ReplyFormat format;
     private final boolean stopsAtFailure;
@@ -39,17 +48,12 @@ public final class ResultWriter implements ResultSink {
 
     private boolean rowsBegun;
 
-    /**
-     * Creates a writer for one reply.
-     *
-     * @param reads whether the request only reads; in the associative form its failures then get an empty list of rows
-     * @param stopsAtFailure whether the first failure ends the request
-     */
-    public ResultWriter(OutputStream out, ReplyFormat format, boolean reads, boolean stopsAtFailure) {
+    /** Creates a writer for one reply. */
+    public ResultWriter(OutputStream out, ReplyFormat format, Kind kind) {
         this.json = format.generator(out);
         this.format = format;
-        this.stopsAtFailure = stopsAtFailure;
-        this.failuresHaveRows = reads && format.associative();
+        this.stopsAtFailure = kind == Kind.ATOMIC_READ;
+        this.failuresHaveRows = kind != Kind.WRITE && format.associative();
     }
 
     @Override
@@ -130,9 +134,9 @@ public final class ResultWriter implements ResultSink {
             begin();
             json.writeStartObject();
             if (failuresHaveRows) {
-                emptyRows();
+                writeEmptyRows();
             }
-            error(new Failed(code, message));
+            writeError(new Failed(code, message));
             completeResult();
             json.writeEndObject();
         });
@@ -170,9 +174,9 @@ public final class ResultWriter implements ResultSink {
             }
             json.writeEndArray();
             if (error != null) {
-                error(error);
+                writeError(error);
             }
-            time(startNanos);
+            writeTime(startNanos);
             if (sequenceNumber != null) {
                 json.writeNumberProperty("sequence_number", sequenceNumber);
             }
@@ -190,13 +194,17 @@ public final class ResultWriter implements ResultSink {
     }
 
     private void beginRows(List<ColumnFormat> formats, @Nullable Object @Nullable [] first) {
-        head(formats, first);
+        writeHead(formats, first);
         json.writeArrayPropertyStart(format.associative() ? "rows" : "values");
         rowsBegun = true;
     }
 
-    /** @param first the first row, null when there is none */
-    private void head(List<ColumnFormat> formats, @Nullable Object @Nullable [] first) {
+    /**
+     * Begins a result with the names and types of its columns.
+     *
+     * @param first the first row, null when there is none
+     */
+    private void writeHead(List<ColumnFormat> formats, @Nullable Object @Nullable [] first) {
         json.writeStartObject();
         if (formats.isEmpty()) {
             return;
@@ -232,13 +240,13 @@ public final class ResultWriter implements ResultSink {
         if (rowsBegun) {
             json.writeEndArray();
         } else {
-            head(formats, null);
+            writeHead(formats, null);
             if (format.associative()) {
-                emptyRows();
+                writeEmptyRows();
             }
         }
         if (error != null) {
-            error(error);
+            writeError(error);
         }
         completeResult();
         json.writeEndObject();
@@ -246,26 +254,26 @@ public final class ResultWriter implements ResultSink {
         rowsBegun = false;
     }
 
-    private void error(Failed error) {
+    private void writeError(Failed error) {
         json.writeStringProperty("error", error.message());
         if (format.errorCodes()) {
             json.writeStringProperty("code", ErrorCode.nameOf(error.code()));
         }
     }
 
-    private void emptyRows() {
+    private void writeEmptyRows() {
         json.writeArrayPropertyStart("rows");
         json.writeEndArray();
     }
 
     /** Counts a result, and writes the time since the previous one. The first time includes the request's waiting. */
     private void completeResult() {
-        time(resultStartNanos);
+        writeTime(resultStartNanos);
         resultStartNanos = System.nanoTime();
         written++;
     }
 
-    private void time(long sinceNanos) {
+    private void writeTime(long sinceNanos) {
         if (format.timings()) {
             json.writeName("time");
             json.writeNumber(ColumnFormat.number((System.nanoTime() - sinceNanos) / 1e9));
