@@ -5,6 +5,7 @@ import io.lightraft.node.api.ReplicaException;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -78,23 +79,23 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     /**
      * Watches the client while its request is being answered. Call this after the body has been read.
      *
-     * @param gone called on the watch's thread once the client is gone, repeatedly until the request is answered
+     * @param onDisconnect called on the watch's thread once the client is gone, repeatedly until the request is answered
      * @return an action that ends the watching; run it when the request is answered
      */
-    public Runnable watch(HttpServletRequest request, Runnable gone) {
-        return watch(request, gone, () -> {});
+    public Runnable watch(HttpServletRequest request, Runnable onDisconnect) {
+        return watch(request, onDisconnect, () -> {});
     }
 
     /**
      * Watches the client, and also runs a periodic check.
      *
-     * @param meanwhile called on the watch's thread once a second, to check what else may hold up the answer
+     * @param onPoll called on the watch's thread once a second, to check what else may hold up the answer
      */
-    public Runnable watch(HttpServletRequest request, Runnable gone, Runnable meanwhile) {
+    public Runnable watch(HttpServletRequest request, Runnable onDisconnect, Runnable onPoll) {
         if (!(request.getAttribute(ATTRIBUTE) instanceof org.apache.coyote.Request connection)) {
             return () -> {};
         }
-        return watch(new WatchedRequest(() -> isGone(connection), gone, meanwhile));
+        return watch(new WatchedRequest(() -> isGone(connection), onDisconnect, onPoll));
     }
 
     /**
@@ -102,8 +103,8 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
      *
      * @param isGone called on the watch's thread, and never after the watching has ended
      */
-    public Runnable watch(BooleanSupplier isGone, Runnable gone) {
-        return watch(new WatchedRequest(isGone, gone, () -> {}));
+    public Runnable watch(BooleanSupplier isGone, Runnable onDisconnect) {
+        return watch(new WatchedRequest(isGone, onDisconnect, () -> {}));
     }
 
     private Runnable watch(WatchedRequest request) {
@@ -149,36 +150,39 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
     }
 
     private void checkClients() {
-        watched.removeIf(request -> {
+        for (Iterator<WatchedRequest> requests = watched.iterator(); requests.hasNext(); ) {
             try {
-                request.meanwhile.run();
-                if (request.hasLostClient()) {
-                    request.gone.run();
-                }
-                return false;
+                requests.next().poll();
             } catch (RuntimeException e) {
                 log.warn("Failed to watch a client for disconnects", e);
-                return true;
+                requests.remove();
             }
-        });
+        }
     }
 
     /** A request that is being answered. */
     private static final class WatchedRequest {
 
         private final BooleanSupplier isGone;
-        private final Runnable gone;
-        private final Runnable meanwhile;
+        private final Runnable onDisconnect;
+        private final Runnable onPoll;
         private final long startNanos = System.nanoTime();
         private boolean ended;
 
-        WatchedRequest(BooleanSupplier isGone, Runnable gone, Runnable meanwhile) {
+        WatchedRequest(BooleanSupplier isGone, Runnable onDisconnect, Runnable onPoll) {
             this.isGone = isGone;
-            this.gone = gone;
-            this.meanwhile = meanwhile;
+            this.onDisconnect = onDisconnect;
+            this.onPoll = onPoll;
         }
 
-        synchronized boolean hasLostClient() {
+        void poll() {
+            onPoll.run();
+            if (hasLostClient()) {
+                onDisconnect.run();
+            }
+        }
+
+        private synchronized boolean hasLostClient() {
             if (ended || System.nanoTime() - startNanos < TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS)) {
                 return false;
             }

@@ -17,19 +17,37 @@ final class LoginThrottle {
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
     private static final int MAX_KNOWN = 10_000;
 
+    /** How long after the end of a wait the count of failures starts again. */
+    private static final Duration FORGET_AFTER = BACKOFF.longest().multipliedBy(2);
+
+    private record Client(String address, String name) {}
+
     private record Failures(int count, long lastNanos) {
 
-        int waitSeconds() {
-            int wait = count < MAX_FREE_FAILURES
-                    ? 0
-                    : (int) BACKOFF.pauseAfter(count - MAX_FREE_FAILURES + 1).toSeconds();
-            return wait - (int) TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - lastNanos);
+        /** How long the next try still has to wait; 0 if it may be made now. */
+        int remainingSeconds() {
+            return (int) Math.max(0, pauseSeconds() - elapsedSeconds());
+        }
+
+        boolean areForgotten() {
+            return elapsedSeconds() >= pauseSeconds() + FORGET_AFTER.toSeconds();
+        }
+
+        private long pauseSeconds() {
+            if (count < MAX_FREE_FAILURES) {
+                return 0;
+            }
+            return BACKOFF.pauseAfter(count - MAX_FREE_FAILURES + 1).toSeconds();
+        }
+
+        private long elapsedSeconds() {
+            return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - lastNanos);
         }
     }
 
-    private final Map<String, Failures> failures = new LinkedHashMap<>() {
+    private final Map<Client, Failures> failures = new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Failures> oldest) {
+        protected boolean removeEldestEntry(Map.Entry<Client, Failures> oldest) {
             return size() > MAX_KNOWN;
         }
     };
@@ -41,17 +59,18 @@ final class LoginThrottle {
      * @throws TooManyLoginsException if it is too soon after the last failure
      */
     synchronized void check(String address, String name) {
-        Failures before = failures.get(address + " " + name);
-        if (before != null && before.waitSeconds() > 0) {
-            throw new TooManyLoginsException(before.waitSeconds());
+        Failures before = failures.get(new Client(address, name));
+        int seconds = before == null ? 0 : before.remainingSeconds();
+        if (seconds > 0) {
+            throw new TooManyLoginsException(seconds);
         }
     }
 
     /** Counts a failed login. The count starts again after a long pause. */
     synchronized void failed(String address, String name) {
-        Failures before = failures.remove(address + " " + name);
-        int recent =
-                before != null && before.waitSeconds() > -2 * BACKOFF.longest().toSeconds() ? before.count() : 0;
-        failures.put(address + " " + name, new Failures(recent + 1, System.nanoTime()));
+        Client client = new Client(address, name);
+        Failures before = failures.remove(client); // so that it becomes the newest entry
+        int recent = before == null || before.areForgotten() ? 0 : before.count();
+        failures.put(client, new Failures(recent + 1, System.nanoTime()));
     }
 }

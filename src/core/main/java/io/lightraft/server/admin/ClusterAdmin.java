@@ -111,8 +111,8 @@ public final class ClusterAdmin {
         Deadline deadline = Deadline.in(timeout);
         FeedReport.Consumer found = consumer(name, timeout);
         while (found != null) {
-            try (SqlSession sql = new SqlSession(database, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout))) {
-                sql.run("PRAGMA consumed='" + found.name() + " " + found.position() + " -'");
+            try {
+                removeUnlessMoved(found, timeout);
                 return found;
             } catch (SqlFailure e) {
                 // Under older rules the failure has no code for its cause, so check whether the consumer has moved.
@@ -128,6 +128,13 @@ public final class ClusterAdmin {
             }
         }
         return null;
+    }
+
+    /** The pragma takes the stored position, and fails if that is another by now. A new position of - removes the name. */
+    private void removeUnlessMoved(FeedReport.Consumer consumer, Duration timeout) {
+        try (SqlSession sql = new SqlSession(database, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout))) {
+            sql.run("PRAGMA consumed='" + consumer.name() + " " + consumer.position() + " -'");
+        }
     }
 
     private FeedReport.@Nullable Consumer consumer(String name, Duration timeout) {

@@ -10,6 +10,7 @@ import io.lightraft.sql.transaction.TransactionReport.Transaction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
@@ -25,6 +26,8 @@ final class OperationRoutes {
     /** Every node reads its whole database. */
     private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(60);
 
+    private static final Set<String> SKIP_KEYS = Set.of("index", "missing");
+
     private interface Change {
         MemberRequest of(AdminRequest request) throws IOException;
     }
@@ -37,27 +40,35 @@ final class OperationRoutes {
 
     List<AdminRoute> all() {
         return List.of(
-                new AdminRoute(GET, "members", false, call -> admin.members()),
+                onThisNode(GET, "members", call -> admin.members()),
                 change(POST, "members", call -> MemberRequest.add(MemberBodies.node(call.json()))),
                 change(POST, "members/change", call -> MemberBodies.change(call.json())),
                 change(DELETE, "members/{id}", call -> MemberRequest.remove(call.pathNodeId())),
                 change(POST, "members/{id}/promote", call -> MemberRequest.promote(call.pathNodeId())),
                 change(POST, "members/{id}/demote", call -> MemberRequest.demote(call.pathNodeId())),
-                new AdminRoute(POST, "leader", true, call -> admin.transferLeadership(call.nodeId(), call.timeout())),
-                new AdminRoute(POST, "snapshot", false, call -> admin.takeSnapshot(call.timeout())),
-                new AdminRoute(POST, "vacuum", false, call -> admin.vacuum(call.timeout())),
-                new AdminRoute(GET, "skip", false, call -> admin.skipped()),
-                new AdminRoute(POST, "skip", false, this::skip),
-                new AdminRoute(DELETE, "skip/{index}", false, this::allow),
-                new AdminRoute(POST, "verify", false, call -> admin.verify(call.timeoutOr(VERIFY_TIMEOUT))),
-                new AdminRoute(GET, "changes", false, call -> admin.changes(call.timeout())),
-                new AdminRoute(DELETE, "changes/{consumer}", false, this::removeConsumer),
-                new AdminRoute(GET, "transactions", true, call -> admin.transactions()),
-                new AdminRoute(DELETE, "transactions/{id}", true, this::rollBack));
+                onLeader(POST, "leader", call -> admin.transferLeadership(call.nodeId(), call.timeout())),
+                onThisNode(POST, "snapshot", call -> admin.takeSnapshot(call.timeout())),
+                onThisNode(POST, "vacuum", call -> admin.vacuum(call.timeout())),
+                onThisNode(GET, "skip", call -> admin.skipped()),
+                onThisNode(POST, "skip", this::skip),
+                onThisNode(DELETE, "skip/{index}", this::allow),
+                onThisNode(POST, "verify", call -> admin.verify(call.timeoutOr(VERIFY_TIMEOUT))),
+                onThisNode(GET, "changes", call -> admin.changes(call.timeout())),
+                onThisNode(DELETE, "changes/{consumer}", this::removeConsumer),
+                onLeader(GET, "transactions", call -> admin.transactions()),
+                onLeader(DELETE, "transactions/{id}", this::rollBack));
+    }
+
+    private static AdminRoute onThisNode(HttpMethod method, String path, AdminRoute.Action action) {
+        return new AdminRoute(method, path, false, action);
+    }
+
+    private static AdminRoute onLeader(HttpMethod method, String path, AdminRoute.Action action) {
+        return new AdminRoute(method, path, true, action);
     }
 
     private AdminRoute change(HttpMethod method, String path, Change change) {
-        return new AdminRoute(method, path, true, call -> admin.changeMembers(change.of(call), call.timeout()));
+        return onLeader(method, path, call -> admin.changeMembers(change.of(call), call.timeout()));
     }
 
     private Object skip(AdminRequest request) throws IOException {
@@ -65,7 +76,8 @@ final class OperationRoutes {
         JsonNode index = body.path("index");
         JsonNode missing = body.path("missing");
         boolean isList = missing.isMissingNode() || missing.isArray();
-        if (!index.isIntegralNumber() || !isList || body.size() > (missing.isMissingNode() ? 1 : 2)) {
+        boolean hasOtherKeys = !SKIP_KEYS.containsAll(body.propertyNames());
+        if (!index.isIntegralNumber() || !isList || hasOtherKeys) {
             throw Problem.badRequest(
                     "the body must be {\"index\":N,\"missing\":[nodeId, …]}, with the index of the entry"
                             + " and the nodes that are permanently lost.");

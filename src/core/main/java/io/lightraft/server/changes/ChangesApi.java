@@ -32,10 +32,11 @@ import java.util.stream.Stream;
 public final class ChangesApi {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_STALL_TIME = Duration.ofSeconds(30);
 
     /** The client's login is no longer valid. */
-    private static final class LoggedOut extends RuntimeException {
-        LoggedOut() {
+    private static final class LoggedOutException extends RuntimeException {
+        LoggedOutException() {
             super("the login is no longer valid. Log in again.", null, false, false);
         }
     }
@@ -54,7 +55,7 @@ public final class ChangesApi {
     }
 
     public ChangesApi(ChangeFeed feed, Login login, ClientWatch clients) {
-        this(feed, login, clients, Duration.ofSeconds(30));
+        this(feed, login, clients, DEFAULT_STALL_TIME);
     }
 
     public Route route() {
@@ -79,7 +80,7 @@ public final class ChangesApi {
                 case CANCELLED -> HttpServletResponse.SC_SERVICE_UNAVAILABLE;
             };
             out.fail(status, ErrorCode.nameOf(e.code()), String.valueOf(e.getMessage()));
-        } catch (LoggedOut e) {
+        } catch (LoggedOutException e) {
             out.fail(HttpServletResponse.SC_UNAUTHORIZED, "UNAUTHORIZED", String.valueOf(e.getMessage()));
         } catch (ReplicaException | UsersUnknownException e) {
             int code = e instanceof ReplicaException known ? ErrorCode.of(known) : SqlErrors.NOT_DONE;
@@ -120,20 +121,25 @@ public final class ChangesApi {
         if (!login.isNeeded()) {
             return;
         }
-        String header = Credentials.authorization(request);
-        User user;
-        try {
-            user = header == null ? null : login.byHeader(header, request.getRemoteAddr());
-        } catch (TooManyLoginsException e) {
-            throw new LoggedOut();
-        }
-        if (user == null) {
-            throw new LoggedOut();
-        } else if (!user.role().includes(UserRole.READ)) {
+        User user = currentUser(request);
+        if (!user.role().includes(UserRole.READ)) {
             throw new FeedException(
                     FeedException.Reason.FORBIDDEN,
                     user.name() + " no longer has the role read, which is required to read changes.");
         }
         ChangeFeed.checkRole(query, user.mayWrite());
+    }
+
+    private User currentUser(HttpServletRequest request) {
+        String header = Credentials.authorization(request);
+        try {
+            User user = header == null ? null : login.byHeader(header, request.getRemoteAddr());
+            if (user == null) {
+                throw new LoggedOutException();
+            }
+            return user;
+        } catch (TooManyLoginsException e) {
+            throw new LoggedOutException();
+        }
     }
 }

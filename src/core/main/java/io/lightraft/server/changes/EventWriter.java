@@ -13,14 +13,17 @@ import tools.jackson.core.io.JsonStringEncoder;
  */
 final class EventWriter {
 
+    /** How long an EventSource waits before it reconnects. */
+    private static final int RECONNECT_MILLIS = 1_000;
+
     private final HttpServletResponse response;
-    private final boolean events;
+    private final boolean serverSent;
     private boolean begun;
 
-    /** @param events whether to write server-sent events */
-    EventWriter(HttpServletResponse response, boolean events) {
+    /** @param serverSent whether to write server-sent events */
+    EventWriter(HttpServletResponse response, boolean serverSent) {
         this.response = response;
-        this.events = events;
+        this.serverSent = serverSent;
     }
 
     void write(FeedEvent event) throws IOException {
@@ -58,7 +61,7 @@ final class EventWriter {
         text(json, "code", code);
         boolean temporary = status == HttpServletResponse.SC_SERVICE_UNAVAILABLE;
         // An EventSource gives up for good at any status but 200.
-        boolean shouldReconnect = events && temporary;
+        boolean shouldReconnect = serverSent && temporary;
         if (begun || shouldReconnect) {
             send("error", null, json);
             return;
@@ -77,16 +80,30 @@ final class EventWriter {
 
     private void send(@Nullable String name, @Nullable String id, StringBuilder json) throws IOException {
         if (!begun) {
-            begun = true;
-            response.setContentType(events ? "text/event-stream" : "application/x-ndjson");
-            response.setHeader("Cache-Control", "no-store");
-            response.setHeader("X-Accel-Buffering", "no"); // or nginx would hold the events back
-            print(events ? "retry: 1000\n" : "");
+            begin();
         }
-        if (events) {
-            print((name == null ? "" : "event: " + name + "\n") + (id == null ? "" : "id: " + id + "\n") + "data: ");
+        if (!serverSent) {
+            print(json.append("}\n"));
+            return;
         }
-        print(json.append(events ? "}\n\n" : "}\n"));
+        if (name != null) {
+            print("event: " + name + "\n");
+        }
+        if (id != null) {
+            print("id: " + id + "\n");
+        }
+        print("data: ");
+        print(json.append("}\n\n"));
+    }
+
+    private void begin() throws IOException {
+        begun = true;
+        response.setContentType(serverSent ? "text/event-stream" : "application/x-ndjson");
+        response.setHeader("Cache-Control", "no-store");
+        response.setHeader("X-Accel-Buffering", "no"); // or nginx would hold the events back
+        if (serverSent) {
+            print("retry: " + RECONNECT_MILLIS + "\n");
+        }
     }
 
     private void print(CharSequence text) throws IOException {

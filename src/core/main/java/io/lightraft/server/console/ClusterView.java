@@ -56,49 +56,58 @@ public final class ClusterView {
     private ClusterState readState() {
         ReplicaStatus now = answers.status();
         Map<NodeId, @Nullable NodeReport> reports = answers.ask(now, Question.REPORT, NodeReport.class);
-        long committed = newest(reports);
+        long committed = highestCommitIndex(reports);
         List<Node> nodes = now.members().stream()
                 .map(member -> {
                     NodeReport report = reports.get(member.member().nodeId());
-                    long behind = report == null || report.lastApplied() >= committedBefore
-                            ? 0
-                            : committed - report.lastApplied();
-                    return Node.of(member, behind, report);
+                    return Node.of(member, entriesBehind(report, committed), report);
                 })
                 .toList();
         committedBefore = committed;
         ClusterSummary summary = ClusterSummary.of(nodes, reports.get(now.nodeId()));
         ClusterSummary.Leader leader = summary.leader();
+        NodeId leaderId = leader == null ? null : leader.nodeId();
+        long term = leader == null ? now.term() : leader.term();
         return new ClusterState(
                 cluster,
                 now.nodeId(),
                 System.currentTimeMillis(),
                 summary.state(),
                 summary.words(),
-                leader == null ? null : leader.nodeId(),
-                leader == null ? now.term() : leader.term(),
+                leaderId,
+                term,
                 unanswered(reports),
                 nodes);
     }
 
-    private static long newest(Map<NodeId, @Nullable NodeReport> reports) {
-        long newest = 0;
-        for (NodeReport report : reports.values()) {
-            newest = report == null ? newest : Math.max(newest, report.commitIndex());
+    /** A node lags only if it lacks what was committed at the previous poll: newer entries may be on their way. */
+    private long entriesBehind(@Nullable NodeReport report, long committed) {
+        if (report == null || report.lastApplied() >= committedBefore) {
+            return 0;
         }
-        return newest;
+        return committed - report.lastApplied();
+    }
+
+    private static long highestCommitIndex(Map<NodeId, @Nullable NodeReport> reports) {
+        long highest = 0;
+        for (NodeReport report : reports.values()) {
+            if (report != null) {
+                highest = Math.max(highest, report.commitIndex());
+            }
+        }
+        return highest;
     }
 
     private SlowStatementReport readSlowStatements() {
         ReplicaStatus now = answers.status();
-        Map<NodeId, @Nullable SlowAnswer> told = answers.ask(now, Question.SLOW_STATEMENTS, SlowAnswer.class);
+        Map<NodeId, @Nullable SlowAnswer> byNode = answers.ask(now, Question.SLOW_STATEMENTS, SlowAnswer.class);
         List<NodeSlowStatements> nodes = new ArrayList<>();
-        told.forEach((id, answer) -> {
+        byNode.forEach((id, answer) -> {
             if (answer != null) {
                 nodes.add(new NodeSlowStatements(id, answer.slowMillis(), answer.statements()));
             }
         });
-        return new SlowStatementReport(unanswered(told), nodes);
+        return new SlowStatementReport(unanswered(byNode), nodes);
     }
 
     private static List<NodeId> unanswered(Map<NodeId, ?> answers) {

@@ -39,11 +39,11 @@ public final class NodeReporter {
             @Nullable Double unsavedSeconds) {}
 
     private final Supplier<ReplicaStatus> status;
-    private final Supplier<Findings> surroundings;
+    private final Supplier<Findings> findings;
     private final WriteRate writes;
     private final Path database;
     private final LongSupplier logBytes;
-    private final Semaphore making = new Semaphore(1);
+    private final Semaphore reportPermit = new Semaphore(1);
 
     /**
      * Creates the reporter of a node.
@@ -52,12 +52,12 @@ public final class NodeReporter {
      */
     public NodeReporter(
             Supplier<ReplicaStatus> status,
-            Supplier<Findings> surroundings,
+            Supplier<Findings> findings,
             Latencies writes,
             Path database,
             LongSupplier logBytes) {
         this.status = status;
-        this.surroundings = surroundings;
+        this.findings = findings;
         this.writes = new WriteRate(writes, System::nanoTime);
         this.database = database;
         this.logBytes = logBytes;
@@ -70,7 +70,7 @@ public final class NodeReporter {
      */
     public NodeReport report() throws IOException {
         try {
-            if (!making.tryAcquire(REPORT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!reportPermit.tryAcquire(REPORT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
                 throw new IOException("the previous status report is still in progress");
             }
         } catch (InterruptedException e) {
@@ -80,15 +80,19 @@ public final class NodeReporter {
         try {
             return make();
         } finally {
-            making.release();
+            reportPermit.release();
         }
     }
 
     private NodeReport make() {
         ReplicaStatus now = status.get();
         HealthVerdict health = HealthVerdict.of(now);
-        Findings known = surroundings.get();
+        Findings known = findings.get();
         WriteRate.Rate rate = writes.sample();
+        Double perSecond = rate == null ? null : rate.perSecond();
+        Double slowestMillis = rate == null ? null : rate.slowestMillis();
+        HealthVerdict.State state = known.quarantine() == null ? health.state() : HealthVerdict.State.DOWN;
+        long databaseBytes = database.toFile().length() + new File(database + "-wal").length();
         File disk = Disks.directoryOf(database).toFile();
         return new NodeReport(
                 now.nodeId(),
@@ -99,13 +103,13 @@ public final class NodeReporter {
                 now.commitIndex(),
                 now.lastApplied(),
                 now.lastLogIndex(),
-                (known.quarantine() == null ? health.state() : HealthVerdict.State.DOWN).name(),
+                state.name(),
                 problems(now, health, known),
-                rate == null ? null : rate.perSecond(),
-                rate == null ? null : rate.slowestMillis(),
+                perSecond,
+                slowestMillis,
                 disk.getTotalSpace(),
                 Disks.freeBytesBeside(database),
-                database.toFile().length() + new File(database + "-wal").length(),
+                databaseBytes,
                 logBytes.getAsLong(),
                 known.certificateDaysLeft(),
                 known.unsavedSeconds());

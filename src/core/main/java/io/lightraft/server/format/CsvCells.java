@@ -41,14 +41,14 @@ final class CsvCells {
     /**
      * Creates the formatter for one result.
      *
-     * @param spreadsheet whether to also protect formulas within a text, and text that looks like a number. Otherwise a
+     * @param mode {@code EXCEL} also protects formulas within a text, and text that looks like a number. Otherwise a
      *     program may be reading, and only text that begins like a formula changes
      * @param exact whether to protect nothing
      */
-    CsvCells(String separator, String nullValue, boolean spreadsheet, boolean exact) {
+    CsvCells(String separator, String nullValue, OutputMode mode, boolean exact) {
         this.separator = separator;
         this.nullValue = nullValue;
-        this.spreadsheet = spreadsheet;
+        this.spreadsheet = mode == OutputMode.EXCEL;
         this.exact = exact;
     }
 
@@ -78,9 +78,13 @@ final class CsvCells {
 
     /** A spreadsheet that expects another separator doesn't see where the field begins, and so ignores its quotes. */
     private String withInnerFormulasProtected(String text) {
-        return INNER_FORMULA
-                .matcher(text)
-                .replaceAll(before -> before.group().equals(separator) && !separator.equals("\t") ? "$0" : "$0'");
+        return INNER_FORMULA.matcher(text).replaceAll(match -> protectedSeparator(match.group()));
+    }
+
+    /** Adds an apostrophe, except after the file's own separator if that is no tab. */
+    private String protectedSeparator(String inner) {
+        boolean isSafe = inner.equals(separator) && !separator.equals("\t");
+        return isSafe ? inner : inner + "'";
     }
 
     private boolean needsProtection(Object value, String text) {

@@ -83,7 +83,7 @@ public final class OutputFormat {
             case TABLE -> new TableWriter(out, names, headers(), shownNull);
             case JSON, NDJSON -> new JsonRows(out, names, mode == OutputMode.JSON);
             case CSV, TSV, EXCEL -> {
-                CsvCells cells = new CsvCells(separator, plainNull, mode == OutputMode.EXCEL, exact);
+                CsvCells cells = new CsvCells(separator, plainNull, mode, exact);
                 yield new TextRows(out, header, new TextRows.Layout("", separator, lineEnd, cells::of));
             }
             case LIST -> TextRows.list(out, header, separator, lineEnd, plainNull);
