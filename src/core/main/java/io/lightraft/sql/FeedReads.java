@@ -85,7 +85,7 @@ final class FeedReads implements FeedDatabase {
         Deadline end = Deadline.in(options.endsWork() && wait.compareTo(most) > 0 ? most : wait);
         try (FeedReader reader = feed.open(client, query, !wait.isZero(), options.timeout())) {
             call.session().setCanceller(reader::cancel);
-            List<FeedEvent> changes = reader.start(end.remaining(), rows) && !query.isSnapshot()
+            List<FeedEvent.TableChange> changes = reader.start(end.remaining(), rows) && !query.isSnapshot()
                     ? reader.next(end.remaining(), Objects.requireNonNullElse(query.limit(), DEFAULT_LIMIT))
                     : List.of();
             for (FeedEvent change : changes) {

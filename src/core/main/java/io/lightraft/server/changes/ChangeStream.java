@@ -79,7 +79,7 @@ final class ChangeStream {
     }
 
     private int sendNext(int limit) throws IOException {
-        List<FeedEvent> changes = reader.next(wait, limit);
+        List<FeedEvent.TableChange> changes = reader.next(wait, limit);
         checkLogin.run();
         for (FeedEvent change : changes) {
             out.write(change);
@@ -106,12 +106,12 @@ final class ChangeStream {
         out.flush();
     }
 
-    private void expectConsumed(FeedEvent change) {
+    private void expectConsumed(FeedEvent.TableChange change) {
         if (unconsumed == null) {
             stall = Deadline.in(stallTime);
             stored = reader.refreshStored();
         }
-        unconsumed = Position.parse(Objects.requireNonNull(change.position()));
+        unconsumed = Position.parse(change.position());
     }
 
     /** Ends the stream of a frozen consumer. Its socket still takes data, so it would keep its claim forever. */

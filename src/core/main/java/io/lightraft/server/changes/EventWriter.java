@@ -27,29 +27,51 @@ final class EventWriter {
     }
 
     void write(FeedEvent event) throws IOException {
+        if (event instanceof FeedEvent.TableChange change) {
+            writeChange(change);
+        } else if (event instanceof FeedEvent.SnapshotRow row) {
+            writeSnapshotRow(row);
+        } else {
+            writeProgress((FeedEvent.Progress) event);
+        }
+    }
+
+    private void writeChange(FeedEvent.TableChange change) throws IOException {
         StringBuilder json = new StringBuilder("{");
-        text(json, "position", event.position());
-        if (event.table() == null) {
-            text(json, "op", event.op());
-            text(json, "stored", event.before());
-            send(event.op(), event.position(), json);
-            return;
+        text(json, "position", change.position());
+        raw(json, "index", change.index());
+        text(json, "time", change.time());
+        raw(json, "last", change.last());
+        text(json, "table", change.table());
+        text(json, "op", change.op());
+        raw(json, "key", change.key());
+        raw(json, "before", change.before());
+        raw(json, "after", change.after());
+        if (change.columns() != null) {
+            raw(json, "columns", change.columns());
         }
-        if (event.position() == null) {
-            raw(json, "position", null);
-        }
-        raw(json, "index", event.index());
-        text(json, "time", event.time());
-        raw(json, "last", event.last());
-        text(json, "table", event.table());
-        text(json, "op", event.op());
-        raw(json, "key", event.key());
-        raw(json, "before", event.before());
-        raw(json, "after", event.after());
-        if (event.columns() != null) {
-            raw(json, "columns", event.columns());
-        }
-        send(null, event.position(), json);
+        send(null, change.position(), json);
+    }
+
+    private void writeSnapshotRow(FeedEvent.SnapshotRow row) throws IOException {
+        StringBuilder json = new StringBuilder("{");
+        raw(json, "position", null);
+        raw(json, "index", null);
+        raw(json, "last", row.last());
+        text(json, "table", row.table());
+        text(json, "op", FeedEvent.SnapshotRow.OP);
+        raw(json, "key", row.key());
+        raw(json, "before", null);
+        raw(json, "after", row.values());
+        send(null, null, json);
+    }
+
+    private void writeProgress(FeedEvent.Progress progress) throws IOException {
+        StringBuilder json = new StringBuilder("{");
+        text(json, "position", progress.position());
+        text(json, "op", progress.op());
+        text(json, "stored", progress.stored());
+        send(progress.op(), progress.position(), json);
     }
 
     /** Ends the response with an error: as its status, or as its last line once it has begun. */

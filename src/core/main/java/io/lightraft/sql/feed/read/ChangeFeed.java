@@ -56,7 +56,7 @@ public final class ChangeFeed {
     /** Ends the claim that a query names, and returns the event that confirms it. */
     public FeedEvent release(FeedClient client, FeedQuery query) {
         claims.release(String.valueOf(query.consumer()), holder(client, query));
-        return FeedEvent.progress("released", null, null);
+        return FeedEvent.Progress.RELEASED;
     }
 
     private static String holder(FeedClient client, FeedQuery query) {

@@ -1,6 +1,8 @@
 package io.lightraft.sql.feed.read;
 
 import io.lightraft.sql.feed.Change;
+import io.lightraft.sql.feed.read.FeedEvent.SnapshotRow;
+import io.lightraft.sql.feed.read.FeedEvent.TableChange;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -18,9 +20,9 @@ final class ChangeJson {
 
     private ChangeJson() {}
 
-    static FeedEvent event(Change change) {
+    static TableChange event(Change change) {
         Change.Layout layout = change.layout();
-        return new FeedEvent(
+        return new TableChange(
                 change.position().toString(),
                 change.index(),
                 time(change.timeMillis()),
@@ -28,14 +30,13 @@ final class ChangeJson {
                 layout.table(),
                 change.op().code(),
                 names(layout.key()),
-                row(layout, change.before()),
-                row(layout, change.after()),
+                rowOrNull(layout, change.before()),
+                rowOrNull(layout, change.after()),
                 change.op() == Change.Op.SCHEMA ? names(layout.columns()) : null);
     }
 
-    static FeedEvent snapshotRow(Change.Layout layout, List<@Nullable Object> values) {
-        return new FeedEvent(
-                null, null, null, false, layout.table(), "r", names(layout.key()), null, row(layout, values), null);
+    static SnapshotRow snapshotRow(Change.Layout layout, List<@Nullable Object> values) {
+        return new SnapshotRow(layout.table(), names(layout.key()), row(layout, values), false);
     }
 
     static String time(long millis) {
@@ -50,10 +51,11 @@ final class ChangeJson {
         return json.append(']').toString();
     }
 
-    private static @Nullable String row(Change.Layout layout, @Nullable List<@Nullable Object> values) {
-        if (values == null) {
-            return null;
-        }
+    private static @Nullable String rowOrNull(Change.Layout layout, @Nullable List<@Nullable Object> values) {
+        return values == null ? null : row(layout, values);
+    }
+
+    private static String row(Change.Layout layout, List<@Nullable Object> values) {
         StringBuilder json = new StringBuilder("{");
         for (int i = 0; i < values.size(); i++) {
             string(json.append(i > 0 ? "," : ""), layout.columns().get(i));
@@ -72,7 +74,7 @@ final class ChangeJson {
         } else if (value instanceof Change.Omitted omitted) {
             json.append("{\"length\":" + omitted.length() + ",\"sha256\":\"" + omitted.sha256() + "\"}");
         } else if (value instanceof Double number && number.isInfinite()) {
-            json.append(number > 0 ? "9e999" : "-9e999");
+            json.append(number > 0 ? "9e999" : "-9e999"); // JSON has no infinity, but this overflows to it
         } else {
             json.append(value);
         }

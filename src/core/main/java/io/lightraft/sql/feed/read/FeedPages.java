@@ -1,5 +1,7 @@
 package io.lightraft.sql.feed.read;
 
+import io.lightraft.sql.feed.read.FeedEvent.TableChange;
+import io.lightraft.sql.feed.read.FeedEvent.SnapshotRow;
 import io.lightraft.sql.feed.Change;
 import io.lightraft.sql.feed.ConsumerTables;
 import io.lightraft.sql.feed.Position;
@@ -39,7 +41,7 @@ final class FeedPages {
      * @param more whether the feed may go on after {@code next} without another commit
      * @param commits {@link FeedWaiters#commits} before the page was read
      */
-    record Page(List<FeedEvent> events, int bytes, Place next, boolean more, long commits) {
+    record Page(List<TableChange> events, int bytes, Place next, boolean more, long commits) {
 
         /** Returns an empty page, after which its reader has to read for itself. */
         static Page before(Place place) {
@@ -177,7 +179,7 @@ final class FeedPages {
     private static final class PageBuilder {
         private final Place place;
         private final int maxBytes;
-        private final List<FeedEvent> events = new ArrayList<>();
+        private final List<TableChange> events = new ArrayList<>();
         private int bytes;
 
         /** How many of the events belong to complete transactions. */
@@ -193,7 +195,7 @@ final class FeedPages {
 
         /** Adds a change, and returns whether there is room for another. */
         boolean add(Change change) {
-            FeedEvent event = ChangeJson.event(change);
+            TableChange event = ChangeJson.event(change);
             events.add(event);
             bytes += event.bytes();
             if (change.last()) {
@@ -207,7 +209,7 @@ final class FeedPages {
         Page build(Position reached, Position newest, long commits) {
             boolean cut = complete > 0 && complete < events.size();
             Place next = new Place(cut ? afterComplete : reached, place.tables, place.limit);
-            List<FeedEvent> kept = List.copyOf(cut ? events.subList(0, complete) : events);
+            List<TableChange> kept = List.copyOf(cut ? events.subList(0, complete) : events);
             return new Page(kept, bytes, next, !next.after.equals(newest), commits);
         }
     }
@@ -226,13 +228,13 @@ final class FeedPages {
     /** Holds each event back until the next one comes, so that the last can be marked as such. */
     private static final class LastEventMarker {
         private final FeedEvent.Sink sink;
-        private @Nullable FeedEvent held;
+        private @Nullable SnapshotRow held;
 
         LastEventMarker(FeedEvent.Sink sink) {
             this.sink = sink;
         }
 
-        void add(FeedEvent event) throws IOException {
+        void add(SnapshotRow event) throws IOException {
             if (held != null) {
                 sink.accept(held);
             }

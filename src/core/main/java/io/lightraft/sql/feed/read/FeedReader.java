@@ -1,5 +1,7 @@
 package io.lightraft.sql.feed.read;
 
+import io.lightraft.sql.feed.read.FeedEvent.TableChange;
+import io.lightraft.sql.feed.read.FeedEvent.Progress;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.feed.ConsumerTables;
@@ -112,7 +114,7 @@ public final class FeedReader implements AutoCloseable {
      *
      * @param limit the most changes to return
      */
-    public List<FeedEvent> next(Duration wait, int limit) {
+    public List<TableChange> next(Duration wait, int limit) {
         Deadline end = Deadline.in(wait);
         Page page = Objects.requireNonNull(last).passed(limit);
         last = page;
@@ -155,12 +157,12 @@ public final class FeedReader implements AutoCloseable {
     }
 
     /** Returns the position reached, with the consumer's stored position as of the start; or that it is on standby. */
-    public FeedEvent progress() {
+    public Progress progress() {
         if (standby) {
-            return FeedEvent.progress("standby", null, null);
+            return Progress.STANDBY;
         }
         String from = query.consumer() == null ? null : Objects.toString(stored, "-");
-        return FeedEvent.progress("position", position().toString(), from);
+        return Progress.reached( position().toString(), from);
     }
 
     /** Returns the position up to which the feed has been read. */
