@@ -98,7 +98,7 @@ public final class Database implements SqlEngine {
     }
 
     public ChangeFeed changes() {
-        return feed.feed;
+        return feed.changeFeed();
     }
 
     @Override

@@ -34,7 +34,7 @@ final class FeedReads implements FeedDatabase {
     /** How long a snapshot may hold its reader. The write-ahead log grows meanwhile. */
     private static final Duration SNAPSHOT_TIME = Duration.ofHours(1);
 
-    final ChangeFeed feed;
+    private final ChangeFeed feed;
     private final Replicator<?> replicator;
     private final ReaderPool readers;
     private final ClusterCommands commands;
@@ -45,6 +45,10 @@ final class FeedReads implements FeedDatabase {
         this.commands = commands;
         feed = new ChangeFeed(this, claims, Runtime.getRuntime().maxMemory());
         readers.onApplied(feed::committed);
+    }
+
+    ChangeFeed changeFeed() {
+        return feed;
     }
 
     /** Runs {@code PRAGMA changes} outside a transaction. */
@@ -81,18 +85,24 @@ final class FeedReads implements FeedDatabase {
     private void read(RequestContext call, FeedClient client, FeedQuery query, Rows rows) throws IOException {
         ReadOptions options = call.options();
         Duration wait = Objects.requireNonNullElse(query.waitTime(), Duration.ZERO);
-        Duration most = options.timeout().multipliedBy(4).dividedBy(5); // leaves time for the answer
-        Deadline end = Deadline.in(options.endsWork() && wait.compareTo(most) > 0 ? most : wait);
+        Deadline end = Deadline.in(allowedWait(wait, options));
         try (FeedReader reader = feed.open(client, query, !wait.isZero(), options.timeout())) {
             call.session().setCanceller(reader::cancel);
-            List<FeedEvent.TableChange> changes = reader.start(end.remaining(), rows) && !query.isSnapshot()
-                    ? reader.next(end.remaining(), Objects.requireNonNullElse(query.limit(), DEFAULT_LIMIT))
-                    : List.of();
-            for (FeedEvent change : changes) {
-                rows.accept(change);
+            boolean started = reader.start(end.remaining(), rows);
+            if (started && !query.isSnapshot()) {
+                int limit = Objects.requireNonNullElse(query.limit(), DEFAULT_LIMIT);
+                for (FeedEvent change : reader.next(end.remaining(), limit)) {
+                    rows.accept(change);
+                }
             }
             rows.accept(reader.progress());
         }
+    }
+
+    /** If the client has a timeout for the whole request, the wait leaves a fifth of it for the answer. */
+    private static Duration allowedWait(Duration wait, ReadOptions options) {
+        Duration longest = options.timeout().multipliedBy(4).dividedBy(5);
+        return options.endsWork() && wait.compareTo(longest) > 0 ? longest : wait;
     }
 
     /** Sends the columns with the first row, so that an earlier failure is the whole answer. */

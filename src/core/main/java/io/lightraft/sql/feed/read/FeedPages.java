@@ -1,11 +1,11 @@
 package io.lightraft.sql.feed.read;
 
-import io.lightraft.sql.feed.read.FeedEvent.TableChange;
-import io.lightraft.sql.feed.read.FeedEvent.SnapshotRow;
 import io.lightraft.sql.feed.Change;
 import io.lightraft.sql.feed.ConsumerTables;
 import io.lightraft.sql.feed.Position;
 import io.lightraft.sql.feed.StoredChanges;
+import io.lightraft.sql.feed.read.FeedEvent.SnapshotRow;
+import io.lightraft.sql.feed.read.FeedEvent.TableChange;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
@@ -27,6 +27,9 @@ final class FeedPages {
     static final int SMALL_BYTES = 24 << 10;
 
     static final int LARGE_BYTES = 1 << 20;
+
+    /** The limit of a reader's first place. {@link Page#passed} replaces it before anything is read. */
+    private static final int PLACEHOLDER_LIMIT = 1;
 
     /**
      * What a reader asks for next. Readers at equal places get the same page.
@@ -67,26 +70,30 @@ final class FeedPages {
     private FeedPages() {}
 
     static Start start(Connection connection, FeedQuery query) throws SQLException {
-        List<String> tables = tables(connection, query.tables());
+        List<String> tables = requireWatched(connection, query.tables());
         StoredChanges changes = new StoredChanges(connection);
         Position stored = stored(connection, query.consumer());
+        String consumer = query.consumer();
         String after = query.after();
         Position position;
-        if (after == null) {
-            position = stored == null ? changes.newest() : changes.skipTrimmed(stored, tables);
+        if (after != null) {
+            position = requested(changes, after);
         } else {
-            position = switch (after) {
-                case FeedQuery.NOW, FeedQuery.SNAPSHOT -> changes.newest();
-                case FeedQuery.OLDEST -> changes.oldest();
-                default -> parse(after);
-            };
+            position = stored == null ? changes.newest() : changes.skipTrimmed(stored, tables);
         }
         if (!changes.isAvailable(position)) {
-            throw gone(position, after == null ? query.consumer() : null);
+            throw gone(position, after == null ? consumer : null);
         }
-        String consumer = query.consumer();
         boolean hasOtherTables = consumer != null && !tables.equals(ConsumerTables.read(connection, consumer));
-        return new Start(new Place(position, tables, 1), stored, hasOtherTables);
+        return new Start(new Place(position, tables, PLACEHOLDER_LIMIT), stored, hasOtherTables);
+    }
+
+    private static Position requested(StoredChanges changes, String after) throws SQLException {
+        return switch (after) {
+            case FeedQuery.NOW, FeedQuery.SNAPSHOT -> changes.newest();
+            case FeedQuery.OLDEST -> changes.oldest();
+            default -> parse(after);
+        };
     }
 
     private static Position parse(String after) {
@@ -120,7 +127,7 @@ final class FeedPages {
      *
      * @throws FeedException if one is not watched
      */
-    static List<String> tables(Connection connection, List<String> asked) throws SQLException {
+    static List<String> requireWatched(Connection connection, List<String> asked) throws SQLException {
         StoredChanges changes = new StoredChanges(connection);
         if (!changes.exists()) {
             throw new FeedException(FeedException.Reason.UPGRADE_PENDING, FeedPragma.NEEDS_UPGRADE);
@@ -128,8 +135,7 @@ final class FeedPages {
         List<String> watched = asked.isEmpty() ? List.of() : changes.watched();
         Set<String> found = new TreeSet<>();
         for (String given : asked) {
-            // Most URL encoders escape the commas between the names too.
-            for (String name : find(watched, given) == null ? given.split(",", -1) : new String[] {given}) {
+            for (String name : namesIn(given, watched)) {
                 String known = find(watched, name);
                 if (known == null) {
                     throw notWatched(connection, name);
@@ -138,6 +144,11 @@ final class FeedPages {
             }
         }
         return List.copyOf(found);
+    }
+
+    /** Splits a list of names, unless a table has just this name. Most URL encoders escape the commas of a list too. */
+    private static String[] namesIn(String given, List<String> watched) {
+        return find(watched, given) == null ? given.split(",", -1) : new String[] {given};
     }
 
     private static @Nullable String find(List<String> watched, String name) {
@@ -164,7 +175,7 @@ final class FeedPages {
     static Page read(Connection connection, Place place, int maxBytes, long commits) throws SQLException {
         StoredChanges changes = new StoredChanges(connection);
         if (!place.tables.isEmpty() && !changes.watched().containsAll(place.tables)) {
-            tables(connection, place.tables); // throws for a table that is no longer watched
+            requireWatched(connection, place.tables);
         }
         PageBuilder page = new PageBuilder(place, maxBytes);
         Position reached;

@@ -1,11 +1,11 @@
 package io.lightraft.sql.feed.read;
 
-import io.lightraft.sql.feed.read.FeedEvent.TableChange;
-import io.lightraft.sql.feed.read.FeedEvent.Progress;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.feed.ConsumerTables;
 import io.lightraft.sql.feed.Position;
+import io.lightraft.sql.feed.read.FeedEvent.Progress;
+import io.lightraft.sql.feed.read.FeedEvent.TableChange;
 import io.lightraft.sql.feed.read.FeedPages.Page;
 import io.lightraft.sql.feed.read.FeedPages.Place;
 import io.lightraft.sql.feed.read.FeedWaiters.Waiter;
@@ -32,6 +32,9 @@ public final class FeedReader implements AutoCloseable {
     private static final Duration RENEWAL_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_UNRENEWED_WAIT = Claims.LIFETIME.dividedBy(3);
 
+    /** What clients get as the stored position of a consumer that has none. */
+    private static final String NO_POSITION = "-";
+
     private final ChangeFeed feed;
     private final FeedQuery query;
     private final String holder;
@@ -40,7 +43,7 @@ public final class FeedReader implements AutoCloseable {
     private final CountDownLatch cancelled = new CountDownLatch(1);
 
     private volatile @Nullable Waiter waiter;
-    private @Nullable Page last;
+    private @Nullable Page lastPage;
     private @Nullable Position stored;
     private Deadline renewal = Deadline.in(Duration.ZERO);
     private boolean standby;
@@ -62,15 +65,8 @@ public final class FeedReader implements AutoCloseable {
      */
     public boolean start(Duration wait, FeedEvent.Sink snapshot) throws IOException {
         Deadline end = Deadline.in(wait);
-        if (!claim(timeout)) {
-            feed.database.awaitCurrent(timeout);
-            feed.database.read(timeout, connection -> FeedPages.tables(connection, query.tables()));
-            do {
-                if (end.hasPassed() || feed.waiters.isStopped()) {
-                    return false;
-                }
-                pause(min(end.remaining(), STANDBY_POLL));
-            } while (!claim(LEADER_TIMEOUT));
+        if (!claim(timeout) && !awaitClaim(end)) {
+            return false;
         }
         // After the claim, so that it sees what the previous holder has consumed.
         feed.database.awaitCurrent(timeout);
@@ -78,11 +74,25 @@ public final class FeedReader implements AutoCloseable {
                 ? snapshot(snapshot)
                 : feed.database.read(timeout, connection -> FeedPages.start(connection, query));
         stored = start.stored();
-        last = Page.before(start.place());
+        lastPage = Page.before(start.place());
         if (start.hasOtherTables()) {
             announceTables(
                     Objects.requireNonNull(query.consumer()), start.place().tables());
         }
+        return true;
+    }
+
+    /** Waits for the consumer's name to become free, and claims it. Returns false if somebody else still holds it. */
+    private boolean awaitClaim(Deadline end) {
+        // A query for the wrong tables should fail now, not when the standby takes over.
+        feed.database.awaitCurrent(timeout);
+        feed.database.read(timeout, connection -> FeedPages.requireWatched(connection, query.tables()));
+        do {
+            if (end.hasPassed() || isStopping()) {
+                return false;
+            }
+            pause(min(end.remaining(), STANDBY_POLL));
+        } while (!claim(LEADER_TIMEOUT));
         return true;
     }
 
@@ -116,8 +126,8 @@ public final class FeedReader implements AutoCloseable {
      */
     public List<TableChange> next(Duration wait, int limit) {
         Deadline end = Deadline.in(wait);
-        Page page = Objects.requireNonNull(last).passed(limit);
-        last = page;
+        Page page = Objects.requireNonNull(lastPage).passed(limit);
+        lastPage = page;
         share.releasePage();
         while (true) {
             checkNotCancelled();
@@ -126,7 +136,7 @@ public final class FeedReader implements AutoCloseable {
             if (standby) {
                 return List.of();
             }
-            last = page;
+            lastPage = page;
             if (!page.events().isEmpty() || isStopping()) {
                 return page.events();
             }
@@ -161,13 +171,13 @@ public final class FeedReader implements AutoCloseable {
         if (standby) {
             return Progress.STANDBY;
         }
-        String from = query.consumer() == null ? null : Objects.toString(stored, "-");
-        return Progress.reached( position().toString(), from);
+        String from = query.consumer() == null ? null : Objects.toString(stored, NO_POSITION);
+        return Progress.reached(position().toString(), from);
     }
 
     /** Returns the position up to which the feed has been read. */
     public Position position() {
-        return Objects.requireNonNull(last).next().after();
+        return Objects.requireNonNull(lastPage).next().after();
     }
 
     /** Reads the consumer's stored position again, for {@link #progress} too. Null if it has none. */

@@ -37,16 +37,7 @@ public record FeedReport(
         Position newest = changes.newest();
         List<Consumer> consumers = new ArrayList<>();
         for (StoredChanges.Consumer consumer : changes.consumers()) {
-            Position position = consumer.position();
-            Long next = changes.timeMillisAfter(position);
-            consumers.add(new Consumer(
-                    consumer.name(),
-                    position.toString(),
-                    ChangeJson.time(consumer.storedMillis()),
-                    Math.max(0, newest.number() - position.number()),
-                    next == null ? 0 : Math.max(0, nowMillis - next) / 1000.0,
-                    !changes.isAvailable(
-                            changes.skipTrimmed(position, ConsumerTables.read(connection, consumer.name())))));
+            consumers.add(describe(connection, changes, consumer, newest, nowMillis));
         }
         return new FeedReport(
                 changes.watched(),
@@ -55,5 +46,22 @@ public record FeedReport(
                 newest.number() - oldest.number(),
                 changes.bytes(),
                 consumers);
+    }
+
+    private static Consumer describe(
+            Connection connection,
+            StoredChanges changes,
+            StoredChanges.Consumer consumer,
+            Position newest,
+            long nowMillis)
+            throws SQLException {
+        Position position = consumer.position();
+        long lag = Math.max(0, newest.number() - position.number());
+        Long nextMillis = changes.timeMillisAfter(position);
+        double lagSeconds = nextMillis == null ? 0 : Math.max(0, nowMillis - nextMillis) / 1000.0;
+        List<String> tables = ConsumerTables.read(connection, consumer.name());
+        boolean lost = !changes.isAvailable(changes.skipTrimmed(position, tables));
+        return new Consumer(
+                consumer.name(), position.toString(), ChangeJson.time(consumer.storedMillis()), lag, lagSeconds, lost);
     }
 }
