@@ -9,6 +9,7 @@ import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.node.transport.PeerCallServlet;
 import io.lightraft.sql.Database;
+import io.lightraft.sql.LocalTransactionFates;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -75,7 +76,8 @@ class SqlConfiguration {
             HttpTransport transport,
             ExecutorService transactionThreads) {
         PeerCalls peers = (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
-        return new TransactionClient(node.id(), replica, server, peers, transactionThreads, readers);
+        return new TransactionClient(
+                node.id(), replica, server, peers, transactionThreads, new LocalTransactionFates(readers));
     }
 
     @Bean

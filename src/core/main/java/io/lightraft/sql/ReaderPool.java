@@ -32,19 +32,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.dao.DataAccessException;
 
 /** A bounded number of connections that read the database file, opened as they are needed. Thread-safe. */
-public final class ReaderPool implements FileUser, TransactionFates, AutoCloseable {
+public final class ReaderPool implements FileUser, AutoCloseable {
+
+    private static final long HEAP_BYTES_PER_LARGE_CACHE = 256L << 20;
 
     /** How many readers have a large page cache. The heap's size stands for the memory of the machine. */
-    private static final long LARGE_CACHES = Math.max(2, Runtime.getRuntime().maxMemory() / (256L << 20));
+    private static final long LARGE_CACHES = Math.max(2, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LARGE_CACHE);
 
     /** How long to wait for readers that were taken away, until they are closed or count as stuck. */
     private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(3);
-
-    /** How long the log's clock is cached. An outdated value is safe: it only proves less. */
-    private static final Duration CLOCK_LIFETIME = Duration.ofSeconds(30);
-
-    /** How long the node's own queries may wait for a reader, and how long they may run. */
-    private static final Duration INTERNAL_READ_TIMEOUT = Duration.ofSeconds(1);
 
     private static final int POLL_MILLIS = 10;
     private static final int CLOSE_TIMEOUT_SECONDS = 10;
@@ -65,12 +61,6 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     private final AtomicBoolean closed = new AtomicBoolean();
     /** How many permits {@link #suspend} has taken. */
     private int suspended;
-
-    /** The log's clock, as it was at {@link #clockReadNanos}. */
-    private volatile long lastClockMillis;
-
-    private volatile long clockReadNanos =
-            System.nanoTime() - CLOCK_LIFETIME.multipliedBy(2).toNanos();
 
     /** How often the database file has been replaced. */
     private final AtomicInteger fileReplacements = new AtomicInteger();
@@ -169,66 +159,6 @@ public final class ReaderPool implements FileUser, TransactionFates, AutoCloseab
     private ReplicaException unreadable(SQLException e) {
         return new ReplicaException.Stopped("This node can't read " + machine.file() + ": " + SqlErrors.message(e)
                 + ". Use another node, and check this node's disk.");
-    }
-
-    @Override
-    public long clockMillis() {
-        if (System.nanoTime() - clockReadNanos > CLOCK_LIFETIME.toNanos()) {
-            readNow(this::clockMillis, 0L);
-        }
-        return lastClockMillis;
-    }
-
-    private long clockMillis(Connection connection) {
-        return note(InternalTables.readState(SqliteConnections.jdbc(connection)))
-                .logClockMillis();
-    }
-
-    private AppliedState note(AppliedState state) {
-        lastClockMillis = state.logClockMillis();
-        clockReadNanos = System.nanoTime();
-        return state;
-    }
-
-    @Override
-    public CommitFate of(IdempotencyKey key, long term, long sinceMillis) {
-        return readNow(
-                connection -> {
-                    List<StatementResult> results = IdempotencyStore.find(connection, key);
-                    AppliedState state = note(InternalTables.readState(SqliteConnections.jdbc(connection)));
-                    if (results != null) {
-                        return new CommitFate.Applied(results);
-                    }
-                    if (state.term() <= term) {
-                        return new CommitFate.Undecided();
-                    }
-                    return IdempotencyStore.remembersSince(connection, key, sinceMillis)
-                            ? new CommitFate.Never()
-                            : new CommitFate.Forgotten();
-                },
-                new CommitFate.Undecided());
-    }
-
-    @Override
-    public boolean remembersSince(IdempotencyKey key, long sinceMillis) {
-        return readNow(connection -> IdempotencyStore.remembersSince(connection, key, sinceMillis), false);
-    }
-
-    private interface Query<T> {
-        T run(Connection connection) throws SQLException;
-    }
-
-    /**
-     * @param otherwise returned if no reader is free or the query fails; the caller should then ask again
-     */
-    private <T> T readNow(Query<T> query, T otherwise) {
-        try {
-            return read(
-                    RequestContext.ofNode(INTERNAL_READ_TIMEOUT, INTERNAL_READ_TIMEOUT),
-                    reader -> query.run(reader.connection));
-        } catch (IOException | DataAccessException | ReplicaException e) {
-            return otherwise;
-        }
     }
 
     private void acquire(Deadline deadline) {

@@ -48,7 +48,7 @@ class CommitKeyTests {
                 node.transactions,
                 (peer, json, timeout) -> new byte[0],
                 Runnable::run,
-                node.readers);
+                new LocalTransactionFates(node.readers));
         node.commitElsewhere("CREATE TABLE t(a)");
         node.catchUp();
     }

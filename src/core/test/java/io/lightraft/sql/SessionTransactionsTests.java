@@ -85,7 +85,8 @@ class SessionTransactionsTests {
         database = new Database(
                 new Database.Cluster(
                         seen,
-                        new TransactionClient(HERE, seen, node.transactions, peers, threads, node.readers),
+                        new TransactionClient(
+                                HERE, seen, node.transactions, peers, threads, new LocalTransactionFates(node.readers)),
                         peers,
                         node.machine.rules().inForce()),
                 node.readers,

@@ -9,6 +9,7 @@ import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
+import io.lightraft.sql.LocalTransactionFates;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
@@ -60,6 +61,7 @@ final class CommitWorld
     private final SqliteStateMachine cluster;
     private final SqliteStateMachine home;
     private final ReaderPool readers;
+    private final TransactionFates fates;
     private final Watchdog watchdog;
     private final TransactionServer server;
     private final List<CommittedEntry> log = new ArrayList<>();
@@ -86,6 +88,7 @@ final class CommitWorld
         home = SqliteStateMachine.open(directory.resolve("home.sqlite"), ClusterLimits.DEFAULT);
         watchdog = new Watchdog(cluster);
         readers = new ReaderPool(home, watchdog, 1);
+        fates = new LocalTransactionFates(readers);
         server = new TransactionServer(this, cluster, watchdog, TransactionLimits.DEFAULT, 0, this);
         commit(CommandCodec.encode(new Command.Write(List.of(Statement.of("CREATE TABLE t(x)")), Command.Mode.EACH)));
         deliver();
@@ -222,7 +225,7 @@ final class CommitWorld
 
     @Override
     public TransactionFates fates() {
-        return readers;
+        return fates;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.Database;
+import io.lightraft.sql.LocalTransactionFates;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -80,7 +81,7 @@ final class ScriptedLeader implements AutoCloseable {
                                 server,
                                 (peer, request, timeout) -> server.handle(node, request),
                                 Runnable::run,
-                                readers),
+                                new LocalTransactionFates(readers)),
                         (peer, json, timeout) -> new byte[0],
                         machine.rules().inForce()),
                 readers,
