@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +77,7 @@ final class FeedReads implements FeedDatabase {
         } finally {
             session.setCanceller(null);
             session.limits().resume();
-            session.waitedNanos += System.nanoTime() - start;
+            session.addWait(System.nanoTime() - start);
         }
     }
 

@@ -107,7 +107,7 @@ final class PlanRunner {
         if (!answers.lastFailed()) {
             return true;
         }
-        OpenTransaction open = session.transaction;
+        OpenTransaction open = session.transaction();
         boolean endedTransaction = open == null ? wasOpen : open.failure != null;
         boolean skipsOthers = plan.endOfLine(answers.last()) > answers.last() + 1;
         return !skipsOthers && !endedTransaction;

@@ -125,7 +125,7 @@ public final class RequestLog {
     }
 
     Outcome measure(Session session, List<ParsedStatement> statements, Request request) throws IOException {
-        long start = System.nanoTime() - session.waitedNanos;
+        long start = System.nanoTime() - session.waitedNanos();
         Outcome outcome = Outcome.FAILED;
         UserLimits limits = session.limits();
         try {
@@ -143,7 +143,7 @@ public final class RequestLog {
             outcome = Outcome.of(e.code());
             throw e;
         } finally {
-            long nanos = System.nanoTime() - session.waitedNanos - start;
+            long nanos = System.nanoTime() - session.waitedNanos() - start;
             Purpose purpose = Purpose.of(statements);
             durations(purpose, outcome).add(nanos);
             if (purpose == Purpose.WRITE && outcome == Outcome.DONE) {

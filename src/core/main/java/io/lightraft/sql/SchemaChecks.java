@@ -91,7 +91,7 @@ final class SchemaChecks {
 
     private static Verdict verdict(Known known, Session session, SqlText text) {
         boolean involvesSession =
-                session.createdRelations != null || text.head().verb().equals("CREATE");
+                session.createdRelations() != null || text.head().verb().equals("CREATE");
         if (involvesSession) {
             return judge(known, session, text);
         }
@@ -107,7 +107,8 @@ final class SchemaChecks {
 
     /** The session remembers the views and tables that a statement creates, for the rest of its transaction. */
     private static double size(StatementSizes sizes, Session session, SqlText text) {
-        RelationSizes visible = session.createdRelations == null ? sizes.relations() : session.createdRelations;
+        RelationSizes own = session.createdRelations();
+ RelationSizes visible = own == null ? sizes.relations() : own;
         SqlHead head = text.head();
         String created = head.verb().equals("CREATE") ? head.word() : "";
         String name = head.table();
@@ -123,12 +124,12 @@ final class SchemaChecks {
 
     /** Adds the view or table that a statement creates to those of the session, and returns it. */
     private static @Nullable Relation remember(Session session, StatementSizes sizes, String name, SqlText text) {
-        RelationSizes own = session.createdRelations;
+        RelationSizes own = session.createdRelations();
         if (own == null) {
             own = new RelationSizes(sizes.relations(), Map.of());
         }
         own.add(name, text.sql());
-        session.createdRelations = own;
+        session.setCreatedRelations(own);
         return own.apply(name.toLowerCase(Locale.ROOT));
     }
 

@@ -34,24 +34,21 @@ public final class Session {
     private long totalAffected;
     private @Nullable Settings settings;
     /** Whether PRAGMA optimize has yet to take effect. */
-    boolean optimizePending;
+    private boolean optimizePending;
 
     private boolean foreignKeysByDefault;
     private boolean readOnly;
     private UserLimits limits = UserLimits.NONE;
 
-    @Nullable
-    OpenTransaction transaction;
+    private @Nullable OpenTransaction transaction;
 
-    @Nullable
-    RequestKey key;
+    private @Nullable RequestKey key;
 
     /** The sizes of the views and tables that the current statements or the open transaction have created. */
-    @Nullable
-    RelationSizes createdRelations;
+    private @Nullable RelationSizes createdRelations;
 
     /** How long the session has waited for changes, which doesn't count as the duration of its requests. */
-    long waitedNanos;
+    private long waitedNanos;
 
     private @Nullable FeedClient feedClient;
 
@@ -149,6 +146,37 @@ public final class Session {
         }
     }
 
+    /** Returns the sizes of the views and tables that the session has just created; null if there are none. */
+    @Nullable
+    RelationSizes createdRelations() {
+        return createdRelations;
+    }
+
+    void setCreatedRelations(RelationSizes relations) {
+        createdRelations = relations;
+    }
+
+    long waitedNanos() {
+        return waitedNanos;
+    }
+
+    void addWait(long nanos) {
+        waitedNanos += nanos;
+    }
+
+    void requestOptimize() {
+        optimizePending = true;
+    }
+
+    /** Whether a PRAGMA optimize should take effect now: once, and not within a transaction. */
+    boolean takeOptimizeRequest() {
+        if (!optimizePending || isInTransaction()) {
+            return false;
+        }
+        optimizePending = false;
+        return true;
+    }
+
     /** Returns the values to send with the session's next command. */
     SessionValues values() {
         return new SessionValues(lastInsertRowid, rowsAffected, settings);
@@ -159,7 +187,9 @@ public final class Session {
      * This is for clients that keep no session between requests, and expect what a shared connection does.
      */
     void inheritRowid() {
-        lastInsertRowid = lastInsertRowid() == 0 ? null : lastInsertRowid;
+        if (lastInsertRowid() == 0) {
+            lastInsertRowid = null;
+        }
     }
 
     /**
@@ -184,7 +214,10 @@ public final class Session {
         boolean on = statement.text().on();
         Settings before = settings == null ? ofCluster : settings;
         // Switching foreign keys off and on again only restores the default. It doesn't count as asking for them.
-        foreignKeysByDefault &= !(setting == Setting.FOREIGN_KEYS && on && before.has(setting));
+        boolean asksForForeignKeys = setting == Setting.FOREIGN_KEYS && on && before.has(setting);
+        if (asksForForeignKeys) {
+            foreignKeysByDefault = false;
+        }
         settings = before.with(setting, on);
     }
 
@@ -211,6 +244,10 @@ public final class Session {
         return isInTransaction() || first.control().ends() ? null : key;
     }
 
+    boolean hasKey() {
+        return key != null;
+    }
+
     /** Takes the key for the COMMIT that is about to run; null if the request has none. */
     @Nullable
     IdempotencyKey takeKey() {
@@ -219,6 +256,20 @@ public final class Session {
         } catch (IllegalArgumentException e) {
             throw new ReplicaException.Rejected(String.valueOf(e.getMessage()));
         }
+    }
+
+    @Nullable
+    OpenTransaction transaction() {
+        return transaction;
+    }
+
+    void enterTransaction(OpenTransaction open) {
+        transaction = open;
+    }
+
+    void leaveTransaction() {
+        transaction = null;
+        transactionEnded();
     }
 
     /** Whether the session has begun a transaction and not yet ended it with COMMIT or ROLLBACK. */

@@ -49,7 +49,7 @@ final class SessionTransactions {
     void control(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         TransactionControl control = step.statements().get(0).control();
-        OpenTransaction open = session.transaction;
+        OpenTransaction open = session.transaction();
         if (open != null && open.failure != null && control.isBegin()) {
             close(session);
             open = null;
@@ -80,7 +80,7 @@ final class SessionTransactions {
         switch (control.kind()) {
             case BEGIN, BEGIN_READONLY, BEGIN_CONCURRENT, BEGIN_IMMEDIATE, SAVEPOINT -> {
                 OpenTransaction open = new OpenTransaction(client.open(session.values(), session::user), control);
-                session.transaction = open;
+                session.enterTransaction(open);
                 if (control.kind() == Kind.BEGIN_CONCURRENT) {
                     open.client.becomeConcurrent(call.deadline(), call.work());
                 }
@@ -108,7 +108,7 @@ final class SessionTransactions {
 
     /** Runs statements of the open transaction, up to the first that ends it. The rest get no answer. */
     void within(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        OpenTransaction open = call.session().transaction;
+        OpenTransaction open = call.session().transaction();
         if (open == null) {
             throw new IllegalStateException("no transaction is open");
         }
@@ -215,8 +215,7 @@ final class SessionTransactions {
     private void commit(RequestContext call, OpenTransaction open, AnswerCounter answers) throws IOException {
         Session session = call.session();
         IdempotencyKey key = session.takeKey();
-        session.transaction = null;
-        session.transactionEnded();
+        session.leaveTransaction();
         readOnly.end(open);
         answer(open.client.commit(key, call.deadline(), call.work()), answers);
     }
@@ -254,10 +253,9 @@ final class SessionTransactions {
 
     /** Rolls back the session's transaction, if it has one, without sending an answer. */
     void close(Session session) {
-        OpenTransaction open = session.transaction;
+        OpenTransaction open = session.transaction();
         if (open != null) {
-            session.transaction = null;
-            session.transactionEnded();
+            session.leaveTransaction();
             readOnly.end(open);
             open.client.rollback();
         }

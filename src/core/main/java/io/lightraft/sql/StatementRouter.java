@@ -120,13 +120,12 @@ final class StatementRouter {
     void optimizeIfAsked(RequestContext call, List<ParsedStatement> statements) throws IOException {
         Session session = call.session();
         for (ParsedStatement statement : statements) {
-            session.optimizePending |= statement.optimizes();
-        }
-        if (session.optimizePending && !session.isInTransaction()) {
-            session.optimizePending = false;
-            if (mayWrite(session)) {
-                statistics.update(call.options());
+            if (statement.optimizes()) {
+                session.requestOptimize();
             }
+        }
+        if (session.takeOptimizeRequest() && mayWrite(session)) {
+            statistics.update(call.options());
         }
     }
 
@@ -139,7 +138,7 @@ final class StatementRouter {
     }
 
     private @Nullable String whyReadOnly(Session session) {
-        OpenTransaction open = session.transaction;
+        OpenTransaction open = session.transaction();
         if (session.isReadOnly()) {
             return "this user may only read";
         }

@@ -40,7 +40,7 @@ final class Writes {
      * @throws KeyReusedException if the key was used before with other statements; nothing was done
      */
     void write(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        if (call.session().key != null && step.key() == null) {
+        if (call.session().hasKey() && step.key() == null) {
             throw StatementPlan.notOneWrite(); // as in COMMIT; INSERT …, where the key is not for the INSERT
         }
         TableDrops.OutgoingStatements outgoing = drops.toLog(call.session(), step.statements());
