@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ final class PendingWrites {
 
     /** A write is decoded as a whole, in memory that the apply worker may need. A transaction is read bit by bit. */
     private static final int MAX_PARTS_OF_WRITE = 8;
+
+    /** A command begins with its format and its type. */
+    private static final int HEAD_BYTES = 2;
 
     private final ReaderPool readers;
     private final StatementAnalyzer analyzer;
@@ -85,28 +89,30 @@ final class PendingWrites {
     private CommandWrites writes(@Nullable ByteBuffer encoded, ReadConnection reader, int generation) {
         CommandWrites writes = new CommandWrites(analyzer, generation);
         try {
-            Command command = encoded == null ? null : CommandCodec.decode(encoded.duplicate());
-            if (command instanceof Command.Assembled whole) {
-                command = assemble(whole, SqliteConnections.jdbc(reader.connection));
-            }
-            if (command == null) {
-                writes.addEverything();
-            } else {
-                writes.add(command);
-            }
+            decode(encoded, reader).ifPresentOrElse(writes::add, writes::addEverything);
         } catch (IllegalArgumentException | DataAccessException | IOException e) {
             writes.addEverything(); // a newer release wrote it, or its parts are not in this snapshot
         }
         return writes;
     }
 
-    /** Returns null for a command that is too large to look at. */
-    private static @Nullable Command assemble(Command.Assembled whole, JdbcTemplate jdbc) throws IOException {
+    /** Returns the command, unless it is not at hand or too large to look at. */
+    private static Optional<Command> decode(@Nullable ByteBuffer encoded, ReadConnection reader) throws IOException {
+        if (encoded == null) {
+            return Optional.empty();
+        }
+        Command command = CommandCodec.decode(encoded.duplicate());
+        return command instanceof Command.Assembled whole
+                ? assemble(whole, SqliteConnections.jdbc(reader.connection))
+                : Optional.of(command);
+    }
+
+    private static Optional<Command> assemble(Command.Assembled whole, JdbcTemplate jdbc) throws IOException {
         Supplier<InputStream> parts = CommandParts.read(() -> jdbc, whole);
         try (InputStream start = parts.get()) {
-            byte[] head = start.readNBytes(2);
+            byte[] head = start.readNBytes(HEAD_BYTES);
             boolean affordable = CommandCodec.isStreamed(head) || whole.parts() <= MAX_PARTS_OF_WRITE;
-            return affordable ? CommandCodec.decode(parts) : null;
+            return affordable ? Optional.of(CommandCodec.decode(parts)) : Optional.empty();
         }
     }
 }

@@ -63,13 +63,20 @@ final class PlanRunner {
             }
             if (after == AfterFailure.RETURN) {
                 return;
-            } else if (after == AfterFailure.SKIP_ALL) {
-                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
-            } else if (session.isInTransaction() || plan.isMeantForTransaction(answers.last())) {
-                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN + ", so the transaction was rolled back");
-            } else if (answers.hasOwnFailure()) {
-                answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
             }
+            skipRestIfNeeded(session, plan, after, answers);
+        }
+    }
+
+    /** Answers all remaining statements as not run, unless the next SQL string may run despite the failure. */
+    private static void skipRestIfNeeded(Session session, StatementPlan plan, AfterFailure after, AnswerCounter answers)
+            throws IOException {
+        if (after == AfterFailure.SKIP_ALL) {
+            answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
+        } else if (session.isInTransaction() || plan.isMeantForTransaction(answers.last())) {
+            answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN + ", so the transaction was rolled back");
+        } else if (answers.hasOwnFailure()) {
+            answers.failUpTo(plan.size(), SqlErrors.NOT_DONE, NOT_RUN);
         }
     }
 
@@ -86,8 +93,9 @@ final class PlanRunner {
         try {
             runStep(call, step, answers);
         } catch (ReplicaException.OutcomeUnknown | OutOfMemoryError e) {
-            if (plan.isSingleStep() || step.kind() == StepKind.SNAPSHOT || answers.next() >= end - 1) {
-                throw e; // it concerns the whole request, or no write but one
+            boolean concernsOneWriteAtMost = step.kind() == StepKind.SNAPSHOT || answers.next() >= end - 1;
+            if (plan.isSingleStep() || concernsOneWriteAtMost) {
+                throw e;
             }
             String message = e instanceof OutOfMemoryError ? NO_MEMORY : String.valueOf(e.getMessage());
             // They were sent together, so none may be run again.

@@ -53,6 +53,12 @@ final class ReadConnection extends ProgressHandler {
             "busy: too many full-text or json_patch queries are stuck on this node and can't be interrupted."
                     + " Retry later, or on another node.";
 
+    private enum Purpose {
+        QUERIES,
+        /** See {@link SqliteConnections#openChecker}. */
+        INTEGRITY_CHECK
+    }
+
     private final SqliteStateMachine machine;
     private final Watchdog watchdog;
     /** Which version of the database file this is; see {@link ReaderPool#resume}. */
@@ -70,10 +76,14 @@ final class ReadConnection extends ProgressHandler {
     private final PageCache cache;
 
     private @Nullable Session session;
-    private Settings ofSession = Settings.NONE;
+    private Settings sessionSettings = Settings.NONE;
 
-    /** @param checks whether it is for integrity checks; see {@link SqliteConnections#openChecker} */
-    ReadConnection(SqliteStateMachine machine, int fileNumber, Watchdog watchdog, PageCache cache, boolean checks)
+    ReadConnection(SqliteStateMachine machine, int fileNumber, Watchdog watchdog, PageCache cache) throws SQLException {
+        this(machine, fileNumber, watchdog, cache, Purpose.QUERIES);
+    }
+
+    private ReadConnection(
+            SqliteStateMachine machine, int fileNumber, Watchdog watchdog, PageCache cache, Purpose purpose)
             throws SQLException {
         this.machine = machine;
         this.fileNumber = fileNumber;
@@ -82,7 +92,7 @@ final class ReadConnection extends ProgressHandler {
         limits = machine.limits();
         machine.openingLock().lock();
         try {
-            connection = checks
+            connection = purpose == Purpose.INTEGRITY_CHECK
                     ? SqliteConnections.openChecker(machine.file(), limits)
                     : SqliteConnections.openReader(machine.file(), limits);
         } finally {
@@ -107,7 +117,11 @@ final class ReadConnection extends ProgressHandler {
 
     private void sessionFunction(String name, ToLongFunction<Session> value) throws SQLException {
         OverridingFunction.define(
-                connection, name, 0, 0, arguments -> session == null ? 0 : value.applyAsLong(session));
+                connection,
+                name,
+                /* arguments= */ 0,
+                /* flags= */ 0,
+                arguments -> session == null ? 0 : value.applyAsLong(session));
     }
 
     /** Interrupts the running statement once its lease is over, sooner than the watchdog would. */
@@ -121,19 +135,19 @@ final class ReadConnection extends ProgressHandler {
     }
 
     /** Begins a read transaction for a session. The first statement that follows takes the snapshot. */
-    void begin(Session forSession, Settings itsSettings) throws SQLException {
+    void begin(Session forSession, Settings initialSettings) throws SQLException {
         session = forSession;
-        ofSession = itsSettings;
-        settings.use(ofSession);
+        sessionSettings = initialSettings;
+        settings.use(sessionSettings);
         statements.execute("BEGIN");
     }
 
     /** Switches to the session's new settings, and keeps the snapshot. */
     void use(Settings newSettings, ResultSink sink) throws IOException {
-        ofSession = newSettings;
+        sessionSettings = newSettings;
         try {
-            checkTime();
-            settings.use(ofSession);
+            checkLease();
+            settings.use(sessionSettings);
             settings.forget(); // SQLite ignores some of them within a transaction
         } catch (SQLException e) {
             fail(e, sink);
@@ -156,7 +170,7 @@ final class ReadConnection extends ProgressHandler {
     /** Runs one statement and streams its rows to the sink. */
     void read(Statement statement, ResultSink sink) throws IOException {
         try {
-            checkTime();
+            checkLease();
             QueryCost cost = machine.analyzer().schema().cost(statement.sql());
             if (cost.isOrdinary()) {
                 stream(statement, new WatchedSink(sink));
@@ -258,11 +272,12 @@ final class ReadConnection extends ProgressHandler {
     }
 
     /** Runs an integrity check on a separate connection that, unlike a reader, knows the CHECK constraints. */
-    private void check(Statement statement, ResultSink sink) throws IOException, SQLException {
-        ReadConnection checker = new ReadConnection(machine, fileNumber, watchdog, PageCache.MEDIUM, true);
+    private void runIntegrityCheck(Statement statement, ResultSink sink) throws IOException, SQLException {
+        ReadConnection checker =
+                new ReadConnection(machine, fileNumber, watchdog, PageCache.MEDIUM, Purpose.INTEGRITY_CHECK);
         try {
             setHandler(checker.connection, OPCODES, this); // it shares this reader's lease
-            checker.settings.use(ofSession);
+            checker.settings.use(sessionSettings);
             checker.queries.run(statement, sink);
         } finally {
             checker.close();
@@ -273,13 +288,13 @@ final class ReadConnection extends ProgressHandler {
         String sql = statement.sql();
         boolean isPragma = sql.regionMatches(true, 0, "PRAGMA", 0, "PRAGMA".length()); // spares queries the matcher
         if (isPragma && INTEGRITY_CHECK.matcher(sql).lookingAt()) {
-            check(statement, sink);
+            runIntegrityCheck(statement, sink);
         } else {
             queries.run(statement, sink);
         }
     }
 
-    private void checkTime() throws SQLException {
+    private void checkLease() throws SQLException {
         if (lease.isOver()) {
             throw new SQLException(lease.whyEnded());
         }

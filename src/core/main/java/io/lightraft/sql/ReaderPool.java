@@ -4,20 +4,12 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.PageCache;
-import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.table.AppliedState;
-import io.lightraft.sql.table.IdempotencyStore;
-import io.lightraft.sql.table.InternalTables;
-import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Deque;
@@ -29,7 +21,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.springframework.dao.DataAccessException;
 
 /** A bounded number of connections that read the database file, opened as they are needed. Thread-safe. */
 public final class ReaderPool implements FileUser, AutoCloseable {
@@ -191,7 +182,7 @@ public final class ReaderPool implements FileUser, AutoCloseable {
     private synchronized ReadConnection openReader() throws SQLException {
         long large = open.stream().filter(ReadConnection::hasLargeCache).count();
         PageCache cache = large < LARGE_CACHES ? PageCache.LARGE : PageCache.MEDIUM;
-        ReadConnection reader = new ReadConnection(machine, fileReplacements.get(), watchdog, cache, false);
+        ReadConnection reader = new ReadConnection(machine, fileReplacements.get(), watchdog, cache);
         open.add(reader);
         return reader;
     }

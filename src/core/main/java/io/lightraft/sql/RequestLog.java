@@ -32,6 +32,7 @@ public final class RequestLog {
     private static final Logger log = LoggerFactory.getLogger("io.lightraft.slow");
 
     private static final int MAX_SHOWN_CHARS = 200;
+    private static final long NEVER_SLOW = Long.MAX_VALUE;
 
     public enum Purpose {
         READ,
@@ -42,15 +43,24 @@ public final class RequestLog {
         private static Purpose of(List<ParsedStatement> statements) {
             Purpose purpose = OTHER;
             for (ParsedStatement statement : statements) {
-                Kind kind = statement.kind();
-                if (kind == Kind.WRITE
-                        || kind == Kind.TEMPORARY
-                        || statement.control().kind() == TransactionControl.Kind.COMMIT) {
+                if (writes(statement)) {
                     return WRITE;
                 }
-                purpose = kind == Kind.READ || kind == Kind.LOCAL_READ || kind == Kind.CHANGES ? READ : purpose;
+                if (reads(statement.kind())) {
+                    purpose = READ;
+                }
             }
             return purpose;
+        }
+
+        private static boolean writes(ParsedStatement statement) {
+            return statement.kind() == Kind.WRITE
+                    || statement.kind() == Kind.TEMPORARY
+                    || statement.control().kind() == TransactionControl.Kind.COMMIT;
+        }
+
+        private static boolean reads(Kind kind) {
+            return kind == Kind.READ || kind == Kind.LOCAL_READ || kind == Kind.CHANGES;
         }
     }
 
@@ -95,7 +105,7 @@ public final class RequestLog {
      * @param slow the duration from which a request is logged as slow; zero to log none
      */
     public RequestLog(Duration slow) {
-        slowNanos = slow.isZero() ? Long.MAX_VALUE : slow.toNanos();
+        slowNanos = slow.isZero() ? NEVER_SLOW : slow.toNanos();
         for (Purpose purpose : Purpose.values()) {
             Map<Outcome, DurationStats> ofPurpose = new EnumMap<>(Outcome.class);
             for (Outcome outcome : Outcome.values()) {
@@ -121,7 +131,7 @@ public final class RequestLog {
 
     /** The duration from which a request counts as slow, or null if none ever does. */
     public @Nullable Duration slow() {
-        return slowNanos == Long.MAX_VALUE ? null : Duration.ofNanos(slowNanos);
+        return slowNanos == NEVER_SLOW ? null : Duration.ofNanos(slowNanos);
     }
 
     Outcome measure(Session session, List<ParsedStatement> statements, Request request) throws IOException {
@@ -143,15 +153,18 @@ public final class RequestLog {
             outcome = Outcome.of(e.code());
             throw e;
         } finally {
-            long nanos = System.nanoTime() - session.waitedNanos() - start;
-            Purpose purpose = Purpose.of(statements);
-            durations(purpose, outcome).add(nanos);
-            if (purpose == Purpose.WRITE && outcome == Outcome.DONE) {
-                writes.add(nanos);
-            }
-            if (nanos >= slowNanos) {
-                logSlow(session, statements, outcome, nanos);
-            }
+            add(session, statements, outcome, System.nanoTime() - session.waitedNanos() - start);
+        }
+    }
+
+    private void add(Session session, List<ParsedStatement> statements, Outcome outcome, long nanos) {
+        Purpose purpose = Purpose.of(statements);
+        durations(purpose, outcome).add(nanos);
+        if (purpose == Purpose.WRITE && outcome == Outcome.DONE) {
+            writes.add(nanos);
+        }
+        if (nanos >= slowNanos) {
+            logSlow(session, statements, outcome, nanos);
         }
     }
 
@@ -160,14 +173,18 @@ public final class RequestLog {
         String sql = statements.get(0).text().shown();
         String ended = outcome.name().toLowerCase(Locale.ROOT);
         slowStatements.add(sql, statements.size(), nanos, ended, System.currentTimeMillis());
-        String shown = sql.substring(0, Math.min(sql.length(), MAX_SHOWN_CHARS)).replaceAll("[\\s\\p{Cntrl}]+", " ");
+        String more = statements.size() > 1 ? " (and " + (statements.size() - 1) + " more)" : "";
         log.info(
-                "slow: {} ms, {}, for {}: {}{}{}",
+                "slow: {} ms, {}, for {}: {}{}",
                 TimeUnit.NANOSECONDS.toMillis(nanos),
                 ended,
                 session.user(),
-                shown,
-                sql.length() > MAX_SHOWN_CHARS ? "…" : "",
-                statements.size() > 1 ? " (and " + (statements.size() - 1) + " more)" : "");
+                oneShortLine(sql),
+                more);
+    }
+
+    private static String oneShortLine(String sql) {
+        String start = sql.substring(0, Math.min(sql.length(), MAX_SHOWN_CHARS)).replaceAll("[\\s\\p{Cntrl}]+", " ");
+        return sql.length() > MAX_SHOWN_CHARS ? start + "…" : start;
     }
 }

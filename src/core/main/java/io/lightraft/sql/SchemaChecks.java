@@ -108,18 +108,21 @@ final class SchemaChecks {
     /** The session remembers the views and tables that a statement creates, for the rest of its transaction. */
     private static double size(StatementSizes sizes, Session session, SqlText text) {
         RelationSizes own = session.createdRelations();
- RelationSizes visible = own == null ? sizes.relations() : own;
+        RelationSizes visible = own == null ? sizes.relations() : own;
         SqlHead head = text.head();
-        String created = head.verb().equals("CREATE") ? head.word() : "";
         String name = head.table();
         double columns = 0;
-        boolean createsRelation = created.equals("VIEW") || created.equals("TABLE");
+        boolean createsRelation = creates(head, "VIEW") || creates(head, "TABLE");
         if (name != null && createsRelation) {
             Relation relation = remember(session, sizes, name, text);
             columns = relation == null ? 0 : relation.largest(); // copying or comparing the data reads all columns
         }
-        boolean isOnlyParsed = created.equals("VIEW") || created.equals("TRIGGER");
+        boolean isOnlyParsed = creates(head, "VIEW") || creates(head, "TRIGGER");
         return isOnlyParsed ? 0 : columns + sizes.of(text, visible);
+    }
+
+    private static boolean creates(SqlHead head, String objectType) {
+        return head.verb().equals("CREATE") && head.word().equals(objectType);
     }
 
     /** Adds the view or table that a statement creates to those of the session, and returns it. */

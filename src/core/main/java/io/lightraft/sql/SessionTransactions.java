@@ -55,7 +55,7 @@ final class SessionTransactions {
             open = null;
         }
         if (open == null) {
-            outside(call, step, answers);
+            controlWithoutTransaction(call, step, answers);
         } else if (control.isBegin()) {
             answers.failed(SqlErrors.ERROR, "cannot start a transaction within a transaction");
         } else if (control.kind() == Kind.ROLLBACK) {
@@ -64,34 +64,28 @@ final class SessionTransactions {
         } else if (open.failure == null && open.savepoints.isEndedBy(control)) {
             commit(call, open, answers);
         } else if (open.failure == null && control.kind() == Kind.SET_CONCURRENT) {
-            TransactionReply reply = open.client.becomeConcurrent(call.deadline(), call.work());
-            if (reply.status() == Status.OPEN) {
-                answers.nothing();
-            }
-            answerStatus(open, reply, false, answers);
+            becomeConcurrent(call, open, answers);
         } else {
             within(call, step, answers);
         }
     }
 
-    private void outside(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+    private static void becomeConcurrent(RequestContext call, OpenTransaction open, AnswerCounter answers)
+            throws IOException {
+        TransactionReply reply = open.client.becomeConcurrent(call.deadline(), call.work());
+        if (reply.status() == Status.OPEN) {
+            answers.nothing();
+        } else {
+            answerStatus(open, reply, false, answers);
+        }
+    }
+
+    private void controlWithoutTransaction(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
         TransactionControl control = step.statements().get(0).control();
         switch (control.kind()) {
-            case BEGIN, BEGIN_READONLY, BEGIN_CONCURRENT, BEGIN_IMMEDIATE, SAVEPOINT -> {
-                OpenTransaction open = new OpenTransaction(client.open(session.values(), session::user), control);
-                session.enterTransaction(open);
-                if (control.kind() == Kind.BEGIN_CONCURRENT) {
-                    open.client.becomeConcurrent(call.deadline(), call.work());
-                }
-                if (control.kind() != Kind.BEGIN_IMMEDIATE && control.kind() != Kind.SAVEPOINT) {
-                    open.savepoints.follow(control);
-                    answers.nothing(); // the leader hears of it with its first statement
-                } else {
-                    open.failure = "BEGIN failed"; // cleared once it has begun
-                    send(call, open, step, true, answers);
-                }
-            }
+            case BEGIN, BEGIN_READONLY, BEGIN_CONCURRENT, BEGIN_IMMEDIATE, SAVEPOINT ->
+                begin(call, step, control, answers);
             case COMMIT -> {
                 IdempotencyKey key = session.takeKey();
                 if (key == null) {
@@ -103,6 +97,24 @@ final class SessionTransactions {
             case ROLLBACK -> answers.failed(SqlErrors.ERROR, "cannot rollback - no transaction is active");
             case SET_CONCURRENT -> answers.failed(SqlErrors.ERROR, "cannot set the mode - no transaction is active");
             case RELEASE, ROLLBACK_TO, NONE -> answers.failed(SqlErrors.ERROR, "no such savepoint: " + control.text());
+        }
+    }
+
+    private void begin(RequestContext call, Step step, TransactionControl control, AnswerCounter answers)
+            throws IOException {
+        Session session = call.session();
+        OpenTransaction open = new OpenTransaction(client.open(session.values(), session::user), control);
+        session.enterTransaction(open);
+        if (control.kind() == Kind.BEGIN_CONCURRENT) {
+            open.client.becomeConcurrent(call.deadline(), call.work());
+        }
+        boolean needsLeaderNow = control.kind() == Kind.BEGIN_IMMEDIATE || control.kind() == Kind.SAVEPOINT;
+        if (needsLeaderNow) {
+            open.failure = "BEGIN failed"; // cleared once it has begun
+            send(call, open, step, true, answers);
+        } else {
+            open.savepoints.follow(control);
+            answers.nothing(); // the leader hears of it with its first statement
         }
     }
 

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The statements that were slow recently. Those that differ only in their constants count as one. When the list is
@@ -34,7 +33,21 @@ public final class SlowStatements {
             long totalMillis,
             long longestMillis,
             long lastMillis,
-            String outcome) {}
+            String outcome) {
+
+        /** Returns these statistics with the counts and times of earlier runs added. */
+        private SlowStatement plus(SlowStatement earlier) {
+            return new SlowStatement(
+                    sql,
+                    whole,
+                    together,
+                    count + earlier.count,
+                    totalMillis + earlier.totalMillis,
+                    Math.max(longestMillis, earlier.longestMillis),
+                    lastMillis,
+                    outcome);
+        }
+    }
 
     private record Key(String sql, boolean alone) {}
 
@@ -49,20 +62,12 @@ public final class SlowStatements {
     public void add(String sql, int together, long nanos, String outcome, long nowMillis) {
         StatementShape shape = StatementShape.of(sql);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        Key key = new Key(shape.sql(), together == 1);
+        SlowStatement once =
+                new SlowStatement(shape.sql(), shape.whole(), together, 1, millis, millis, nowMillis, outcome);
         synchronized (statements) {
-            Key key = new Key(shape.sql(), together == 1);
-            @Nullable SlowStatement before = statements.remove(key);
-            statements.put(
-                    key,
-                    new SlowStatement(
-                            shape.sql(),
-                            shape.whole(),
-                            together,
-                            before == null ? 1 : before.count() + 1,
-                            before == null ? millis : before.totalMillis() + millis,
-                            before == null ? millis : Math.max(millis, before.longestMillis()),
-                            nowMillis,
-                            outcome));
+            SlowStatement earlier = statements.remove(key);
+            statements.put(key, earlier == null ? once : once.plus(earlier));
             if (statements.size() > MAX_STATEMENTS) {
                 statements.remove(statements.keySet().iterator().next());
             }

@@ -59,14 +59,15 @@ final class Writes {
             return heavy.run(call, write, false);
         }
         // Only an entry expires old keys, so a write with a key always tries one.
-        boolean repeatsOften = step.key() == null && step.statements().size() == 1;
+        boolean maySkipEntry = step.key() == null && step.statements().size() == 1;
         String sql = step.statements().get(0).text().sql();
-        if (!(repeatsOften && recentlyHeavy.contains(sql))) {
+        boolean wasJustTooHeavy = maySkipEntry && recentlyHeavy.contains(sql);
+        if (!wasJustTooHeavy) {
             WriteOutcome outcome = WriteOutcome.of(commands.propose(write, call.deadline()));
             if (!(outcome instanceof WriteOutcome.TooHeavy)) {
                 return outcome;
             }
-            if (repeatsOften) {
+            if (maySkipEntry) {
                 recentlyHeavy.add(sql);
             }
         }
@@ -79,7 +80,10 @@ final class Writes {
     private boolean needsLock(Session session, Step step) throws IOException {
         for (ParsedStatement statement : step.statements()) {
             boolean fits = statement.fitsEntry() || statement.kind() == Kind.SETTING;
-            if (!fits || (step.key() == null && checks.isHeavy(session, statement))) {
+            if (!fits) {
+                return true;
+            }
+            if (step.key() == null && checks.isHeavy(session, statement)) {
                 return true;
             }
         }
@@ -137,7 +141,8 @@ final class Writes {
         for (int next = 0; next < step.statements().size(); next = answers.next() - begin) {
             write(call, step.part(next, next + 1), answers);
             // One of Lightraft's own failures ends an entry too: what follows may rely on the missing write.
-            if (answers.lastFailed() && (step.mode() == Mode.UNTIL_FAILURE || answers.hasOwnFailure())) {
+            boolean stopsAtFailure = step.mode() == Mode.UNTIL_FAILURE || answers.hasOwnFailure();
+            if (answers.lastFailed() && stopsAtFailure) {
                 return;
             }
         }
