@@ -64,7 +64,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
         }
         int maxBytes = limits.maxStatementBytes();
         boolean isTooLong = isLongerThan(maxBytes);
-        int longestValue = longestValue();
+        int longestValue = longestValue(); // before any refusal, as an invalid value rejects the whole request
         if (isTooLong) {
             return refused("the statement is longer than " + maxBytes + " bytes (statementBytes)");
         }
@@ -79,7 +79,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
 
     /** Encodes the text only if its number of chars doesn't decide. */
     private boolean isLongerThan(int maxBytes) {
-        int chars = length(text.sql());
+        int chars = checkedLength(text.sql());
         if (chars <= maxBytes / MAX_BYTES_PER_CHAR) {
             return false;
         }
@@ -89,10 +89,10 @@ public record ParsedStatement(Statement statement, SqlText text) {
     private int longestValue() {
         int longest = 0;
         for (Object value : statement.positional()) {
-            longest = Math.max(longest, length(value));
+            longest = Math.max(longest, checkedLength(value));
         }
         for (Object value : statement.named().values()) {
-            longest = Math.max(longest, length(value));
+            longest = Math.max(longest, checkedLength(value));
         }
         return longest;
     }
@@ -106,8 +106,12 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return new ParsedStatement(statement, SqlText.refused(text.sql(), code, why));
     }
 
-    /** The length of a text or blob. */
-    private static int length(@Nullable Object value) {
+    /**
+     * Returns the length of a text or blob, and 0 for other values.
+     *
+     * @throws ReplicaException.Rejected if a text can't be stored as UTF-8
+     */
+    private static int checkedLength(@Nullable Object value) {
         if (!(value instanceof String text)) {
             return value instanceof byte[] blob ? blob.length : 0;
         }
@@ -153,7 +157,8 @@ public record ParsedStatement(Statement statement, SqlText text) {
 
     /** Whether the statement is allowed in a query: it writes nothing, but may change a session setting. */
     boolean fitsQuery() {
-        return (onlyReads() && !optimizes()) || kind() == Kind.SETTING || kind() == Kind.CHANGES;
+        boolean isPlainRead = onlyReads() && !optimizes();
+        return isPlainRead || kind() == Kind.SETTING || kind() == Kind.CHANGES;
     }
 
     /** Whether the statement is PRAGMA optimize, which runs as a read and is followed by writes. */

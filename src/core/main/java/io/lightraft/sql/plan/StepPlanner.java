@@ -8,9 +8,9 @@ import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which statements of a client run together, and how. It yields one step at a time, as each step depends on
@@ -66,17 +66,18 @@ public final class StepPlanner {
             return entryOfRequest(at);
         }
         List<ParsedStatement> line = statements.subList(at, plan.endOfLine(at));
-        if (now.mayWrite() && !plan.answersString(at) && hasTemporary(line) && fitOneEntry(line, now)) {
+        boolean needsOneEntry = now.mayWrite() && !plan.answersString(at) && hasTemporary(line);
+        if (needsOneEntry && fitOneEntry(line, now)) {
             // Its temporary objects last as long as the entry.
             return new Step(StepKind.ENTRY, Mode.UNTIL_FAILURE, line);
         }
-        Step together = null;
+        Optional<Step> together = Optional.empty();
         if (statements.get(at).kind() == Kind.TEMPORARY) {
             together = withTemporary(at, now);
         } else if (line.get(0).control().isBegin()) {
             together = wholeTransaction(line, now);
         }
-        return together != null ? together : neighbours(at, now);
+        return together.isPresent() ? together.get() : neighbours(at, now);
     }
 
     /** Returns the rest of a request that is one write. Unless it is atomic, the entry ends before the next setting. */
@@ -98,19 +99,19 @@ public final class StepPlanner {
     }
 
     /**
-     * Returns one entry from the creation of a temporary object to the last statement that names it, or null if that is
-     * not possible. The object lasts only as long as its entry. A string may have settings before and after this range,
+     * Returns one entry from the creation of a temporary object to the last statement that names it, if that is
+     * possible. The object lasts only as long as its entry. A string may have settings before and after this range,
      * as migrations do that keep rows in a temporary table.
      */
-    private @Nullable Step withTemporary(int at, Situation now) throws IOException {
-        boolean single = plan.isString(at);
-        int limit = single ? endOfSingles(at) : plan.endOfLine(at);
+    private Optional<Step> withTemporary(int at, Situation now) throws IOException {
+        boolean spansStrings = plan.isString(at); // then the statements that use it are in later strings
+        int limit = spansStrings ? endOfSingles(at) : plan.endOfLine(at);
         List<ParsedStatement> together = statements.subList(at, endOfTemporaryUse(at, limit));
-        int fewest = single ? 2 : 1;
-        if (!now.mayWrite() || together.size() < fewest || !fitOneEntry(together, now)) {
-            return null;
+        boolean hasEnough = spansStrings ? together.size() > 1 : !together.isEmpty();
+        if (!now.mayWrite() || !hasEnough || !fitOneEntry(together, now)) {
+            return Optional.empty();
         }
-        return new Step(StepKind.ENTRY, single ? Mode.EACH : Mode.UNTIL_FAILURE, together);
+        return Optional.of(new Step(StepKind.ENTRY, spansStrings ? Mode.EACH : Mode.UNTIL_FAILURE, together));
     }
 
     /** The index after the last statement before {@code limit} that may use a temporary object created in this range. */
@@ -148,18 +149,24 @@ public final class StepPlanner {
         return end;
     }
 
-    private static @Nullable Step wholeTransaction(List<ParsedStatement> line, Situation now) throws IOException {
-        boolean reads = true;
-        boolean fits = now.mayWrite() && line.get(0).control().kind() != TransactionControl.Kind.BEGIN_READONLY;
-        for (int i = 1; i < line.size() && (reads || fits); i++) {
+    /** Returns one step from the line's BEGIN to its COMMIT, if the statements between fit a snapshot or an entry. */
+    private static Optional<Step> wholeTransaction(List<ParsedStatement> line, Situation now) throws IOException {
+        boolean fitsSnapshot = true;
+        boolean fitsEntry = now.mayWrite() && line.get(0).control().kind() != TransactionControl.Kind.BEGIN_READONLY;
+        for (int i = 1; i < line.size(); i++) {
             ParsedStatement statement = now.checked(line.get(i));
-            if (statement.control().kind() == TransactionControl.Kind.COMMIT && i > 1) {
-                return new Step(reads ? StepKind.SNAPSHOT : StepKind.ENTRY, Mode.ATOMIC, line.subList(0, i + 1));
+            boolean hasBody = i > 1;
+            if (statement.control().kind() == TransactionControl.Kind.COMMIT && hasBody) {
+                StepKind kind = fitsSnapshot ? StepKind.SNAPSHOT : StepKind.ENTRY;
+                return Optional.of(new Step(kind, Mode.ATOMIC, line.subList(0, i + 1)));
             }
-            reads &= statement.onlyReads();
-            fits &= statement.fitsEntry();
+            fitsSnapshot &= statement.onlyReads();
+            fitsEntry &= statement.fitsEntry();
+            if (!fitsSnapshot && !fitsEntry) {
+                break;
+            }
         }
-        return null;
+        return Optional.empty();
     }
 
     /**
@@ -201,7 +208,8 @@ public final class StepPlanner {
     }
 
     private static boolean runsAlone(ParsedStatement statement, Situation now) {
-        return (now.isInTransaction() && statement.locks()) || now.needsOwnStep(statement);
+        boolean takesLock = now.isInTransaction() && statement.locks();
+        return takesLock || now.needsOwnStep(statement);
     }
 
     private static boolean goesWithOthers(ParsedStatement statement, Situation now) {
@@ -211,7 +219,8 @@ public final class StepPlanner {
         if (statement.onlyReads() && !statement.locks()) {
             return true;
         }
-        return (statement.onlyReads() || statement.fitsEntry()) && now.mayWrite();
+        boolean readsOrWrites = statement.onlyReads() || statement.fitsEntry();
+        return readsOrWrites && now.mayWrite();
     }
 
     private boolean isSetting(int statement) {
