@@ -10,8 +10,6 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.transaction.protocol.TransactionFates;
-import io.lightraft.sql.transaction.protocol.TransactionFates.CommitFate;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
@@ -37,20 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientTransaction {
 
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final Duration ROLLBACK_TIMEOUT = Duration.ofMillis(200);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** How long to wait for each answer from a leader that is still committing after the deadline. */
-    private static final long ANSWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
-
-    /** The time reserved for an answer to arrive before the deadline is a tenth of the timeout, but at most this. */
-    private static final long MAX_DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    /** How long an interrupted thread keeps trying to learn the outcome of its COMMIT. */
-    private static final long INTERRUPTED_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-    private static final String NO_ANSWER = "the leader did not answer";
+    static final String NO_ANSWER = "the leader did not answer";
 
     private static final StatementResult STUCK = new StatementResult.Failed(
             SqlErrors.TIMED_OUT, "execute timeout: nothing was done, as the statement ran too long on the leader");
@@ -167,53 +156,14 @@ public final class ClientTransaction {
                 new Command.Write(List.of(), Mode.EACH, session, key),
                 deadline.remaining(),
                 work);
-        long since = environment.fates().clockMillis();
-        Deadline end = deadline;
-        Deadline workEnd = in(Math.max(remaining(deadline), work.toNanos()));
-        long lastTerm = term;
-        boolean interrupted = false;
-        try {
-            while (true) {
-                long fromTerm = lastTerm;
-                TransactionReply reply =
-                        ask(where, request, end, workEnd, () -> replyFromLocalState(key, fromTerm, since));
-                if (Thread.interrupted()) { // clears the flag, which would keep it from finding the outcome
-                    interrupted = true;
-                    end = in(Math.min(remaining(end), INTERRUPTED_NANOS));
-                    workEnd = end;
-                }
-                if (reply.status() == Status.COMMITTED
-                        && (reply.index() > 0
-                                || environment.fates().of(key, lastTerm, since) instanceof CommitFate.Undecided)) {
-                    // So that the next read on this node sees it, whatever its level.
-                    environment.waitUntilApplied(reply.index(), Duration.ofNanos(remaining(end)));
-                }
-                if (reply.status() == Status.NOT_KNOWN && environment.catchUp(Duration.ofNanos(remaining(end)))) {
-                    lastTerm = TransactionFates.ANY_TERM; // the node where it ran will never append it now
-                } else if (reply.status() != Status.UNKNOWN && reply.status() != Status.NOT_KNOWN) {
-                    return reply;
-                }
-                TransactionReply local = replyFromLocalState(key, lastTerm, since);
-                if (local != null) {
-                    return local;
-                }
-                boolean atWork = reply.committing() && environment.leadsStill(where, term);
-                environment.time().pause(RETRY_NANOS);
-                if (remaining(atWork ? workEnd : end) == 0) {
-                    close(); // if the COMMIT never arrived, the transaction would hold others up
-                    return TransactionReply.of(Status.UNKNOWN, reply.message());
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        // If the COMMIT never arrives, the transaction must be closed, or it would hold others up.
+        return new PendingCommit(environment, where, term, request, deadline).await(this::close);
     }
 
     /** Makes up for the read point that a transaction skipped, if it has only read after all. */
     private TransactionReply confirmReads(Deadline deadline) {
-        if (unconfirmedTerm == 0 || environment.isLatestTerm(unconfirmedTerm, Duration.ofNanos(remaining(deadline)))) {
+        if (unconfirmedTerm == 0
+                || environment.isLatestTerm(unconfirmedTerm, Duration.ofNanos(environment.remainingNanos(deadline)))) {
             return TransactionReply.of(Status.COMMITTED, "");
         }
         return TransactionReply.of(Status.GONE, "the leader changed, or can't reach a majority");
@@ -223,55 +173,6 @@ public final class ClientTransaction {
         if (firstStatement != null) {
             likelyWriters.ended(firstStatement, term != 0);
         }
-    }
-
-    /** Sends the request to the transaction's node. Returns UNKNOWN if there is no answer. */
-    private TransactionReply ask(
-            NodeId where,
-            TransactionRequest request,
-            Deadline end,
-            Deadline workEnd,
-            Supplier<@Nullable TransactionReply> otherwise) {
-        long left = remaining(end);
-        long answerTimeout = left > 0 ? left : Math.min(ANSWER_TIMEOUT_NANOS, remaining(workEnd));
-        long timeout = answerTimeout - Math.min(MAX_DELIVERY_NANOS, answerTimeout / 10);
-        try {
-            return environment.ask(
-                    where, request.within(Duration.ofNanos(timeout)), Duration.ofNanos(answerTimeout), otherwise);
-        } catch (IOException e) {
-            return TransactionReply.of(Status.UNKNOWN, NO_ANSWER);
-        } catch (ReplicaException.Stopped e) {
-            if (!Thread.currentThread().isInterrupted()) {
-                throw e;
-            }
-            return TransactionReply.of(Status.UNKNOWN, "its thread was interrupted");
-        }
-    }
-
-    /** Returns the outcome of the COMMIT according to this node's state, or null if the state doesn't show it. */
-    private @Nullable TransactionReply replyFromLocalState(IdempotencyKey key, long lastTerm, long since) {
-        CommitFate fate = environment.fates().of(key, lastTerm, since);
-        if (fate instanceof CommitFate.Applied applied) {
-            return TransactionReply.ofCommit(key, applied.results());
-        } else if (fate instanceof CommitFate.Never) {
-            return TransactionReply.of(
-                    Status.GONE,
-                    lastTerm == TransactionFates.ANY_TERM ? TransactionReply.FORGOTTEN : "the leader changed");
-        } else if (fate instanceof CommitFate.Undecided || fate instanceof CommitFate.Forgotten) {
-            return null;
-        } else {
-            throw new IllegalStateException("unexpected outcome of a COMMIT: " + fate);
-        }
-    }
-
-    /** Returns a deadline on the environment's clock, which tests control. */
-    private Deadline in(long nanos) {
-        return new Deadline(environment.time().nanoTime() + nanos);
-    }
-
-    /** Returns the nanoseconds until a deadline on the environment's clock; 0 if it has passed. */
-    private long remaining(Deadline deadline) {
-        return Math.max(0, deadline.nanoTime() - environment.time().nanoTime());
     }
 
     /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */
@@ -340,7 +241,7 @@ public final class ClientTransaction {
                 if (!where.equals(environment.leader())) {
                     return TransactionReply.of(Status.GONE, "the leader changed");
                 }
-                if (remaining(end) == 0) {
+                if (environment.remainingNanos(end) == 0) {
                     return TransactionReply.of(Status.GONE, NO_ANSWER);
                 }
             }
@@ -365,7 +266,8 @@ public final class ClientTransaction {
                         return reply;
                     }
                 } catch (IOException e) {
-                    if (isStuckAt(leader, sentNanos, remaining(end) == 0 ? work : WriteBlockers.MAX_TIME)) {
+                    Duration patience = environment.remainingNanos(end) == 0 ? work : WriteBlockers.MAX_TIME;
+                    if (isStuckAt(leader, sentNanos, patience)) {
                         return giveUp(STUCK); // the next leader would get stuck too
                     }
                     close(); // it may have begun there, and would hold others up
@@ -374,7 +276,7 @@ public final class ClientTransaction {
             }
             name = newName(); // the request that was sent may still begin there under the old name
             host = null;
-            if (remaining(end) == 0) {
+            if (environment.remainingNanos(end) == 0) {
                 throw new ReplicaException.NoLeader(
                         "no leader was found before the deadline. Nothing was done; retry, or use another node.");
             }
@@ -401,7 +303,7 @@ public final class ClientTransaction {
 
     private TransactionReply send(NodeId leader, Command.Write command, Options options, Deadline end, Duration work)
             throws IOException {
-        Duration timeout = Duration.ofNanos(remaining(end));
+        Duration timeout = Duration.ofNanos(environment.remainingNanos(end));
         TransactionReply reply = environment.ask(
                 leader,
                 new TransactionRequest(name, sequence + 1, Kind.RUN, command, timeout, work, options),

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
@@ -13,6 +14,16 @@ import org.jspecify.annotations.Nullable;
 interface TransactionEnvironment {
 
     TransactionTime time();
+
+    /** Returns a deadline on the clock of {@link #time}, which tests control. */
+    default Deadline deadlineIn(long nanos) {
+        return new Deadline(time().nanoTime() + nanos);
+    }
+
+    /** Returns the nanoseconds until a deadline on the clock of {@link #time}; 0 if it has passed. */
+    default long remainingNanos(Deadline deadline) {
+        return Math.max(0, deadline.nanoTime() - time().nanoTime());
+    }
 
     TransactionFates fates();
 
