@@ -90,7 +90,7 @@ final class GroupCheck {
                                     "SQLite failed on the leader: " + SqlErrors.message(e)));
                     startAgain(candidates);
                 }
-                if (passed.isEmpty() && limit.getAsBoolean() && member.outcome().isDone()) {
+                if (passed.isEmpty() && limit.isExceeded() && member.outcome().isDone()) {
                     break; // several slow replays must not add up in one turn
                 }
             }
@@ -109,7 +109,7 @@ final class GroupCheck {
         return !oneByOne
                 && shared.isUnchanged()
                 && bytes < Command.PART_BYTES
-                && !limit.getAsBoolean()
+                && !limit.isExceeded()
                 && shared.settings(next.live().session()).equals(shared.settings(passed.get(0).transcript.session));
     }
 

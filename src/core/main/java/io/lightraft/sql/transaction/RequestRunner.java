@@ -41,9 +41,6 @@ final class RequestRunner {
 
     private static final Logger log = LoggerFactory.getLogger(RequestRunner.class);
 
-    /** How long a request may keep the shared writer, and with it the apply worker. After that it takes the lock. */
-    private static final Duration MAX_SHARED_WORK = Duration.ofMillis(200);
-
     private final LiveTransaction live;
     private final LeaderServices leader;
     private boolean fresh;
@@ -65,49 +62,10 @@ final class RequestRunner {
         waitEndNanos = leader.time().nanoTime();
     }
 
-    /** The statements of a request, and their results so far. */
-    private static final class Statements implements SharedWriter.Work {
-
-        final Command.Write command;
-        final List<StatementResult> results = new ArrayList<>();
-        boolean stopped;
-        /** Whether the next statement has turned out to need the write lock. */
-        boolean needsLock;
-
-        Statements(Command.Write command) {
-            this.command = command;
-        }
-
-        boolean hasNext() {
-            return !stopped && results.size() < command.statements().size();
-        }
-
-        Statement next() {
-            return command.statements().get(results.size());
-        }
-
-        @Override
-        public @Nullable SqlText onlyStatement() {
-            return results.size() + 1 == command.statements().size() ? parse(next()) : null;
-        }
-
-        @Override
-        public void run(TransactionConnection connection, Transcript transcript) throws SQLException, TransactionLost {
-            runResumed(this, connection, transcript);
-        }
-
-        void answer(StatementResult result) {
-            results.add(result);
-            stopped = result instanceof StatementResult.Failed failed
-                    && (command.mode() != Command.Mode.EACH
-                            || SqlErrors.isOfLightraft(failed.code())); // as in an entry
-        }
-    }
-
     /** @param tookTooLong whether the transaction was ended because the request ran for too long */
     TransactionReply run(TransactionRequest request, BooleanSupplier tookTooLong) {
-        Statements statements = new Statements(request.command());
-        List<StatementResult> results = statements.results;
+        RequestStatements statements = new RequestStatements(request.command());
+        List<StatementResult> results = statements.results();
         try {
             return runStatements(request, statements, Deadline.in(request.timeout()));
         } catch (TransactionEndedException over) {
@@ -138,7 +96,7 @@ final class RequestRunner {
         }
     }
 
-    private TransactionReply runStatements(TransactionRequest request, Statements statements, Deadline deadline)
+    private TransactionReply runStatements(TransactionRequest request, RequestStatements statements, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         Locking locking = request.options().locking();
         concurrent |= request.options().concurrent() && stale == null;
@@ -167,7 +125,7 @@ final class RequestRunner {
         while (statements.hasNext()) {
             runNext(statements, key != null, deadline);
         }
-        return reply(Status.OPEN, "", statements.results);
+        return reply(Status.OPEN, "", statements.results());
     }
 
     private TransactionReply end(String reason, List<StatementResult> results) {
@@ -179,29 +137,25 @@ final class RequestRunner {
         return new TransactionReply(status, message, results, live.term());
     }
 
-    private static SqlText parse(Statement statement) {
-        return SqlTexts.one(statement.sql());
-    }
-
     /**
      * Runs the next statement, and on the shared writer also those after it.
      *
      * @param kept whether the log keeps the results of statements that only read as well
      */
-    private void runNext(Statements statements, boolean kept, Deadline deadline)
+    private void runNext(RequestStatements statements, boolean kept, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         Statement statement = statements.next();
-        SqlText text = parse(statement);
+        SqlText text = statements.nextText();
         if (text.kind() == Kind.NOTHING) {
             statements.answer(StatementResult.NOTHING);
             return;
         }
         boolean isLogged = kept || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
-        boolean writes = isControl(text) ? text.control().isBegin() : isLogged;
+        boolean writes = RequestStatements.isControl(text) ? text.control().isBegin() : isLogged;
         boolean needsWriter = live.lock() == null && (writes || live.isParked());
         if (needsWriter) {
-            boolean mayShare = concurrent && !kept && !statements.needsLock;
-            if (mayShare && canShare(statement, text, live.transcript())) {
+            boolean mayShare = concurrent && !kept && !statements.needsLock();
+            if (mayShare && RequestStatements.canShare(statement, text, live.transcript())) {
                 runWithoutLock(statements, text, deadline);
                 return;
             }
@@ -214,44 +168,20 @@ final class RequestRunner {
         awaitFreshness(isLikelyWriter, deadline);
         if (text.control().isBegin()) {
             statements.answer(StatementResult.NOTHING);
-        } else if (isControl(text)) {
-            statements.answer(withoutCounts(live.write(statement, text)));
+        } else if (RequestStatements.isControl(text)) {
+            statements.answerWithoutCounts(live.write(statement, text));
             fresh = live.lock() != null; // it may not have taken the snapshot, so the next statement waits again
         } else {
             statements.answer(writes ? live.write(statement, text) : live.read(statement, text));
         }
     }
 
-    private static boolean isControl(SqlText text) {
-        return text.kind() == Kind.CONTROL || text.kind() == Kind.SETTING;
-    }
-
-    private static StatementResult withoutCounts(StatementResult result) {
-        return result instanceof StatementResult.Failed ? result : StatementResult.NOTHING;
-    }
-
-    /** Whether a statement, and all before it, are cheap to repeat. */
-    private static boolean canShare(Statement statement, SqlText text, Transcript transcript) {
-        return isRepeatable(text)
-                && transcript.isRepeatable()
-                && !transcript.isExpensive()
-                && !Transcript.isLarge(statement);
-    }
-
-    private static boolean isRepeatable(SqlText text) {
-        if (text.kind() != Kind.WRITE) {
-            return text.kind() != Kind.TEMPORARY && !text.control().isBegin();
-        }
-        boolean changesOnlyRows = text.head().countsRows() && !text.head().changesSchema();
-        return changesOnlyRows || FeedPragma.of(text.head()) == FeedPragma.CONSUMED;
-    }
-
     /** Runs the next statement of a concurrent transaction, unless it turns out to need the write lock. */
-    private void runWithoutLock(Statements statements, SqlText text, Deadline deadline)
+    private void runWithoutLock(RequestStatements statements, SqlText text, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         try {
             StatementResult result = live.isParked() && text.kind() == Kind.READ
-                    ? live.readWithoutReplay(statements.next(), text, MAX_SHARED_WORK)
+                    ? live.readWithoutReplay(statements.next(), text, RequestStatements.MAX_SHARED_WORK)
                     : null;
             if (result != null) {
                 statements.answer(result);
@@ -262,11 +192,11 @@ final class RequestRunner {
             if (!SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
                 throw e;
             }
-            statements.needsLock = true; // it is heavy
+            statements.requireLock(); // it is heavy
         }
     }
 
-    private void runShared(Statements statements, Deadline deadline)
+    private void runShared(RequestStatements statements, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (!live.isParked()) {
             // Its COMMIT goes through the log, which proves that this node led. So a round of heartbeats only keeps a
@@ -290,31 +220,6 @@ final class RequestRunner {
         } finally {
             endTiming.run();
             endWait();
-        }
-    }
-
-    /** Runs statements during the transaction's turn on the shared writer, until one needs the write lock. */
-    private static void runResumed(Statements statements, TransactionConnection connection, Transcript transcript)
-            throws SQLException, TransactionLost {
-        WorkLimit limit = new WorkLimit(MAX_SHARED_WORK);
-        connection.stopWhen(limit);
-        while (statements.hasNext()) {
-            Statement statement = statements.next();
-            SqlText text = parse(statement);
-            statements.needsLock = !canShare(statement, text, transcript)
-                    || limit.getAsBoolean()
-                    || TransactionRowids.needLock(Objects.requireNonNull(connection.inserts()), statement, text.head());
-            if (statements.needsLock) {
-                return;
-            } else if (text.kind() == Kind.NOTHING) {
-                statements.answer(StatementResult.NOTHING);
-            } else if (isControl(text)) {
-                statements.answer(withoutCounts(transcript.write(connection, statement, text, false)));
-            } else if (text.kind() == Kind.WRITE) {
-                statements.answer(transcript.write(connection, statement, text, false));
-            } else {
-                statements.answer(transcript.read(connection, statement, text));
-            }
         }
     }
 

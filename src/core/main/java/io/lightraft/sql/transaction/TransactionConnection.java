@@ -278,7 +278,7 @@ final class TransactionConnection {
 
     /** A statement that was stopped fails whatever its result, as the interrupt may have rolled the transaction back. */
     private StatementResult watched(Execution statement) throws SQLException, CommandExecutor.TransactionLost {
-        if (workLimit.getAsBoolean()) {
+        if (workLimit.isExceeded()) {
             throw interrupted();
         }
         checkNotStopped();

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
  */
 final class WorkLimit implements BooleanSupplier, StatementWatch.TimeLimit {
 
-    /** Reading the CPU clock is a system call. So it is read only for work that took this long, and as rarely before. */
+    /** Reading the CPU clock is a system call. Shorter work than this is measured by elapsed time instead. */
     private static final long PRECISION_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final ThreadLocal<RecentCpuTime> RECENT = ThreadLocal.withInitial(RecentCpuTime::new);
@@ -48,18 +48,22 @@ final class WorkLimit implements BooleanSupplier, StatementWatch.TimeLimit {
         return elapsed < PRECISION_NANOS ? elapsed : Math.min(elapsed, cpuNanos(threadId) - startCpuNanos);
     }
 
-    /** Whether the limit is exceeded. */
+    boolean isExceeded() {
+        return System.nanoTime() - startNanos > nanos && usedNanos() > nanos;
+    }
+
+    /** The same as {@link #isExceeded()}, as the condition on which statements are stopped. */
     @Override
     public boolean getAsBoolean() {
-        return System.nanoTime() - startNanos > nanos && usedNanos() > nanos;
+        return isExceeded();
     }
 
     @Override
     public boolean isExceeded(long watchedMillis) {
-        return TimeUnit.MILLISECONDS.toNanos(watchedMillis) / MAX_SLOWDOWN > nanos || getAsBoolean();
+        return TimeUnit.MILLISECONDS.toNanos(watchedMillis) / MAX_SLOWDOWN > nanos || isExceeded();
     }
 
-    /** The last reading of a thread's CPU clock. */
+    /** The last reading of a thread's CPU clock, which is reused for {@link #PRECISION_NANOS}. */
     private static final class RecentCpuTime {
         private long readNanos = System.nanoTime() - 2 * PRECISION_NANOS;
         private long cpuNanos;

@@ -19,7 +19,7 @@ enum PlantedTransactionBug {
                     + " == io.lightraft.sql.table.RunningHash.fold(0, 0, List.of(result))",
             "transaction.ResumeTests#valuesOfDifferentTypesAreDifferentAnswers"),
     READS_GO_INTO_THE_LOG(
-            "transaction/RequestRunner.java",
+            "transaction/RequestStatements.java",
             "transcript.read(connection, statement, text)",
             "transcript.write(connection, statement, text, false)",
             "transaction.ResumeTests#readsStayOutOfTheLog"),
@@ -104,7 +104,7 @@ enum PlantedTransactionBug {
             "",
             "transaction.ResumeTests#aHolderThatBecomesConcurrentLetsANestedTransactionCommit"),
     AN_EXPENSIVE_TRANSACTION_IS_STILL_REPEATED(
-            "transaction/RequestRunner.java",
+            "transaction/RequestStatements.java",
             "&& !transcript.isExpensive()",
             "",
             "transaction.ResumeTests#whatIsExpensiveToRepeatTakesTheWriteLock"),
