@@ -74,22 +74,11 @@ final class GroupCheck {
     List<Passed> check(Deque<GroupCommit.Member> candidates, long term) {
         try {
             while (!candidates.isEmpty() && hasRoomFor(candidates.getFirst())) {
-                GroupCommit.Member member = candidates.removeFirst();
-                try {
-                    if (member.live().term() != term) {
-                        throw new TransactionEndedException("the leader changed");
-                    }
-                    if (!check(member, candidates.isEmpty())) {
-                        startAgain(candidates);
-                    }
-                } catch (TransactionEndedException e) {
-                    member.outcome().completeExceptionally(e);
-                } catch (SQLException e) {
-                    member.outcome()
-                            .completeExceptionally(new TransactionEndedException(
-                                    "SQLite failed on the leader: " + SqlErrors.message(e)));
-                    startAgain(candidates);
+                if (passed.isEmpty()) {
+                    rollback(); // a member that failed may have had other settings
                 }
+                GroupCommit.Member member = candidates.removeFirst();
+                checkOrFail(member, candidates, term);
                 if (passed.isEmpty() && limit.isExceeded() && member.outcome().isDone()) {
                     break; // several slow replays must not add up in one turn
                 }
@@ -100,10 +89,28 @@ final class GroupCheck {
         }
     }
 
+    /** Checks one member. If that has undone those that had passed, they become candidates again. */
+    private void checkOrFail(GroupCommit.Member member, Deque<GroupCommit.Member> candidates, long term) {
+        try {
+            if (member.live().term() != term) {
+                throw new TransactionEndedException("the leader changed");
+            }
+            boolean othersAreIntact = replay(member, candidates.isEmpty());
+            if (!othersAreIntact) {
+                startAgain(candidates);
+            }
+        } catch (TransactionEndedException e) {
+            member.outcome().completeExceptionally(e);
+        } catch (SQLException e) {
+            String reason = "SQLite failed on the leader: " + SqlErrors.message(e);
+            member.outcome().completeExceptionally(new TransactionEndedException(reason));
+            startAgain(candidates);
+        }
+    }
+
     private boolean hasRoomFor(GroupCommit.Member next) {
         TransactionConnection shared = connection;
         if (shared == null || passed.isEmpty()) {
-            rollback(); // a member that failed may have had other settings
             return true;
         }
         return !oneByOne
@@ -114,7 +121,7 @@ final class GroupCheck {
     }
 
     /** Returns false if the connection can't be used for the other members, as they may have been rolled back. */
-    private boolean check(GroupCommit.Member member, boolean isLast) throws SQLException, TransactionEndedException {
+    private boolean replay(GroupCommit.Member member, boolean isLast) throws SQLException, TransactionEndedException {
         Transcript transcript = member.live().transcript();
         TransactionConnection shared = connection;
         if (shared == null) {
@@ -133,7 +140,7 @@ final class GroupCheck {
         if (!isAloneAndCurrent) {
             shared.execute(SAVEPOINT);
             shared.onRowWritten((table, rowid) -> reservations.written(table, rowid, transcript.rowids));
-            Conflict conflict = transcript.replay(shared, passed.isEmpty() ? base : -1);
+            Conflict conflict = transcript.replay(shared, passed.isEmpty() ? base : Transcript.UNKNOWN_STATE);
             if (conflict != null) {
                 stats.conflict(conflict);
                 member.outcome().complete(List.of(conflict.ofConcurrent()));
@@ -172,6 +179,7 @@ final class GroupCheck {
                 member.outcome().completeExceptionally(e);
                 passed.remove(i);
                 keepFirst(i, candidates);
+                break;
             }
         }
         return passed;

@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveTransaction {
 
-    private static final int URGE_MILLIS = 5;
+    /** How long {@link #close} waits for an interrupted statement to give up the connection. */
+    private static final int INTERRUPT_WAIT_MILLIS = 5;
 
     private final TransactionConnections connections;
     private final WriteGate gate;
@@ -60,7 +61,10 @@ final class LiveTransaction {
 
     private volatile @Nullable WriteLock<List<StatementResult>> lock;
     private volatile long term;
+
+    /** The {@code last_sql_index} when it took the write lock. */
     private long base;
+
     private volatile @Nullable String endReason;
 
     /** @param onEnd runs once, when the transaction is rolled back or handed to the log */
@@ -80,8 +84,8 @@ final class LiveTransaction {
 
     /** Returns the values of its session. */
     SessionValues session() {
-        Transcript known = transcript;
-        return known == null ? SessionValues.NONE : known.session;
+        Transcript current = transcript;
+        return current == null ? SessionValues.NONE : current.session;
     }
 
     /** Returns the write lock, or null if the transaction doesn't have it. */
@@ -100,22 +104,21 @@ final class LiveTransaction {
     }
 
     Transcript transcript() throws TransactionEndedException {
-        Transcript known = transcript;
-        if (known == null) {
+        Transcript current = transcript;
+        if (current == null) {
             throw new TransactionEndedException(String.valueOf(endReason));
         }
-        return known;
+        return current;
     }
 
     /**
      * Continues with the write lock. If others have written since its last statement, all its statements run again.
      *
      * @param granted on success {@link #close} releases it; otherwise the caller must
-     * @return null on success. After a conflict, the transaction is as it was
+     * @return the conflict, if there is one; the transaction is then as it was
      * @throws ReplicaException.Busy if the database stayed in use
      */
-    @Nullable
-    Conflict takeLock(WriteLock<List<StatementResult>> granted, Deadline deadline)
+    Optional<Conflict> takeLock(WriteLock<List<StatementResult>> granted, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (term != 0 && term != granted.term()) {
             throw new TransactionEndedException("the leader changed");
@@ -124,17 +127,16 @@ final class LiveTransaction {
             throw new ReplicaException.Busy("busy: timed out waiting for the database");
         }
         try {
-            return run(known -> {
-                        TransactionConnection own = connection;
-                        Conflict conflict = own != null && own.takeWriteLock() ? null : moveToPresent(known);
-                        if (conflict == null) {
-                            base = Objects.requireNonNull(connection).lastSqlIndex();
-                            lock = granted;
-                            term = granted.term();
-                        }
-                        return Optional.ofNullable(conflict);
-                    })
-                    .orElse(null);
+            return run(current -> {
+                TransactionConnection own = connection;
+                Conflict conflict = own != null && own.takeWriteLock() ? null : moveToPresent(current);
+                if (conflict == null) {
+                    base = Objects.requireNonNull(connection).lastSqlIndex();
+                    lock = granted;
+                    term = granted.term();
+                }
+                return Optional.ofNullable(conflict);
+            });
         } finally {
             if (lock == null) {
                 gate.leave();
@@ -143,12 +145,12 @@ final class LiveTransaction {
     }
 
     /** Replays the transcript on a second connection, and keeps that instead of the old one unless there is a conflict. */
-    private @Nullable Conflict moveToPresent(Transcript known) throws SQLException, TransactionEndedException {
-        TransactionConnection fresh = connections.begin(known.session, true);
+    private @Nullable Conflict moveToPresent(Transcript current) throws SQLException, TransactionEndedException {
+        TransactionConnection fresh = connections.begin(current.session, true);
         TransactionConnection unused = fresh;
         borrowed = fresh;
         try {
-            Conflict conflict = known.replay(fresh, -1);
+            Conflict conflict = current.replay(fresh, Transcript.UNKNOWN_STATE);
             if (conflict == null) {
                 unused = connection;
                 connection = fresh;
@@ -167,16 +169,18 @@ final class LiveTransaction {
     /**
      * Gives up the connection, and the write lock if the transaction has it. Its transcript must be repeatable.
      *
-     * @param firstTerm the current term, for a transaction that has only read so far
+     * @param firstTerm becomes its {@link #term}, unless it has one
      */
     void park(long firstTerm) throws SQLException, TransactionLost, TransactionEndedException {
-        run(known -> {
+        run(current -> {
             WriteLock<?> held = lock;
             if (held != null) {
-                known.keepRowids(Objects.requireNonNull(
+                current.keepRowids(Objects.requireNonNull(
                         Objects.requireNonNull(connection).inserts()));
             }
-            term = term != 0 ? term : firstTerm;
+            if (term == 0) {
+                term = firstTerm;
+            }
             releaseConnection();
             lock = null;
             if (held != null) {
@@ -186,50 +190,49 @@ final class LiveTransaction {
         });
     }
 
-    /** The results of an earlier write with that key, null if there was none. */
-    @Nullable
-    List<StatementResult> known(IdempotencyKey key) throws SQLException, TransactionLost, TransactionEndedException {
-        return run(known -> Optional.ofNullable(own(known).known(key))).orElse(null);
+    /** Returns the results of an earlier write with that key, if there was one. */
+    Optional<List<StatementResult>> earlierResults(IdempotencyKey key)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return run(current -> Optional.ofNullable(own(current).known(key)));
     }
 
     /** Runs a read on the transaction's own connection. */
     StatementResult read(Statement statement, SqlText text)
             throws SQLException, TransactionLost, TransactionEndedException {
-        return run(known -> ran(known, known.read(own(known), statement, text)));
+        return run(current -> afterStatement(current, current.read(own(current), statement, text)));
     }
 
     /** Runs a write, a setting or a savepoint statement on the transaction's own connection. */
     StatementResult write(Statement statement, SqlText text)
             throws SQLException, TransactionLost, TransactionEndedException {
-        return run(known -> ran(known, known.write(own(known), statement, text, lock != null)));
+        return run(current -> afterStatement(current, current.write(own(current), statement, text, lock != null)));
     }
 
-    /** Runs a read of a parked transaction on a borrowed connection. Returns null if it needs a replay instead. */
-    @Nullable
-    StatementResult readWithoutReplay(Statement statement, SqlText text, Duration maxWork)
+    /** Runs a read of a parked transaction on a borrowed connection. Empty if it needs a replay instead. */
+    Optional<StatementResult> readWithoutReplay(Statement statement, SqlText text, Duration maxWork)
             throws SQLException, TransactionLost, TransactionEndedException {
         TableSet inputs = transcript().unchangedInputs(text, connections.settings(session()));
         if (inputs == null) {
-            return null;
+            return Optional.empty();
         }
-        return run(known -> {
-                    TransactionConnection reader = connections.begin(known.session, false);
-                    borrowed = reader;
-                    try {
-                        reader.stopWhen(new WorkLimit(maxWork));
-                        return Optional.ofNullable(known.readCommitted(reader, statement, text, inputs));
-                    } finally {
-                        synchronized (this) {
-                            borrowed = null;
-                        }
-                        connections.release(reader);
-                    }
-                })
-                .orElse(null);
+        return run(current -> {
+            TransactionConnection reader = connections.begin(current.session, false);
+            borrowed = reader;
+            try {
+                reader.stopWhen(new WorkLimit(maxWork));
+                return Optional.ofNullable(current.readCommitted(reader, statement, text, inputs));
+            } finally {
+                synchronized (this) {
+                    borrowed = null;
+                }
+                connections.release(reader);
+            }
+        });
     }
 
-    private StatementResult ran(Transcript known, StatementResult result) throws TransactionEndedException {
-        known.trim(lock != null);
+    private StatementResult afterStatement(Transcript current, StatementResult result)
+            throws TransactionEndedException {
+        current.trim(lock != null);
         checkSize();
         return result;
     }
@@ -243,10 +246,10 @@ final class LiveTransaction {
     }
 
     /** Returns the transaction's connection. If it has none yet, the next statement takes the snapshot. */
-    private TransactionConnection own(Transcript known) throws SQLException, TransactionEndedException {
+    private TransactionConnection own(Transcript current) throws SQLException, TransactionEndedException {
         TransactionConnection own = connection;
         if (own == null) {
-            own = connections.begin(known.session, false);
+            own = connections.begin(current.session, false);
             connection = own;
         }
         return own;
@@ -254,20 +257,20 @@ final class LiveTransaction {
 
     /** Whether the transaction is so long that it goes into the log in parts. */
     boolean isLong() {
-        Transcript known = transcript;
-        return known != null && known.loggedBytes() >= Command.PART_BYTES;
+        Transcript current = transcript;
+        return current != null && current.loggedBytes() >= Command.PART_BYTES;
     }
 
     /** Rolls the lock holder's connection back, and returns the encoded command for the log. */
     InputStream finish(IdempotencyKey key) throws SQLException, TransactionLost, TransactionEndedException {
-        return guarded(known -> {
-            RowidInserts inserts = own(known).inserts();
+        return guarded(current -> {
+            RowidInserts inserts = own(current).inserts();
             if (inserts != null) {
                 rowids.reserveUntilApplied(inserts);
             }
             handOver();
             releaseConnection();
-            return new SequenceInputStream(Collections.enumeration(known.command(key, base).stream()
+            return new SequenceInputStream(Collections.enumeration(current.command(key, base).stream()
                     .map(ByteArrayInputStream::new)
                     .toList()));
         });
@@ -296,7 +299,7 @@ final class LiveTransaction {
         end(reason);
         if (!releaseUnlessBusy(0)) {
             interrupt();
-            releaseUnlessBusy(URGE_MILLIS); // otherwise the statement's thread does it
+            releaseUnlessBusy(INTERRUPT_WAIT_MILLIS); // otherwise the statement's thread does it
         }
         rowids.release();
         WriteLock<?> granted = lock;
@@ -313,7 +316,11 @@ final class LiveTransaction {
     private boolean releaseUnlessBusy(int waitMillis) {
         try {
             // Unlike the timed tryLock, the plain one also works in an interrupted thread.
-            if (!guard.tryLock() && (waitMillis == 0 || !guard.tryLock(waitMillis, TimeUnit.MILLISECONDS))) {
+            boolean locked = guard.tryLock();
+            if (!locked && waitMillis > 0) {
+                locked = guard.tryLock(waitMillis, TimeUnit.MILLISECONDS);
+            }
+            if (!locked) {
                 return false;
             }
         } catch (InterruptedException e) {
@@ -334,26 +341,26 @@ final class LiveTransaction {
     }
 
     private interface Action<T> {
-        T run(Transcript known) throws SQLException, TransactionLost, TransactionEndedException;
+        T run(Transcript current) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
     private <T> T run(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         try {
             return guarded(action);
         } finally {
-            guarded(known -> true); // a close() in the meantime could not roll back, so do it now
+            guarded(current -> true); // a close() in the meantime could not roll back, so do it now
         }
     }
 
     private <T> T guarded(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
         guard.lock();
         try {
-            Transcript known = transcript;
-            if (known == null) {
+            Transcript current = transcript;
+            if (current == null) {
                 releaseConnection();
                 throw new TransactionEndedException(String.valueOf(endReason));
             }
-            return action.run(known);
+            return action.run(current);
         } finally {
             guard.unlock();
         }

@@ -11,21 +11,15 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
-import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
-import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -43,7 +37,9 @@ final class RequestRunner {
 
     private final LiveTransaction live;
     private final LeaderServices leader;
+    /** Whether it has waited for everything that was committed before it began. */
     private boolean fresh;
+
     private volatile boolean concurrent;
 
     /** See {@link Purpose#LIKELY_WRITER}. */
@@ -112,10 +108,10 @@ final class RequestRunner {
         IdempotencyKey key = request.command().key();
         if (key != null) {
             takeLock(Locking.WAIT, deadline); // then nobody else can store the key any more
-            List<StatementResult> known = live.known(key);
-            if (known != null) {
+            Optional<List<StatementResult>> earlier = live.earlierResults(key);
+            if (earlier.isPresent()) {
                 live.close("a request with the same idempotency key was already applied");
-                return reply(Status.COMMITTED, "", known);
+                return reply(Status.COMMITTED, "", earlier.get());
             }
         }
         boolean isHeavyWrite = request.options().purpose() == Purpose.HEAVY_WRITE;
@@ -140,9 +136,9 @@ final class RequestRunner {
     /**
      * Runs the next statement, and on the shared writer also those after it.
      *
-     * @param kept whether the log keeps the results of statements that only read as well
+     * @param logsReads whether the log keeps the results of statements that only read as well
      */
-    private void runNext(RequestStatements statements, boolean kept, Deadline deadline)
+    private void runNext(RequestStatements statements, boolean logsReads, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         Statement statement = statements.next();
         SqlText text = statements.nextText();
@@ -150,11 +146,11 @@ final class RequestRunner {
             statements.answer(StatementResult.NOTHING);
             return;
         }
-        boolean isLogged = kept || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
+        boolean isLogged = logsReads || text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
         boolean writes = RequestStatements.isControl(text) ? text.control().isBegin() : isLogged;
-        boolean needsWriter = live.lock() == null && (writes || live.isParked());
-        if (needsWriter) {
-            boolean mayShare = concurrent && !kept && !statements.needsLock();
+        boolean needsWriter = writes || live.isParked();
+        if (needsWriter && live.lock() == null) {
+            boolean mayShare = concurrent && !logsReads && !statements.needsLock();
             if (mayShare && RequestStatements.canShare(statement, text, live.transcript())) {
                 runWithoutLock(statements, text, deadline);
                 return;
@@ -180,11 +176,12 @@ final class RequestRunner {
     private void runWithoutLock(RequestStatements statements, SqlText text, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         try {
-            StatementResult result = live.isParked() && text.kind() == Kind.READ
+            boolean mayAvoidReplay = live.isParked() && text.kind() == Kind.READ;
+            Optional<StatementResult> result = mayAvoidReplay
                     ? live.readWithoutReplay(statements.next(), text, RequestStatements.MAX_SHARED_WORK)
-                    : null;
-            if (result != null) {
-                statements.answer(result);
+                    : Optional.empty();
+            if (result.isPresent()) {
+                statements.answer(result.get());
             } else {
                 runShared(statements, deadline);
             }
@@ -201,10 +198,8 @@ final class RequestRunner {
         if (!live.isParked()) {
             // Its COMMIT goes through the log, which proves that this node led. So a round of heartbeats only keeps a
             // deposed leader from showing old data to a transaction that will fail, and a recent proof does as well.
-            awaitFreshness(
-                    leader.groups()
-                            .wasJustConfirmed(leader.replicator().leadership().term()),
-                    deadline);
+            long term = leader.replicator().leadership().term();
+            awaitFreshness(leader.groups().wasJustConfirmed(term), deadline);
             Leadership leadership = leader.replicator().leadership();
             if (!leadership.isLeader()) {
                 throw new TransactionEndedException("the leader changed");
@@ -247,15 +242,15 @@ final class RequestRunner {
                 leader.stats().lockWaits().add(System.nanoTime() - startNanos);
             }
             await(point, deadline);
-            Conflict conflict = live.takeLock(lock, deadline);
-            if (conflict == null) {
+            Optional<Conflict> conflict = live.takeLock(lock, deadline);
+            if (conflict.isEmpty()) {
                 fresh = true;
                 leader.stats().tookLock(live, lock);
             } else if (concurrent) {
-                throw new TransactionEndedException(conflict);
+                throw new TransactionEndedException(conflict.get());
             } else {
-                leader.stats().conflict(conflict);
-                stale = conflict.ofSnapshot();
+                leader.stats().conflict(conflict.get());
+                stale = conflict.get().ofSnapshot();
             }
             return Optional.ofNullable(stale);
         } finally {
@@ -285,7 +280,7 @@ final class RequestRunner {
                                 + " too large to replay. It keeps the write lock.",
                         List.of());
             }
-            live.park(0);
+            live.park(live.term());
         }
         concurrent |= stale == null;
         return reply(Status.OPEN, "", List.of());

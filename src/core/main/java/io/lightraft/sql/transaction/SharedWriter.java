@@ -63,7 +63,9 @@ final class SharedWriter implements AutoCloseable {
     /** Guards the writing of the fields below, and the use of the connection. */
     private final ReentrantLock turn = new ReentrantLock();
 
+    /** Whether the writer has entered the gate. */
     private volatile boolean entered;
+
     private volatile long usedNanos;
     private @Nullable TransactionConnection connection;
 
@@ -97,7 +99,11 @@ final class SharedWriter implements AutoCloseable {
         }
         try {
             entered = entered || gate.tryEnter();
-            return entered && resume(live.transcript(), work);
+            if (!entered) {
+                return false;
+            }
+            resume(live.transcript(), work);
+            return true;
         } finally {
             usedNanos = System.nanoTime();
             turn.unlock();
@@ -121,7 +127,10 @@ final class SharedWriter implements AutoCloseable {
 
     private void runQueued(LiveTransaction live, Work work, Deadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
-        FutureTask<Boolean> task = new FutureTask<>(() -> resume(live.transcript(), work));
+        FutureTask<Boolean> task = new FutureTask<>(() -> {
+            resume(live.transcript(), work);
+            return true;
+        });
         queue.addLast(task);
         wake();
         boolean interrupted = false;
@@ -159,32 +168,42 @@ final class SharedWriter implements AutoCloseable {
         throw new IllegalStateException(failure);
     }
 
-    private boolean resume(Transcript transcript, Work work)
+    /** Runs the work on top of the transaction's writes. After a failure the connection is rolled back. */
+    private void resume(Transcript transcript, Work work)
             throws SQLException, TransactionLost, TransactionEndedException {
-        boolean isOpen = false;
+        boolean succeeded = false;
         try {
             TransactionConnection shared = connection;
             if (shared == null || resumed != transcript) {
-                park();
-                shared = connections.begin(transcript.session, true);
-                connection = shared;
-                long state = shared.lastSqlIndex();
-                SqlText next = work.onlyStatement();
-                BitSet leftOut = next == null ? new BitSet() : transcript.unneededWrites(shared, state, next);
-                Conflict conflict = transcript.replay(shared, state, leftOut);
-                if (conflict != null) {
-                    throw new TransactionEndedException(conflict);
-                }
-                resumed = leftOut.isEmpty() ? transcript : null;
+                shared = replay(transcript, work.onlyStatement());
             }
             work.run(shared, transcript);
-            isOpen = true;
-            return true;
+            succeeded = true;
         } finally {
-            if (!isOpen) {
+            if (!succeeded) {
                 park();
             }
         }
+    }
+
+    /**
+     * Parks whichever transaction is open, and replays this one.
+     *
+     * @param next the only statement that will follow, which may not need all writes; null if there are several
+     */
+    private TransactionConnection replay(Transcript transcript, @Nullable SqlText next)
+            throws SQLException, TransactionEndedException {
+        park();
+        TransactionConnection shared = connections.begin(transcript.session, true);
+        connection = shared;
+        long state = shared.lastSqlIndex();
+        BitSet leftOut = next == null ? new BitSet() : transcript.unneededWrites(shared, state, next);
+        Conflict conflict = transcript.replay(shared, state, leftOut);
+        if (conflict != null) {
+            throw new TransactionEndedException(conflict);
+        }
+        resumed = leftOut.isEmpty() ? transcript : null;
+        return shared;
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,12 @@ import org.jspecify.annotations.Nullable;
  * that ran entirely there. Used by one thread at a time.
  */
 final class Transcript {
+
+    /** Stands for the {@code last_sql_index} of a state that is not known, or has other transactions' writes. */
+    static final long UNKNOWN_STATE = -1;
+
+    /** The position of a read, which is not among the logged statements. */
+    private static final int NOT_LOGGED = -1;
 
     /** Above these, repeating a transaction costs more than the write lock does. */
     private static final long MAX_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -49,14 +56,16 @@ final class Transcript {
     /** A replay may take this much, plus twice the work of the first run. The data may have grown, but others wait. */
     private static final Duration REPLAY_ALLOWANCE = Duration.ofMillis(300);
 
+    /** Estimates of the memory that a step and a parameter value take, apart from their texts and blobs. */
     private static final int STEP_BYTES = 200;
+
     private static final int VALUE_BYTES = 24;
 
     /**
      * One statement.
      *
      * @param text as the client sent it
-     * @param position its index in {@link #logged}; -1 for a read
+     * @param position its index in {@link #logged}, or {@link #NOT_LOGGED}
      * @param inputs the tables on which its result depends; all, unless it is a read of tables that the transaction
      *     had not written
      * @param rowid the last rowid after it; null for a read or a failure
@@ -69,8 +78,12 @@ final class Transcript {
             TableSet inputs,
             @Nullable Long rowid) {
 
+        static Step ofRead(RecordedStatement recorded, SqlText text, StatementResult result, TableSet inputs) {
+            return new Step(recorded, text, NOT_LOGGED, ExpectedResult.of(result), inputs, null);
+        }
+
         boolean isRead() {
-            return position < 0;
+            return position == NOT_LOGGED;
         }
     }
 
@@ -96,8 +109,8 @@ final class Transcript {
     private long workNanos;
     private long replayNanos;
     private int generation;
-    /** The state on which all answers were last seen together, as its {@code last_sql_index}; -1 if unknown. */
-    private long validAt = -1;
+    /** The state on which all answers were last seen together, as its {@code last_sql_index}. */
+    private long validAt = UNKNOWN_STATE;
 
     Transcript(SessionValues session, TransactionRowids rowids, TableChanges changes) {
         this.changes = changes;
@@ -121,13 +134,13 @@ final class Transcript {
     /** Runs a read, which sees the connection's snapshot and the transaction's own writes. */
     StatementResult read(TransactionConnection connection, Statement statement, SqlText text)
             throws SQLException, TransactionLost {
-        boolean worn = connection.needsReopen();
+        boolean neededReopen = connection.needsReopen();
         RecordedStatement recorded = now(statement);
         WorkLimit work = new WorkLimit();
         StatementResult result = connection.read(recorded);
         workNanos += work.usedNanos();
-        remember(connection, new Step(recorded, text, -1, ExpectedResult.of(result), TableSet.ALL, null), result);
-        if (!worn && connection.needsReopen()) {
+        remember(connection, Step.ofRead(recorded, text, result, TableSet.ALL), result);
+        if (!neededReopen && connection.needsReopen()) { // the read has replaced LIKE, as all nodes then must
             log(connection, new RecordedStatement(LongPatterns.usedBy(statement), recorded.moment()), text);
         }
         return result;
@@ -140,7 +153,7 @@ final class Transcript {
      */
     @Nullable
     TableSet unchangedInputs(SqlText read, Settings settings) {
-        if (validAt < 0 || steps == null) {
+        if (validAt == UNKNOWN_STATE || steps == null) {
             return null;
         }
         TableSet inputs = changes.reads(settings, read);
@@ -165,7 +178,7 @@ final class Transcript {
         if (result instanceof StatementResult.Failed || !isSameSchema || changes.changedSince(validAt, inputs)) {
             return null;
         }
-        remember(reader, new Step(recorded, text, -1, ExpectedResult.of(result), inputs, null), result);
+        remember(reader, Step.ofRead(recorded, text, result, inputs), result);
         return result;
     }
 
@@ -272,7 +285,7 @@ final class Transcript {
      * Runs all statements again, on a connection that has just begun to write. After a conflict the caller must roll
      * back, and SQLite may have done so already.
      *
-     * @param lastSqlIndex that of the connection's state; -1 if it is not known, or has other transactions' writes
+     * @param lastSqlIndex that of the connection's state, or {@link #UNKNOWN_STATE}
      * @return null if every answer is the same
      */
     @Nullable
@@ -295,7 +308,7 @@ final class Transcript {
     Conflict replay(TransactionConnection connection, long lastSqlIndex, BitSet leftOut) throws SQLException {
         Conflict conflict = conflictWithoutReplay(connection);
         if (conflict != null || steps == null || steps.isEmpty()) {
-            validAt = conflict == null ? lastSqlIndex : -1;
+            validAt = conflict == null ? lastSqlIndex : UNKNOWN_STATE;
             return conflict;
         }
         WorkLimit limit = new WorkLimit(REPLAY_ALLOWANCE.plusNanos(2 * workNanos));
@@ -321,10 +334,13 @@ final class Transcript {
 
     /** Whether a step is a read that can only give the answer that it gave when it was last checked. */
     private boolean isUnchangedRead(Step step, long lastSqlIndex) {
-        if (!step.isRead() || lastSqlIndex < 0 || validAt < 0) {
+        if (!step.isRead() || lastSqlIndex == UNKNOWN_STATE || validAt == UNKNOWN_STATE) {
             return false;
         }
-        return lastSqlIndex == validAt || (!step.inputs.isAll() && !changes.changedSince(validAt, step.inputs));
+        if (lastSqlIndex == validAt) {
+            return true;
+        }
+        return !step.inputs.isAll() && !changes.changedSince(validAt, step.inputs);
     }
 
     private @Nullable Conflict replay(TransactionConnection connection, Step step) throws SQLException {
@@ -366,17 +382,20 @@ final class Transcript {
         for (ListIterator<Step> all = Objects.requireNonNull(steps).listIterator(); all.hasNext(); ) {
             Step step = all.next();
             Statement given = step.recorded.statement();
-            Statement kept = step.rowid == null || !given.sql().equals(step.text.sql())
-                    ? given
-                    : rowids.keep(inserts, given, step.rowid);
-            if (kept != given) {
-                RecordedStatement recorded = new RecordedStatement(kept, step.recorded.moment());
+            boolean wasRewritten = !given.sql().equals(step.text.sql());
+            if (step.rowid == null || wasRewritten) {
+                continue;
+            }
+            Optional<Statement> withRowid = rowids.keep(inserts, given, step.rowid);
+            if (withRowid.isPresent()) {
+                RecordedStatement recorded = new RecordedStatement(withRowid.get(), step.recorded.moment());
                 byte[] encoded = CommandCodec.encode(recorded);
-                loggedBytes += encoded.length - logged.set(step.position, encoded).length;
+                byte[] replaced = logged.set(step.position, encoded);
+                loggedBytes += encoded.length - replaced.length;
                 all.set(new Step(recorded, step.text, step.position, step.expected, step.inputs, null));
             }
         }
-        validAt = -1;
+        validAt = UNKNOWN_STATE;
     }
 
     long loggedBytes() {

@@ -65,8 +65,8 @@ enum PlantedTransactionBug {
             "transaction.LikelyWritersTests#oneThatOnlyReadsFailsIfAnotherNodeMayHaveLedMeanwhile"),
     A_PARKED_TRANSACTION_TAKES_THE_LOCK_WITHOUT_ITS_WRITES(
             "transaction/LiveTransaction.java",
-            "known.replay(fresh, -1)",
-            "term != 0 ? null : known.replay(fresh, -1)",
+            "current.replay(fresh, Transcript.UNKNOWN_STATE)",
+            "term != 0 ? null : current.replay(fresh, Transcript.UNKNOWN_STATE)",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     A_NEW_GENERATION_IS_NO_CONFLICT(
             "transaction/Transcript.java",
@@ -85,13 +85,13 @@ enum PlantedTransactionBug {
             "transaction.ResumeTests#aTransactionEndsWithTheTermOfItsFirstWriteAlthoughTheSameNodeLeadsAgain"),
     A_STALE_SNAPSHOT_IS_REFUSED(
             "transaction/LiveTransaction.java",
-            "? null : moveToPresent(known)",
-            "? null : own != null ? Conflict.SCHEMA : moveToPresent(known)",
+            "? null : moveToPresent(current)",
+            "? null : own != null ? Conflict.SCHEMA : moveToPresent(current)",
             "transaction.ResumeTests#aStaleSnapshotIsCheckedInsteadOfRefused"),
     A_STALE_SNAPSHOT_IS_NOT_CHECKED(
             "transaction/LiveTransaction.java",
-            "known.replay(fresh, -1)",
-            "term == 0 ? null : known.replay(fresh, -1)",
+            "current.replay(fresh, Transcript.UNKNOWN_STATE)",
+            "term == 0 ? null : current.replay(fresh, Transcript.UNKNOWN_STATE)",
             "transaction.AnomalyTests#noLostUpdate"),
     FOR_UPDATE_TAKES_NO_LOCK(
             "transaction/RequestRunner.java",
@@ -100,7 +100,7 @@ enum PlantedTransactionBug {
             "transaction.ResumeTests#forUpdateTakesTheWriteLock"),
     AN_OUTER_TRANSACTION_KEEPS_THE_LOCK(
             "transaction/RequestRunner.java",
-            "live.park(0);",
+            "live.park(live.term());",
             "",
             "transaction.ResumeTests#aHolderThatBecomesConcurrentLetsANestedTransactionCommit"),
     AN_EXPENSIVE_TRANSACTION_IS_STILL_REPEATED(

@@ -5,6 +5,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -74,14 +75,14 @@ public final class TransactionRowids {
         return result instanceof StatementResult.Rows rows ? Long.valueOf(rows.lastInsertRowid()) : null;
     }
 
-    /** Reserves the rowid that SQLite chose for a statement, and returns a statement that gets it again. */
-    public Statement keep(RowidInserts inserts, Statement statement, long rowid) throws SQLException {
+    /** Reserves the rowid that SQLite chose for an INSERT, if any, and returns a statement that gets it again. */
+    public Optional<Statement> keep(RowidInserts inserts, Statement statement, long rowid) throws SQLException {
         RowidInsert insert = inserts.of(statement, SqlHead.of(statement.sql()));
         if (insert == null || !insert.acceptsRowid()) {
-            return statement;
+            return Optional.empty();
         }
         owner.reserve(insert.table().name(), rowid);
-        return insert.with(statement, rowid);
+        return Optional.of(insert.with(statement, rowid));
     }
 
     /** Keeps others above the rowids that SQLite chose, which they don't see until the transaction is applied. */
