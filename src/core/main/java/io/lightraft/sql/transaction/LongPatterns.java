@@ -3,9 +3,10 @@ package io.lightraft.sql.transaction;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Long LIKE patterns make a connection replace LIKE by a version that can't use an index. When a read in a transaction does
@@ -22,18 +23,29 @@ final class LongPatterns {
 
     /** Returns a statement for the log that has no rows, and uses the long patterns of a read. */
     static Statement usedBy(Statement read) {
-        List<Object> patterns = Stream.concat(
-                        Stream.concat(read.positional().stream(), read.named().values().stream()),
-                        SqlLexer.tokens(read.sql()).stream()
-                                .filter(token -> token.kind() == Token.Kind.STRING)
-                                .map(Token::text))
-                .filter(value -> value instanceof String text && text.length() > FEW_CHARACTERS)
-                .map(Object.class::cast)
-                .toList();
-        return patterns.isEmpty()
-                ? Statement.of(
-                        "SELECT 1 WHERE '' LIKE '" + "%x".repeat(MANY_CHARACTERS) + "'") // they came from a table
-                : new Statement(
-                        "SELECT 1 WHERE '' LIKE ?" + " OR '' LIKE ?".repeat(patterns.size() - 1), patterns, Map.of());
+        List<Object> patterns = longTexts(read);
+        if (patterns.isEmpty()) { // they came from a table, so any pattern that is too long has to do
+            return Statement.of("SELECT 1 WHERE '' LIKE '" + "%x".repeat(MANY_CHARACTERS) + "'");
+        }
+        String sql = "SELECT 1 WHERE '' LIKE ?" + " OR '' LIKE ?".repeat(patterns.size() - 1);
+        return new Statement(sql, patterns, Map.of());
+    }
+
+    /** Returns the parameter values and string literals of a statement that may be too long as patterns. */
+    private static List<Object> longTexts(Statement read) {
+        List<@Nullable Object> values = new ArrayList<>(read.positional());
+        values.addAll(read.named().values());
+        for (Token token : SqlLexer.tokens(read.sql())) {
+            if (token.kind() == Token.Kind.STRING) {
+                values.add(token.text());
+            }
+        }
+        List<Object> texts = new ArrayList<>();
+        for (Object value : values) {
+            if (value instanceof String text && text.length() > FEW_CHARACTERS) {
+                texts.add(text);
+            }
+        }
+        return texts;
     }
 }

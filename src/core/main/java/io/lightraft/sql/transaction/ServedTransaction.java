@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -84,8 +85,8 @@ final class ServedTransaction {
     /** Answers a request. A repeated request is not run again, but gets the same reply. */
     synchronized TransactionReply answer(TransactionRequest request) {
         usedNanos = leader.time().nanoTime(); // asking again for the outcome of a COMMIT counts as use, too
-        boolean again = request.sequence() == sequence && committed != null;
-        if (request.sequence() == sequence + 1 || again) {
+        boolean repeatsCommit = request.sequence() == sequence && committed != null;
+        if (request.sequence() == sequence + 1 || repeatsCommit) {
             running = request;
             try {
                 TransactionReply reply =
@@ -120,7 +121,7 @@ final class ServedTransaction {
     private static String firstBesidesBegin(List<Statement> statements) {
         for (Statement statement : statements) {
             String sql = statement.sql();
-            if (!sql.regionMatches(true, 0, "BEGIN", 0, 5)) {
+            if (!sql.regionMatches(true, 0, "BEGIN", 0, "BEGIN".length())) {
                 return sql.substring(0, Math.min(sql.length(), MAX_STATEMENT_CHARS));
             }
         }
@@ -146,10 +147,11 @@ final class ServedTransaction {
         long timeoutNanos = request.timeout().toNanos();
         CompletableFuture<TransactionReply> answer = committed;
         if (answer == null) {
-            Optional<TransactionReply> refusal =
-                    live.isParked() && isExpensive() ? runner.lockForCommit(request) : Optional.empty();
-            if (refusal.isPresent()) {
-                return refusal.get();
+            if (live.isParked() && isExpensive()) { // too slow to replay in a group
+                Optional<TransactionReply> refusal = runner.lockForCommit(request);
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
             }
             answer = startCommit(request, deadline);
             committed = answer;
@@ -291,6 +293,8 @@ final class ServedTransaction {
         State state = state();
         long idleSinceNanos = usedNanos;
         long now = leader.time().nanoTime();
+        long idleMillis = state == State.IDLE ? TimeUnit.NANOSECONDS.toMillis(now - idleSinceNanos) : 0;
+        Long lockMillis = holder != null && holder.live() == live ? holder.heldMillis() : null;
         return new Transaction(
                 id,
                 client,
@@ -298,9 +302,9 @@ final class ServedTransaction {
                 runner.isConcurrent() ? Mode.CONCURRENT : Mode.DEFAULT,
                 state,
                 StatementShape.of(firstStatement).sql(),
-                (now - startNanos) / 1_000_000,
-                state == State.IDLE ? (now - idleSinceNanos) / 1_000_000 : 0,
-                holder != null && holder.live() == live ? holder.heldMillis() : null);
+                TimeUnit.NANOSECONDS.toMillis(now - startNanos),
+                idleMillis,
+                lockMillis);
     }
 
     private State state() {
@@ -331,9 +335,12 @@ final class ServedTransaction {
 
     /** How long the current request has run since it last waited for others; 0 if none is running. */
     long workedMillis(long nowNanos) {
-        return isWorking() && !runner.isWaiting()
-                ? Math.min(nowNanos - usedNanos, nowNanos - runner.waitEndNanos()) / 1_000_000
-                : 0;
+        return isWorking() && !runner.isWaiting() ? millisSinceProgress(nowNanos) : 0;
+    }
+
+    /** The time since a request came, was answered, or stopped waiting for others. */
+    private long millisSinceProgress(long nowNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(Math.min(nowNanos - usedNanos, nowNanos - runner.waitEndNanos()));
     }
 
     boolean isAnswering() {
@@ -354,28 +361,46 @@ final class ServedTransaction {
     String overdue(long nowNanos, TransactionLimits limits, BooleanSupplier awaited) {
         TransactionRequest request = running;
         boolean works = !committing && !runner.isWaiting();
+        String obstacle = obstacleToCommit(awaited);
+        if (obstacle != null) {
+            return obstacle;
+        }
+        long millis = millisSinceProgress(nowNanos);
+        if (request == null) {
+            return exceededLimit(nowNanos, millis, limits);
+        }
+        long workMillis = request.work().toMillis();
+        tookTooLong |= works && millis > workMillis;
+        return tookTooLong
+                ? "execute timeout: nothing was done, as it took longer than " + workMillis
+                        + " ms (workMs, or the client's timeout)"
+                : null;
+    }
+
+    /** Returns why a COMMIT that has yet to start could not succeed, or null if it could. */
+    private @Nullable String obstacleToCommit(BooleanSupplier awaited) {
         WriteLock<?> lock = live.lock();
-        // Read in this order, as the transaction may release its lock meanwhile.
-        if (lock != null && !committing && (awaited.getAsBoolean() || lock.isOver()) && lock == live.lock()) {
-            return lock.isOver()
-                    ? "the leader changed"
-                    : "another log entry, such as a membership change, had to be applied first";
+        if (lock != null && !committing) {
+            boolean mustGiveUpLock = awaited.getAsBoolean() || lock.isOver();
+            // Checked last, as the transaction may have released its lock meanwhile.
+            if (mustGiveUpLock && lock == live.lock()) {
+                return lock.isOver()
+                        ? "the leader changed"
+                        : "another log entry, such as a membership change, had to be applied first";
+            }
         }
-        if (live.isParked() && !committing && !leader.replicator().leadership().leadsIn(live.term())) {
-            return "the leader changed";
-        }
-        long idleMillis = Math.min(nowNanos - usedNanos, nowNanos - runner.waitEndNanos()) / 1_000_000;
-        if (request != null) {
-            tookTooLong |= works && idleMillis > request.work().toMillis();
-            return tookTooLong
-                    ? "execute timeout: nothing was done, as it took longer than "
-                            + request.work().toMillis() + " ms (workMs, or the client's timeout)"
-                    : null;
-        }
+        boolean isTermOver = live.isParked()
+                && !committing
+                && !leader.replicator().leadership().leadsIn(live.term());
+        return isTermOver ? "the leader changed" : null;
+    }
+
+    /** Returns the limit that a transaction between two requests has exceeded, or null if there is none. */
+    private @Nullable String exceededLimit(long nowNanos, long idleMillis, TransactionLimits limits) {
         if (idleMillis > limits.idleMillis()) {
             return "it was idle for more than " + limits.idleMillis() + " ms (transactionIdleMs)";
         }
-        if ((nowNanos - startNanos) / 1_000_000 > limits.totalMillis()) {
+        if (TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos) > limits.totalMillis()) {
             return "it lasted longer than " + limits.totalMillis() + " ms (transactionMs)";
         }
         return idleMillis > limits.contendedIdleMillis() && holdsOthersUp()

@@ -30,12 +30,15 @@ final class TableChanges {
     private final SqliteStateMachine machine;
     private final BooleanSupplier isNeeded;
     private final BlockingQueue<Entry> unanalyzed = new ArrayBlockingQueue<>(MAX_UNANALYZED);
+    /** The index of the last entry that was not analyzed, and so may have changed any table. */
     private volatile long allChangedAt;
 
-    /** Guarded by this. */
+    /** The index of the last entry that changed each table. This and the fields below are guarded by this. */
     private final Map<String, Long> changedAt = new HashMap<>();
 
+    /** The index of the last analyzed entry whose tables could not be told, or have been forgotten. */
     private long unknownChangedAt;
+
     private int generation;
 
     /** @param isNeeded whether any transaction is open */

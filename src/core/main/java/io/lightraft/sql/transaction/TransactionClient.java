@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -146,11 +148,7 @@ public final class TransactionClient implements TransactionEnvironment {
                 if (other != null) {
                     return other;
                 }
-                NodeId leader = leader();
-                boolean gone = leader == null ? withoutLeader.hasPassed() : !leader.equals(host);
-                // A former leader still answers CLOSE.
-                boolean mayStillAnswer = !gone || request.kind() == TransactionRequest.Kind.CLOSE;
-                if (!mayStillAnswer || deadline.hasPassed()) {
+                if (!mayStillAnswer(host, request, withoutLeader) || deadline.hasPassed()) {
                     throw new IOException("node " + host + " did not answer", e);
                 }
             } catch (ExecutionException e) {
@@ -160,6 +158,14 @@ public final class TransactionClient implements TransactionEnvironment {
                 throw new ReplicaException.Stopped("this node is shutting down.");
             }
         }
+    }
+
+    private boolean mayStillAnswer(NodeId host, TransactionRequest request, Deadline withoutLeader) {
+        if (request.kind() == TransactionRequest.Kind.CLOSE) {
+            return true; // a former leader answers it too
+        }
+        NodeId leader = leader();
+        return leader == null ? !withoutLeader.hasPassed() : leader.equals(host);
     }
 
     @Override
@@ -198,7 +204,7 @@ public final class TransactionClient implements TransactionEnvironment {
 
     @Override
     public boolean catchUp(Duration timeout) {
-        return applied(Command.Write.EMPTY, timeout) != null;
+        return propose(Command.Write.EMPTY, timeout).isPresent();
     }
 
     /**
@@ -209,11 +215,12 @@ public final class TransactionClient implements TransactionEnvironment {
      *     so much was committed since that the key may be forgotten
      */
     public TransactionReply settle(IdempotencyKey key, Deadline deadline) {
-        List<StatementResult> results =
-                applied(new Command.Write(List.of(), Command.Mode.EACH, SessionValues.NONE, key), deadline.remaining());
-        if (results == null) {
+        Command.Write empty = new Command.Write(List.of(), Command.Mode.EACH, SessionValues.NONE, key);
+        Optional<List<StatementResult>> applied = propose(empty, deadline.remaining());
+        if (applied.isEmpty()) {
             return TransactionReply.of(Status.UNKNOWN, "a majority of the nodes did not respond");
         }
+        List<StatementResult> results = applied.get();
         boolean remembered = !results.isEmpty()
                 || fates.remembersSince(key, fates.clockMillis() - TimeUnit.MINUTES.toMillis(SETTLED_MINUTES));
         return remembered
@@ -221,18 +228,11 @@ public final class TransactionClient implements TransactionEnvironment {
                 : TransactionReply.of(Status.UNKNOWN, "the cluster no longer remembers whether it was committed");
     }
 
-    /** Proposes a command and returns its results, or null if it may not have been applied. */
-    private @Nullable List<StatementResult> applied(Command command, Duration timeout) {
-        try {
-            return replicator
-                    .proposeRepeatable(CommandCodec.encode(command), timeout)
-                    .get(timeout.toMillis() + 1, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            return null;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
-        }
+    /** Proposes a command and returns its results. Empty if it may not have been applied. */
+    private Optional<List<StatementResult>> propose(Command command, Duration timeout) {
+        CompletableFuture<List<StatementResult>> results =
+                replicator.proposeRepeatable(CommandCodec.encode(command), timeout);
+        return succeeds(results, timeout) ? Optional.ofNullable(results.join()) : Optional.empty();
     }
 
     private FutureTask<TransactionReply> send(NodeId host, TransactionRequest request, Duration longest) {

@@ -42,6 +42,8 @@ final class TransactionConnection {
     /** A statement that takes SQLite's write lock and changes nothing. */
     private static final String UPGRADE = "UPDATE main._lightraft_state SET id = id WHERE 0";
 
+    private static final String LAST_ROWID = "SELECT last_insert_rowid FROM main._lightraft_state";
+
     /** A shorter transaction can't have written enough to matter for the disk. */
     private static final long LARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -71,10 +73,13 @@ final class TransactionConnection {
     private PageCache cache = PageCache.LARGE;
     private WorkLimit workLimit = WorkLimit.NONE;
 
-    /** Since when the open transaction may write; 0 if it only reads. */
+    /** Whether the open transaction has SQLite's write lock, and since when. */
+    private boolean writing;
+
     private long writesSinceNanos;
 
-    private volatile boolean broken;
+    /** Set after a schema change or a failure, so that the pool closes it. */
+    private volatile boolean unfitForReuse;
 
     TransactionConnection(SqliteStateMachine machine, Watchdog watchdog) throws SQLException {
         this.machine = machine;
@@ -118,7 +123,10 @@ final class TransactionConnection {
             writer.execute("BEGIN");
         }
         beganAsWriter = writes;
-        writesSinceNanos = writes ? System.nanoTime() : 0;
+        writing = writes;
+        if (writes) {
+            writesSinceNanos = System.nanoTime();
+        }
     }
 
     void useCache(PageCache size) {
@@ -128,7 +136,7 @@ final class TransactionConnection {
                 cache = size;
             }
         } catch (SQLException e) {
-            broken = true; // so that it is closed, with its cache
+            unfitForReuse = true; // so that it is closed, with its cache
         }
     }
 
@@ -148,9 +156,8 @@ final class TransactionConnection {
     /** Gives the statements that follow the values of a session. */
     void start(SessionValues session) throws SQLException {
         // Reading the rowid takes the snapshot, so do it only for a session without a rowid of its own.
-        executor.start(
-                session,
-                session.rowid() != null ? 0 : writer.number("SELECT last_insert_rowid FROM main._lightraft_state"));
+        long inheritedRowid = session.rowid() == null ? writer.number(LAST_ROWID) : 0;
+        executor.start(session, inheritedRowid);
     }
 
     /** Takes SQLite's write lock. Returns false if the snapshot is stale. */
@@ -161,6 +168,7 @@ final class TransactionConnection {
         try {
             writer.execute(UPGRADE);
             useCache(PageCache.LARGE);
+            writing = true;
             writesSinceNanos = System.nanoTime();
             return true;
         } catch (SQLException e) {
@@ -191,9 +199,9 @@ final class TransactionConnection {
         return ShadowTables.violation(writer.connection(), sql, SqlHead.of(sql), ordinaryTables);
     }
 
-    /** Notes that what the connection knows of the schema will be no good any more, nor for the next transaction. */
+    /** Drops what the connection knows of the schema, and keeps it from being used for another transaction. */
     void willChangeSchema() {
-        broken = true;
+        unfitForReuse = true;
         inserts = null;
     }
 
@@ -282,7 +290,7 @@ final class TransactionConnection {
             throw interrupted();
         }
         checkNotStopped();
-        watch.begin(writesSinceNanos != 0);
+        watch.begin(writing);
         try {
             return statement.run();
         } finally {
@@ -342,12 +350,12 @@ final class TransactionConnection {
         onRowWritten = null;
         try {
             writer.rollback();
-            if (writesSinceNanos != 0 && System.nanoTime() - writesSinceNanos > LARGE_NANOS) {
+            if (writing && System.nanoTime() - writesSinceNanos > LARGE_NANOS) {
                 WriteAheadLog.discardRolledBack(writer);
             }
-            writesSinceNanos = 0;
+            writing = false;
         } catch (SQLException e) {
-            broken = true;
+            unfitForReuse = true;
         }
     }
 
@@ -356,7 +364,7 @@ final class TransactionConnection {
      * tells other connections about a new schema, but not about new statistics.
      */
     boolean isOutdated() {
-        return broken || watch.stopReason() != null || writer.needsReopen() || generation != gate.generation();
+        return unfitForReuse || watch.stopReason() != null || writer.needsReopen() || generation != gate.generation();
     }
 
     void close() {
@@ -365,7 +373,7 @@ final class TransactionConnection {
             executor.close();
             writer.close();
         } catch (SQLException e) {
-            broken = true;
+            unfitForReuse = true;
         }
     }
 }

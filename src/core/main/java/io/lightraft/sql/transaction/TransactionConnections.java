@@ -55,19 +55,16 @@ final class TransactionConnections {
             }
             lent++;
             isOneOfMany = !writes && lent > MAX_FULL_CACHES;
-            if (writes && writer != null) {
-                connection = writer;
-                writer = null;
-            } else {
-                connection = idle.isEmpty() ? null : idle.removeFirst().connection;
-            }
+            connection = takeIdle(writes);
         }
         try {
             if (connection != null && connection.isOutdated()) {
                 connection.close();
                 connection = null;
             }
-            connection = connection != null ? connection : new TransactionConnection(machine, watchdog);
+            if (connection == null) {
+                connection = new TransactionConnection(machine, watchdog);
+            }
             connection.keepFewStatements(isOneOfMany);
             connection.begin(session, writes);
             connection.start(session);
@@ -79,6 +76,16 @@ final class TransactionConnections {
             returned();
             throw e;
         }
+    }
+
+    /** Takes the best idle connection out of the pool, or returns null if there is none. */
+    private synchronized @Nullable TransactionConnection takeIdle(boolean writes) {
+        TransactionConnection lastWriter = writer;
+        if (writes && lastWriter != null) {
+            writer = null;
+            return lastWriter;
+        }
+        return idle.isEmpty() ? null : idle.removeFirst().connection;
     }
 
     /** Returns the settings that a session's statements begin with. */

@@ -166,26 +166,33 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      */
     TransactionReply handle(NodeId origin, TransactionRequest request) {
         if (request.kind() == TransactionRequest.Kind.CLOSE) {
-            ServedTransaction ended = open.get(request.transaction());
-            if (ended != null) {
-                ended.live.close("the client's session closed it");
-                if (!ended.isAnswering()) { // a running statement may have to be interrupted again
-                    open.remove(request.transaction());
-                }
-            }
+            closeForSession(request.transaction());
             return TransactionReply.of(Status.GONE, "");
         }
         ServedTransaction served = find(request.transaction());
-        if (served == null && request.sequence() != 1) {
+        return served != null ? answer(served, request) : begin(origin, request);
+    }
+
+    private void closeForSession(UUID transaction) {
+        ServedTransaction served = open.get(transaction);
+        if (served != null) {
+            served.live.close("the client's session closed it");
+            if (!served.isAnswering()) { // a running statement may have to be interrupted again
+                open.remove(transaction);
+            }
+        }
+    }
+
+    /** Answers a request of a transaction that is not known here. Only its first request can open it. */
+    private TransactionReply begin(NodeId origin, TransactionRequest request) {
+        if (request.sequence() != 1) {
             return TransactionReply.of(Status.NOT_KNOWN, TransactionReply.FORGOTTEN);
         }
-        if (served == null && !replicator.leadership().isLeader()) {
+        if (!replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
         }
-        if (served != null) {
-            return answer(served, request);
-        }
         Deadline deadline = Deadline.in(request.timeout());
+        ServedTransaction served;
         try {
             served = open(origin, request, slots.take(request.options().purpose(), request.timeout()));
         } catch (ReplicaException.Busy e) {
@@ -376,8 +383,12 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      * the log and for others.
      */
     private boolean isDiskShort() {
-        long room = open.isEmpty() ? 0 : Disks.freeBytesBeside(machine.file());
-        return room > 0 && room < minFreeBytes;
+        if (open.isEmpty()) {
+            return false;
+        }
+        long freeBytes = Disks.freeBytesBeside(machine.file());
+        boolean isKnown = freeBytes > 0;
+        return isKnown && freeBytes < minFreeBytes;
     }
 
     @Override
