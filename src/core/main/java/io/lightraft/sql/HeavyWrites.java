@@ -119,7 +119,7 @@ final class HeavyWrites {
             return new WriteOutcome.Answered(results); // running the statements one by one would only take longer
         }
         IdempotencyKey key = write.key();
-        if (key != null && commands.rules().treatHeavyFailuresAlike()) {
+        if (key != null && commands.rules().treatsHeavyFailuresAlike()) {
             return WriteOutcome.of(commands.propose(
                     new Command.FailedWrite(key, results),
                     Deadline.in(call.options().timeout())));

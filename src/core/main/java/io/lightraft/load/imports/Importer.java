@@ -98,7 +98,7 @@ public final class Importer {
     private Rules rulesForImport(SqlSession sql) {
         sql.rows("SELECT 1"); // this node now knows the cluster's rules and limits
         Rules rules = new Rules(node.machine().rules().inForce().getAsInt());
-        if (!rules.allowImports()) {
+        if (!rules.allowsImports()) {
             throw new ImportException("a node of the cluster runs an older release that does not support imports."
                     + " Upgrade all nodes, then retry");
         }
@@ -120,7 +120,7 @@ public final class Importer {
             Command.Import command = new Command.Import(deferred, bytes, plan.steps(), () -> outgoing);
             List<StatementResult> results = node.database().commands().importRows(command, reading.timeout());
             plan.checkResults(results);
-            if (rules.countImportedRows() && results.get(0) instanceof StatementResult.Changed inserted) {
+            if (rules.countsImportedRows() && results.get(0) instanceof StatementResult.Changed inserted) {
                 plan.correctRowCount(inserted.rowsAffected());
             }
         }

@@ -120,8 +120,8 @@ enum PlantedTransactionBug {
             "apply.GroupApplyTests#aMemberThatIsNotAppliedTakesTheLaterOnesWithIt"),
     VERSION_4_CHANGES_ITS_MEANING(
             "command/Rules.java",
-            "allowGroupCommit() {\n        return areAtLeast(5);",
-            "allowGroupCommit() {\n        return areAtLeast(4);",
+            "allowsGroupCommit() {\n        return areAtLeast(5);",
+            "allowsGroupCommit() {\n        return areAtLeast(4);",
             "apply.GroupApplyTests#underVersion4AFailedTransactionStillMovesTheBase"),
     THE_CHECK_CONTINUES_WITHOUT_A_SQLITE_TRANSACTION(
             "transaction/GroupCheck.java",

@@ -224,7 +224,7 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Whether a recorded transaction can continue after this failure, once its earlier statements have run again. */
     public boolean failsAlone(TransactionLost loss) {
-        return rules.treatHeavyFailuresAlike() && SqlErrors.isConstraint(loss.failure.code());
+        return rules.treatsHeavyFailuresAlike() && SqlErrors.isConstraint(loss.failure.code());
     }
 
     /**
@@ -338,7 +338,7 @@ public final class CommandExecutor implements AutoCloseable {
         boolean rolledBack = known.rollsBack(call.number);
         boolean hasRun = rolledBack || runner.ran();
         boolean counted = hasRun && call.text.head().countsRows();
-        if (counted && rolledBack && rules.resetChangesAfterRollback()) {
+        if (counted && rolledBack && rules.resetsChangesAfterRollback()) {
             counts.rolledBack();
         } else {
             counts.failed(counted, SqlErrors.isConstraint(failure.code()));
@@ -411,7 +411,7 @@ public final class CommandExecutor implements AutoCloseable {
         StatementResult result = keysOff
                 ? rebuild.runWithKeysOff(call.statement, head, stepsOf(call))
                 : runner.execute(call.statement, call.text, head, call.moment, call.number);
-        if (result instanceof StatementResult.Failed failed && rules.dropUnusableVirtualTables()) {
+        if (result instanceof StatementResult.Failed failed && rules.dropsUnusableVirtualTables()) {
             result = rebuild.dropIfUnusable(head, failed, stepsOf(call));
         }
         return feed.afterStatement(head, result);

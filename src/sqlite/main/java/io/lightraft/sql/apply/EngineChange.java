@@ -43,7 +43,7 @@ final class EngineChange {
     /** Whether these engines are on record with the rules in force, or those rules keep no record. Thread-safe. */
     static boolean isRecorded(OpenDatabase database, String engines) {
         int rules = database.rulesVersion();
-        return !new Rules(rules).recordEngines() || description(rules, engines).equals(recorded(database));
+        return !new Rules(rules).recordsEngines() || description(rules, engines).equals(recorded(database));
     }
 
     private static String description(int rules, String engines) {
@@ -89,7 +89,7 @@ final class EngineChange {
         boolean isFirstCommand = LineageTable.isIncomplete(database.lineage());
         Rules ofWriter = new Rules(database.rulesVersion());
         boolean hasOlderBuiltIns = !ofWriter.usesFunctionsOfSqlite355();
-        boolean hasOlderRegexps = raised.extendRegexpSyntax() && !ofWriter.extendRegexpSyntax();
+        boolean hasOlderRegexps = raised.extendsRegexpSyntax() && !ofWriter.extendsRegexpSyntax();
         boolean hasOlderFunctions = hasOlderBuiltIns || hasOlderRegexps;
         return isFirstCommand || !hasOlderFunctions;
     }

@@ -189,7 +189,7 @@ final class EntryRunner {
         if (command instanceof Command.Write write) {
             return write.mode() == Command.Mode.ATOMIC;
         }
-        return !outcome.ran() || !new Rules(database.rulesVersion()).treatHeavyFailuresAlike();
+        return !outcome.ran() || !new Rules(database.rulesVersion()).treatsHeavyFailuresAlike();
     }
 
     static ChangeRecorder.Entry forFeed(DecodedEntry work, long logClockMillis) {
@@ -321,7 +321,7 @@ final class EntryRunner {
     /** Whether an entry becomes the one on which later transactions must be based. */
     private boolean countsAsSql(DecodedEntry work, CommandOutcome after) {
         boolean mayBeInGroup =
-                work.command() instanceof Command.Transaction && new Rules(database.rulesVersion()).allowGroupCommit();
+                work.command() instanceof Command.Transaction && new Rules(database.rulesVersion()).allowsGroupCommit();
         return mayBeInGroup ? after.ran() : !after.results().isEmpty();
     }
 }

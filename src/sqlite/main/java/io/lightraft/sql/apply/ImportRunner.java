@@ -88,7 +88,7 @@ final class ImportRunner {
             }
             StatementResult.Changed last = executor.counted();
             StatementResult.Changed all = new StatementResult.Changed(inserted, last.lastInsertRowid());
-            return CommandOutcome.ran(List.of(rules.countImportedRows() ? all : last), last);
+            return CommandOutcome.ran(List.of(rules.countsImportedRows() ? all : last), last);
         } finally {
             file.delete(); // where an open file can't be deleted, the next import overwrites it
         }

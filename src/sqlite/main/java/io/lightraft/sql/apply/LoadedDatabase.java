@@ -147,12 +147,12 @@ public final class LoadedDatabase {
             attachPresent(writer);
             writer.execute("BEGIN");
             copyOwnTables(writer, state, command);
-            if (load.replace() && rules.discardKeysOnReplace()) {
+            if (load.replace() && rules.discardsKeysOnReplace()) {
                 // Or a resent write would be answered as done, without its rows. The other keys only live within one
                 // call.
                 writer.execute("DELETE FROM main._lightraft_keys");
             }
-            if (rules.haveChangeFeed()) {
+            if (rules.hasChangeFeed()) {
                 ChangeRecorder.appendResets(writer, entry);
             }
             InternalTables.write(writer, state);

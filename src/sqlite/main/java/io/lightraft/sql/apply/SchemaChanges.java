@@ -145,6 +145,6 @@ final class SchemaChanges {
     }
 
     private @Nullable String violationOfKeys(String table) throws SQLException {
-        return rules.refuseKeysToShadowTables() ? ShadowTables.violationOfKeys(writer.connection(), table) : null;
+        return rules.refusesKeysToShadowTables() ? ShadowTables.violationOfKeys(writer.connection(), table) : null;
     }
 }

@@ -107,7 +107,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
                 Rules.NEWEST.version(),
                 database::rulesVersion,
                 (version, engines) -> CommandCodec.encode(
-                        new Command.RaiseRules(version, new Rules(version).recordEngines() ? engines : "")),
+                        new Command.RaiseRules(version, new Rules(version).recordsEngines() ? engines : "")),
                 () -> LineageTable.isIncomplete(database.lineage()),
                 engines -> EngineChange.isRecorded(database, engines));
     }
@@ -132,7 +132,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      * when the entry is applied. Thread-safe.
      */
     public boolean allowsGroupCommit() {
-        return new Rules(database.rulesVersion()).allowGroupCommit() && !database.hasDeferredKeys();
+        return new Rules(database.rulesVersion()).allowsGroupCommit() && !database.hasDeferredKeys();
     }
 
     /** Sets who is told of each row that an entry writes; see {@code WriteConnection.onRowWritten}. */

@@ -94,7 +94,7 @@ final class StatementRunner implements AutoCloseable {
         limits = writer.limits();
         this.counts = counts;
         this.rules = rules;
-        writer.cache().readHeadsWith(rules.tellNamesFromKeywords() ? SqlHead::of : SqlHead::ofOlderRules);
+        writer.cache().readHeadsWith(rules.tellsNamesFromKeywords() ? SqlHead::of : SqlHead::ofOlderRules);
         schema = new SchemaChanges(writer, rules);
         current = new CurrentSchema(writer.connection());
         traits = new SchemaTraits(current);
@@ -120,7 +120,7 @@ final class StatementRunner implements AutoCloseable {
         command = new CommandState(steps == StepBudget.UNLIMITED, cached);
         returnableBytes = limits.maxReturnedBytes();
         budget.reset(steps);
-        if (!command.isTransaction && rules.limitAmplification()) {
+        if (!command.isTransaction && rules.limitsAmplification()) {
             budget.makeProportional();
         }
     }
@@ -248,7 +248,7 @@ final class StatementRunner implements AutoCloseable {
             if (violation.isPresent()) {
                 return violation.get();
             }
-            boolean avoidsFullTextCalls = !command.isTransaction && rules.treatFullTextCallsAsHeavy();
+            boolean avoidsFullTextCalls = !command.isTransaction && rules.treatsFullTextCallsAsHeavy();
             if (avoidsFullTextCalls && traits.mayCallFullText(statement.sql(), head)) {
                 return TOO_HEAVY;
             }

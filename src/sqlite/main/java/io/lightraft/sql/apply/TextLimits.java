@@ -45,7 +45,7 @@ final class TextLimits {
             }
             return Guard.NONE;
         }
-        boolean hasPatches = rules.limitAmplification() && facts.hasPatches(patches);
+        boolean hasPatches = rules.limitsAmplification() && facts.hasPatches(patches);
         if (hasPatches && !patches.isLimitSafe()) {
             return Guard.IMPOSSIBLE;
         }
@@ -58,7 +58,7 @@ final class TextLimits {
     }
 
     private Guard guardSlowCalls(Statement statement) throws SQLException {
-        if (rules.protectFullTextBlocks() && !texts.isLimitSafe()) {
+        if (rules.protectsFullTextBlocks() && !texts.isLimitSafe()) {
             texts.replaceFunctions(); // hitting the length limit would damage a full-text index
             return Guard.SLOW_CALLS;
         }

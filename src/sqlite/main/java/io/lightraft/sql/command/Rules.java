@@ -101,7 +101,7 @@ public record Rules(int version) {
      * Whether transactions may be committed in groups, each based on the entry before it. That needs a transaction that
      * did not commit to leave {@code last_sql_index} alone, so that the later ones of its group fail too.
      */
-    public boolean allowGroupCommit() {
+    public boolean allowsGroupCommit() {
         return areAtLeast(5);
     }
 
@@ -109,108 +109,108 @@ public record Rules(int version) {
      * Whether an entry's budget of steps depends on the size of its statements, and its JSON patches must be short. A
      * write that amplifies its input then runs on the leader first, where it can be stopped.
      */
-    public boolean limitAmplification() {
+    public boolean limitsAmplification() {
         return areAtLeast(5);
     }
 
     /** Whether writes keep the usual length limit in a database with FTS3 or FTS4, which ignore a lowered one's errors. */
-    public boolean protectFullTextBlocks() {
+    public boolean protectsFullTextBlocks() {
         return areAtLeast(5);
     }
 
     /** Whether a load that replaces the database also discards the idempotency keys that clients chose. */
-    public boolean discardKeysOnReplace() {
+    public boolean discardsKeysOnReplace() {
         return areAtLeast(5);
     }
 
     /** Whether DROP TABLE removes a virtual table that can't be opened, for example because its module is missing. */
-    public boolean dropUnusableVirtualTables() {
+    public boolean dropsUnusableVirtualTables() {
         return areAtLeast(5);
     }
 
     /** Whether there is {@link Command.Import}. */
-    public boolean allowImports() {
+    public boolean allowsImports() {
         return areAtLeast(5);
     }
 
     /** Whether the members' releases of SQLite are recorded, so that indexes are rebuilt when they change. */
-    public boolean recordEngines() {
+    public boolean recordsEngines() {
         return areAtLeast(5);
     }
 
     /** Whether writes have regular expressions, UUIDs, {@code sha256}, and case functions and a collation for Unicode. */
-    public boolean haveAddedFunctions() {
+    public boolean hasAddedFunctions() {
+        return areAtLeast(5);
+    }
+
+    /** Whether tables can be watched, and their changes are recorded. */
+    public boolean hasChangeFeed() {
+        return areAtLeast(5);
+    }
+
+    /** Whether very large rowids are refused in SQLite's own tables, to which it adds rows that nobody can watch. */
+    public boolean limitsSystemRowids() {
         return areAtLeast(5);
     }
 
     /** Whether patterns may have Unicode escapes, and replacements may name a group in braces. */
-    public boolean extendRegexpSyntax() {
+    public boolean extendsRegexpSyntax() {
         return areAtLeast(6);
     }
 
     /** Whether {@code vector_extract} writes a negative zero as 0, as libSQL does. */
-    public boolean dropSignOfZeroInVectors() {
+    public boolean dropsSignOfZeroInVectors() {
         return areAtLeast(6);
     }
 
     /** Whether a definition is refused if it leaves a foreign key that refers to a shadow table. */
-    public boolean refuseKeysToShadowTables() {
+    public boolean refusesKeysToShadowTables() {
         return areAtLeast(6);
     }
 
     /** Whether the result of an import counts all the rows that it has inserted, not those of its last statement. */
-    public boolean countImportedRows() {
+    public boolean countsImportedRows() {
         return areAtLeast(6);
-    }
-
-    /** Whether tables can be watched, and their changes are recorded. */
-    public boolean haveChangeFeed() {
-        return areAtLeast(5);
     }
 
     /**
      * Whether the feed evaluates the expressions of unique indexes as SQLite does, with the affinity and collation of
      * their columns, to find the rows that REPLACE deletes.
      */
-    public boolean findAllReplacedRows() {
+    public boolean findsAllReplacedRows() {
         return areAtLeast(6);
     }
 
     /** Whether the feed notes how far each table's changes were trimmed, so that readers of other tables can continue. */
-    public boolean trackTrimmedTables() {
+    public boolean tracksTrimmedTables() {
         return areAtLeast(6);
-    }
-
-    /** Whether very large rowids are refused in SQLite's own tables, to which it adds rows that nobody can watch. */
-    public boolean limitSystemRowids() {
-        return areAtLeast(5);
     }
 
     /**
      * Whether a write that ran on the leader first fails like any other: a statement that rolls back the SQLite
      * transaction fails alone, and {@link Command.FailedWrite} stores a failure under its idempotency key.
      */
-    public boolean treatHeavyFailuresAlike() {
+    public boolean treatsHeavyFailuresAlike() {
         return areAtLeast(6);
     }
 
     /** Whether a write that may call snippet() or a similar function of full-text search runs on the leader first. */
-    public boolean treatFullTextCallsAsHeavy() {
+    public boolean treatsFullTextCallsAsHeavy() {
         return areAtLeast(6);
     }
 
     /** Whether changes() is 0 after a statement that failed with OR ROLLBACK or RAISE(ROLLBACK), as in SQLite. */
-    public boolean resetChangesAfterRollback() {
+    public boolean resetsChangesAfterRollback() {
         return areAtLeast(6);
     }
 
     /** Whether a failed {@code PRAGMA consumed} has an {@link ErrorCode} for its cause. */
-    public boolean codeConsumerFailures() {
+    public boolean codesConsumerFailures() {
         return areAtLeast(6);
     }
 
     /** Whether the checks of a statement find its table behind {@code WITH replace AS}, and one named {@code if}. */
-    public boolean tellNamesFromKeywords() {
+    public boolean tellsNamesFromKeywords() {
         return areAtLeast(6);
     }
 }

@@ -188,7 +188,7 @@ final class ChangeLog {
         }
         long keptBytes = full ? maxBytes - maxBytes / SLACK_DIVISOR : maxBytes;
         int seed = passOldest(keptBytes, expiredBefore, addedBytes);
-        if (rules.trackTrimmedTables()) {
+        if (rules.tracksTrimmedTables()) {
             statements.run(NOTE_TRIMMED, trimmedNumber);
         }
         statements.run("DELETE FROM main._lightraft_changes WHERE number <= ?", trimmedNumber);

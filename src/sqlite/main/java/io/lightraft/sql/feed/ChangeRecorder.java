@@ -52,7 +52,7 @@ public final class ChangeRecorder implements AutoCloseable {
     public ChangeRecorder(WriteConnection writer, Rules rules, StepBudget budget, boolean records) throws SQLException {
         this.writer = writer;
         this.rules = rules;
-        enabled = rules.haveChangeFeed();
+        enabled = rules.hasChangeFeed();
         schema = new WatchedSchema(writer, rules);
         capture = new RowCapture(writer, schema, budget, records);
         commands = new FeedCommands(writer, schema, rules);

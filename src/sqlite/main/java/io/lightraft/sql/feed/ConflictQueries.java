@@ -68,7 +68,7 @@ final class ConflictQueries {
         for (UniqueIndex index : ConflictOrder.sorted(table.uniqueIndexes())) {
             queries.add(queryFor(index));
         }
-        indexesComputeWithRowid = rules.findAllReplacedRows() && rowid != null && computesWith(rowid, table);
+        indexesComputeWithRowid = rules.findsAllReplacedRows() && rowid != null && computesWith(rowid, table);
     }
 
     List<Query> queries() {
@@ -120,7 +120,7 @@ final class ConflictQueries {
         for (Term term : index.terms()) {
             String collate = " COLLATE " + Token.quoted(term.collation());
             // A COLLATE inside of an expression would decide the comparison, though the index ignores it.
-            boolean overrides = term.column() == null && rules.findAllReplacedRows();
+            boolean overrides = term.column() == null && rules.findsAllReplacedRows();
             terms.add(overrides ? "(" + term.sql() + ")" + collate : term.sql());
             values.add(wanted.apply(term) + collate);
         }
@@ -133,7 +133,7 @@ final class ConflictQueries {
             if (term.column() != null) {
                 return newValue(term.column(), arguments);
             }
-            return rules.findAllReplacedRows() ? onTypedRow(term, arguments) : onBareValues(term, arguments);
+            return rules.findsAllReplacedRows() ? onTypedRow(term, arguments) : onBareValues(term, arguments);
         });
         return new Query(selectIdentity + where, arguments);
     }

@@ -128,7 +128,7 @@ final class FeedCommands {
         }
         if (to == null) {
             writer.execute("DELETE FROM main._lightraft_consumers WHERE name = ?", name);
-            if (rules.trackTrimmedTables()) {
+            if (rules.tracksTrimmedTables()) {
                 InternalTables.register(writer, ConsumerTables.registryName(name), null);
             }
         } else if (stored.isAvailable(to) || isAheadButTrimmed(from, to)) {
@@ -146,14 +146,14 @@ final class FeedCommands {
 
     /** Other tables may have turned the feed over while the consumer was at work. Its next read tells what it missed. */
     private boolean isAheadButTrimmed(@Nullable Position from, Position to) throws SQLException {
-        return rules.trackTrimmedTables()
+        return rules.tracksTrimmedTables()
                 && from != null
                 && from.number() < to.number()
                 && to.number() < stored.oldest().number();
     }
 
     private Failed refused(ErrorCode cause, String message) {
-        return rules.codeConsumerFailures() ? new Failed(cause.refine(SqlErrors.REFUSED), message) : refused(message);
+        return rules.codesConsumerFailures() ? new Failed(cause.refine(SqlErrors.REFUSED), message) : refused(message);
     }
 
     private static Failed refused(String message) {

@@ -69,7 +69,7 @@ final class WatchedSchema {
         if (!AsciiCase.contains(sql, "replace")) {
             return false;
         }
-        if (!rules.findAllReplacedRows()) {
+        if (!rules.findsAllReplacedRows()) {
             return true;
         }
         // A literal or a call of replace() must not cause a reset.

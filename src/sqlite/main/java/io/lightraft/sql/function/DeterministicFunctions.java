@@ -39,7 +39,7 @@ public final class DeterministicFunctions implements AutoCloseable {
         } else {
             PreviousSqliteFunctions.define(writer, builtIn);
         }
-        if (rules.haveAddedFunctions()) {
+        if (rules.hasAddedFunctions()) {
             AddedFunctions.define(writer, rules);
             uuids = UuidFunctions.define(writer, () -> random.nextLong(), () -> nowMillis);
         } else {

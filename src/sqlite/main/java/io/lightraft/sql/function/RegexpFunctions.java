@@ -92,7 +92,7 @@ final class RegexpFunctions {
         try {
             return cache.computeIfAbsent(
                     pattern,
-                    given -> RegexpCompiler.compile(rules.extendRegexpSyntax() ? UnicodeEscapes.toHex(given) : given));
+                    given -> RegexpCompiler.compile(rules.extendsRegexpSyntax() ? UnicodeEscapes.toHex(given) : given));
         } catch (PatternSyntaxException e) {
             throw DB.newSQLException(
                     SqlErrors.ERROR,

@@ -45,7 +45,7 @@ final class RegexpReplacement {
             return at + 2;
         }
         boolean mayEnclose = (c == '$' && next == '{') || (c == '\\' && next == 'g');
-        if (mayEnclose && rules.extendRegexpSyntax()) {
+        if (mayEnclose && rules.extendsRegexpSyntax()) {
             var enclosed = ENCLOSED_GROUP.matcher(template).region(at, template.length());
             if (enclosed.lookingAt()) {
                 String name = enclosed.group(c == '$' ? "braced" : "angled");

@@ -162,7 +162,7 @@ public final class VectorFunctions {
     }
 
     private boolean keepsSignOfZero(double number) {
-        return !rules.dropSignOfZeroInVectors() && Double.compare(number, -0.0) == 0;
+        return !rules.dropsSignOfZeroInVectors() && Double.compare(number, -0.0) == 0;
     }
 
     /** Writes a number as SQLite's {@code %g} does. */

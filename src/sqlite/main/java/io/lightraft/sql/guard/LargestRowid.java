@@ -69,7 +69,7 @@ public final class LargestRowid {
         writer.addUpdateListener((type, schema, table, rowid) -> {
             if (watch != null && type != SQLiteUpdateListener.Type.DELETE) {
                 watch.written(type == SQLiteUpdateListener.Type.INSERT, schema, table, rowid);
-                if (rules.limitSystemRowids()) {
+                if (rules.limitsSystemRowids()) {
                     watch.checkSystemTable(table, rowid);
                 }
             }

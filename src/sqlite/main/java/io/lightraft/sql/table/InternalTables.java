@@ -107,7 +107,7 @@ public final class InternalTables {
             create(writer, limits);
         }
         checkFormat(writer.jdbc());
-        if (new Rules(version(writer.jdbc())).trackTrimmedTables() && !schema.contains("_lightraft_trimmed")) {
+        if (new Rules(version(writer.jdbc())).tracksTrimmedTables() && !schema.contains("_lightraft_trimmed")) {
             // Early builds of version 6 lacked it. It decides no entry's result, so each node may add it by itself.
             writer.begin();
             FeedTables.createTrimmed(writer);
@@ -233,7 +233,7 @@ public final class InternalTables {
 
     public static ClusterLimits readLimits(JdbcTemplate jdbc) {
         ClusterLimits seeded = readSeededLimits(jdbc);
-        return new Rules(version(jdbc)).haveChangeFeed()
+        return new Rules(version(jdbc)).hasChangeFeed()
                 ? jdbc.queryForObject(
                         "SELECT keep_millis, max_bytes FROM _lightraft_feed",
                         (row, number) -> seeded.withChangeFeed(row.getLong(1), row.getLong(2)))
@@ -263,7 +263,7 @@ public final class InternalTables {
     }
 
     private static boolean hasTableOf(WriteConnection writer, SettingColumn column) {
-        return !column.table.equals("_lightraft_feed") || new Rules(version(writer.jdbc())).haveChangeFeed();
+        return !column.table.equals("_lightraft_feed") || new Rules(version(writer.jdbc())).hasChangeFeed();
     }
 
     public static void write(WriteConnection writer, AppliedState state) throws SQLException {
