@@ -8,7 +8,7 @@ import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
-import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -207,12 +207,12 @@ final class SchemaRepair {
 
     private void checkLargestRowid(SchemaReader schema, SchemaObject object) throws SQLException {
         String table = object.name();
-        String rowid = schema.rowidName(object);
-        if (rowid == null || AsciiCase.contains(object.sql(), "autoincrement") || !hasLargestRowid(table, rowid)) {
+        TableDefinition definition = schema.table(object);
+        String rowid = definition.hasRowid() ? schema.rowidName(object) : null;
+        if (rowid == null || definition.hasAutoincrement() || !hasLargestRowid(table, rowid)) {
             return;
         }
-        boolean isKey = schema.columns(table).stream()
-                .anyMatch(column -> column.keyPosition() > 0 && column.type().equalsIgnoreCase("INTEGER"));
+        boolean isKey = definition.rowidColumn() != null;
         boolean hasTriggers = !schema.triggersOn(table).isEmpty();
         String renumber = "UPDATE " + Token.quoted(table) + " SET " + rowid + " = (SELECT coalesce(max(" + rowid
                 + "), 0) + 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " < " + LARGEST_ROWID + ") WHERE "
@@ -227,12 +227,7 @@ final class SchemaRepair {
     }
 
     private boolean hasLargestRowid(String table, String rowid) {
-        try {
-            return !jdbc.queryForList(
-                            "SELECT 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " = " + LARGEST_ROWID)
-                    .isEmpty();
-        } catch (DataAccessException e) {
-            return false; // the table has no rowids
-        }
+        String query = "SELECT 1 FROM " + Token.quoted(table) + " WHERE " + rowid + " = " + LARGEST_ROWID;
+        return !jdbc.queryForList(query).isEmpty();
     }
 }

@@ -267,6 +267,20 @@ class ForeignDatabaseTests extends ForeignDatabaseTestSupport {
     }
 
     @Test
+    void aHiddenRowidIsNotMistakenForAKey() throws Exception {
+        assertCanBeUsed(
+                file(
+                        "CREATE TABLE named(no_autoincrement)",
+                        "INSERT INTO named(rowid) VALUES(9223372036854775807)",
+                        "CREATE TABLE pair(a INTEGER, b, PRIMARY KEY(a, b))",
+                        "INSERT INTO pair(rowid, a, b) VALUES(9223372036854775807, 1, 2)"),
+                "a row of the table \"named\" had the largest rowid",
+                "a row of the table \"pair\" had the largest rowid");
+
+        assertThat(sql.rows("SELECT named.rowid, pair.rowid FROM named, pair")).containsExactly(List.of(1L, 1L));
+    }
+
+    @Test
     void renumbersLargeRowidsInSqlitesOwnTables() throws Exception {
         assertCanBeUsed(file(
                 "CREATE TABLE counted(id INTEGER PRIMARY KEY AUTOINCREMENT)",
