@@ -4,7 +4,6 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.schema.ClusterSchema;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
-import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -130,7 +129,7 @@ final class ScriptForeignKeys {
     }
 
     private static boolean mayReplaceOnConflict(@Nullable SchemaObject table) {
-        return table != null && AsciiCase.contains(table.sql(), "replace");
+        return table != null && table.resolvesConflictsBy("REPLACE");
     }
 
     private static boolean changesRows(SqlText text) {

@@ -80,6 +80,15 @@ class ScriptForeignKeysTests {
     }
 
     @Test
+    void aColumnsNameIsNoConflictClause() throws IOException {
+        sql.run("ALTER TABLE album ADD replaced_by");
+
+        load(TURNS_OFF + "INSERT INTO album VALUES(2, 'second', NULL);");
+
+        assertThat(sql.rows("SELECT count(*) FROM album")).containsExactly(List.of(2L));
+    }
+
+    @Test
     void refusesADropThatShouldCascade() {
         assertRefused(TURNS_ON + "DROP TABLE album;", "PRAGMA foreign_keys in line 2");
     }
