@@ -237,6 +237,16 @@ class LiquibaseTests {
     }
 
     @Test
+    void aDescendingIntegerKeyIsNotTheRowidWhichARebuildMustKeep() throws Exception {
+        sql("CREATE TABLE ranked(id INTEGER PRIMARY KEY DESC, v TEXT)");
+        sql("INSERT INTO ranked(rowid, id, v) VALUES (40, 7, 'x')");
+
+        update("", "{modifyDataType: {tableName: ranked, columnName: v, newDataType: blob}}");
+
+        assertThat(sql("SELECT rowid FROM ranked")).containsExactly("40");
+    }
+
+    @Test
     void droppingATableWithItsConstraintsKeepsTheRowsThatReferencedIt() throws Exception {
         update("", "{dropView: {viewName: names}}, {dropTable: {tableName: parent, cascadeConstraints: true}}");
 

@@ -94,8 +94,11 @@ final class TableDefinition {
     /** Whether rows have a rowid that is not one of their columns. */
     boolean hasHiddenRowid() {
         List<Column> key = primaryKey();
+        boolean keyIsRowid = key.size() == 1
+                && key.get(0).type.equalsIgnoreCase("INTEGER")
+                && key.get(0).constraints.stream().noneMatch(Constraint::isDescendingKey); // a quirk of SQLite
         return written.hasRowid()
-                && !(key.size() == 1 && key.get(0).type.equalsIgnoreCase("INTEGER"))
+                && !keyIsRowid
                 && columns.stream().noneMatch(column -> column.name.equalsIgnoreCase("_rowid_"));
     }
 

@@ -80,8 +80,17 @@ public final class CreateTable {
         }
 
         public boolean isAutoincrement() {
+            return hasKeyword("AUTOINCREMENT");
+        }
+
+        /** Whether the constraint of a column is PRIMARY KEY DESC. */
+        public boolean isDescendingKey() {
+            return kind().equals("PRIMARY") && hasKeyword("DESC");
+        }
+
+        private boolean hasKeyword(String keyword) {
             for (int i = range.first(); i <= range.last(); i++) {
-                if (tokens.is(i, "AUTOINCREMENT")) { // SQLite doesn't allow the word as a name
+                if (tokens.is(i, keyword)) {
                     return true;
                 }
             }
