@@ -70,10 +70,10 @@ final class QueryRunner implements AutoCloseable {
             TableList.learnViews(connection);
         }
         dates.use(System.currentTimeMillis());
-        boolean limited = facts.limitsTexts && texts.limit(statement.sql());
         columnsSent = false;
         rowsSent = 0;
         while (true) {
+            boolean limited = facts.limitsTexts && texts.limit(statement.sql());
             try (Prepared query = cached.take()) {
                 stream(query, statement, sink);
                 if (facts.staysPrepared) {
@@ -85,7 +85,6 @@ final class QueryRunner implements AutoCloseable {
                     texts.allowLongPatterns(statement, rowsSent > 0);
                 } else if (limited && LongTexts.isTooLong(e)) {
                     texts.replaceFunctions();
-                    limited = false;
                 } else {
                     throw e;
                 }
