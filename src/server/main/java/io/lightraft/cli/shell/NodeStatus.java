@@ -9,6 +9,7 @@ import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.MemberInfo;
 import io.lightraft.server.http.actuator.RaftEndpoint;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -57,7 +58,8 @@ final class NodeStatus {
             connection.node().get("/livez", connection.newCall());
             return null;
         } catch (NodeClient.ErrorResponse e) {
-            return String.valueOf(e.getMessage()).replace("[+]node stopped: ", "");
+            boolean isNodesAnswer = e.status() == HttpURLConnection.HTTP_UNAVAILABLE; // not a proxy's 404 or 502
+            return isNodesAnswer ? String.valueOf(e.getMessage()).replace("[+]node stopped: ", "") : null;
         }
     }
 
