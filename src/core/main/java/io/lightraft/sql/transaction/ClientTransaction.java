@@ -18,14 +18,12 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Options;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +49,6 @@ public final class ClientTransaction {
             SqlErrors.TIMED_OUT,
             "nothing was done: two leaders in a row stopped answering while they had this statement."
                     + " Check their logs before you send it again");
-
-    /** Starts at a random number, so that no other process has the same one in the same millisecond. */
-    private static final AtomicLong NAMES = new AtomicLong(new SecureRandom().nextLong());
 
     private final TransactionEnvironment environment;
     private final LikelyWriters likelyWriters;
@@ -200,7 +195,9 @@ public final class ClientTransaction {
 
     /** Begins with the time, so that the keys of successive COMMITs share a page of their table. */
     private static UUID newName() {
-        return new UUID(System.currentTimeMillis() << Short.SIZE, NAMES.incrementAndGet());
+        UUID random = UUID.randomUUID();
+        long time = System.currentTimeMillis() << Short.SIZE;
+        return new UUID(time | (random.getMostSignificantBits() >>> 48), random.getLeastSignificantBits());
     }
 
     private TransactionRequest closing() {
