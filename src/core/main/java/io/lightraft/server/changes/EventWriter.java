@@ -31,8 +31,10 @@ final class EventWriter {
             writeChange(change);
         } else if (event instanceof FeedEvent.SnapshotRow row) {
             writeSnapshotRow(row);
+        } else if (event instanceof FeedEvent.Progress progress) {
+            writeProgress(progress);
         } else {
-            writeProgress((FeedEvent.Progress) event);
+            throw new IllegalStateException("unknown event: " + event.getClass());
         }
     }
 

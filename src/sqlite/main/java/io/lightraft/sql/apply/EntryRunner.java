@@ -211,6 +211,7 @@ final class EntryRunner {
     private CommandOutcome runCommand(
             DecodedEntry work, Command command, EntryHeader header, AppliedState from, long clockMillis)
             throws TransactionLost, SQLException {
+        WriteConnection writer = database.writer();
         if (command instanceof Command.Write write) {
             return runWrite(work, write, header, from);
         } else if (command instanceof Command.Transaction transaction) {
@@ -222,16 +223,9 @@ final class EntryRunner {
         } else if (command instanceof Command.HashContent) {
             return CommandOutcome.answered(List.of(indexAsRow(work, from)), from);
         } else if (command instanceof Command.Assembled incomplete) { // it would have been assembled otherwise
-            CommandParts.giveUp(database.writer(), incomplete);
+            CommandParts.giveUp(writer, incomplete);
             return CommandOutcome.answered(List.of(PARTS_MISSING), from);
-        }
-        runWithoutResults(command, header, clockMillis);
-        return CommandOutcome.answered(List.of(), from);
-    }
-
-    private void runWithoutResults(Command command, EntryHeader header, long clockMillis) throws SQLException {
-        WriteConnection writer = database.writer();
-        if (command instanceof Command.Part part) {
+        } else if (command instanceof Command.Part part) {
             CommandParts.add(writer, part, clockMillis);
         } else if (command instanceof Command.ChangeSettings settings) {
             InternalTables.change(writer, settings.changes());
@@ -242,6 +236,7 @@ final class EntryRunner {
         } else {
             throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
+        return CommandOutcome.answered(List.of(), from);
     }
 
     private static StatementResult indexAsRow(DecodedEntry work, AppliedState from) {
