@@ -82,7 +82,7 @@ public sealed interface Command {
             statements.forEach(recorded -> action.accept(recorded.statement()));
         }
 
-        /** Whether the statements are decoded already, and not anew each time that they are iterated. */
+        /** Whether the statements are already decoded, rather than decoded again on each iteration. */
         public boolean isInMemory() {
             return statements instanceof List;
         }
