@@ -286,6 +286,7 @@ public final class ReplicaCore<R> {
 
     void connected(long peer) {
         contacts.connected(peer);
+        divergence.latestContentHashes().forEach(hash -> effects.send(peer, hash));
         if (peer == raft.leaderId()) {
             proposals.resend();
             reads.askAnew();

@@ -188,6 +188,21 @@ public final class DivergenceDetector {
     }
 
     /**
+     * Returns this node's latest content hashes, oldest first, to be sent again after a stream broke. Unlike the running
+     * hash, they have no next round. There is one for each member, as each may be waiting for a comparison of its own.
+     */
+    public List<Frame.Hash> latestContentHashes() {
+        List<Frame.Hash> own = new ArrayList<>();
+        comparisons.forEach((subject, comparison) -> {
+            Report report = comparison.reports.get(self);
+            if (subject.content() && report != null) {
+                own.add(new Frame.Hash(true, subject.index(), report.hash(), report.engine()));
+            }
+        });
+        return own.subList(Math.max(0, own.size() - membership.get().members().size()), own.size());
+    }
+
+    /**
      * Completes the future when all members have sent their content hash, or at the deadline with the hashes received
      * so far.
      */
@@ -250,7 +265,13 @@ public final class DivergenceDetector {
             judge(lastRunningHash, true);
             lastRunningHash = subject;
         }
-        comparisons.computeIfAbsent(subject, any -> new Comparison()).reports.put(from, report);
+        Report earlier = comparisons
+                .computeIfAbsent(subject, any -> new Comparison())
+                .reports
+                .put(from, report);
+        if (subject.content() && report.equals(earlier)) {
+            return; // sent again; judging it could bring back an old alarm, or end a newer one
+        }
         List<Subject> ofKind = comparisons.keySet().stream()
                 .filter(other -> other.content() == subject.content())
                 .toList();

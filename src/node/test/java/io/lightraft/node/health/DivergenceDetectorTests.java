@@ -89,6 +89,32 @@ class DivergenceDetectorTests {
     }
 
     @Test
+    void theLatestContentHashesCanBeSentAgain() {
+        lead(4, "running");
+        for (int index = 5; index <= 8; index++) {
+            detector.content(index, "x" + index);
+        }
+        detector.received(2, new Frame.Hash(true, 9, "not computed here yet", ENGINE), false);
+
+        assertThat(detector.latestContentHashes()).extracting(Frame.Hash::hash).containsExactly("x6", "x7", "x8");
+    }
+
+    @Test
+    void anOldContentHashThatIsSentAgainEndsNoAlarm() {
+        Frame.Hash old = new Frame.Hash(true, 5, "x", ENGINE);
+        detector.content(5, "x");
+        detector.received(2, old, false);
+        detector.received(3, old, false);
+        detector.content(6, "y");
+        detector.received(2, new Frame.Hash(true, 6, "y", ENGINE), false);
+        detector.received(3, new Frame.Hash(true, 6, "z", ENGINE), false);
+
+        detector.received(2, old, false);
+
+        assertThat(quarantine.alarm()).contains("as of index 6");
+    }
+
+    @Test
     void aNodeThatDiffersFromAMajorityGoesIntoQuarantine() {
         lead(7, "a");
         report(2, 7, "b");
