@@ -133,7 +133,7 @@ class EveryDoorTests {
                 try {
                     door.compare(sql, expected, (Long) rowid.rows().get(0).get(0));
                 } catch (AssertionError e) {
-                    throw new AssertionError(name + ": " + sql, e);
+                    throw new AssertionError(name + ": " + sql + ": " + e.getMessage(), e);
                 }
             }
         }

@@ -37,6 +37,7 @@ public final class ClientTransaction {
     private static final Duration ROLLBACK_TIMEOUT = Duration.ofMillis(200);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final String NO_LEADER = "no leader was found before the deadline";
     static final String NO_ANSWER = "the leader did not answer";
 
     private static final StatementResult STUCK = new StatementResult.Failed(
@@ -250,6 +251,7 @@ public final class ClientTransaction {
     private TransactionReply runFirst(Command.Write command, Options options, Deadline end, Duration work) {
         Set<NodeId> silent = new HashSet<>();
         while (true) {
+            String obstacle = NO_LEADER;
             NodeId leader = environment.leader();
             if (leader != null && !silent.contains(leader) && silent.size() >= MAX_SILENT_LEADERS) {
                 return giveUp(LEADERS_LOST);
@@ -262,6 +264,7 @@ public final class ClientTransaction {
                     if (reply.status() != Status.NOT_LEADER) {
                         return reply;
                     }
+                    obstacle = reply.message().isEmpty() ? NO_LEADER : reply.message();
                 } catch (IOException e) {
                     Duration patience = environment.remainingNanos(end) == 0 ? work : WriteBlockers.MAX_TIME;
                     if (isStuckAt(leader, sentNanos, patience)) {
@@ -274,8 +277,7 @@ public final class ClientTransaction {
             name = newName(); // the request that was sent may still begin there under the old name
             host = null;
             if (environment.remainingNanos(end) == 0) {
-                throw new ReplicaException.NoLeader(
-                        "no leader was found before the deadline. Nothing was done; retry, or use another node.");
+                throw new ReplicaException.NoLeader(obstacle + ". Nothing was done; retry, or use another node.");
             }
             environment.time().pause(RETRY_NANOS);
         }

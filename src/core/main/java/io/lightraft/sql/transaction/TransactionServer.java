@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.common.DaemonThreads;
-import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
@@ -29,14 +28,13 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +62,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final Replicator<List<StatementResult>> replicator;
     private final SqliteStateMachine machine;
     private final TransactionLimits limits;
-    private final long minFreeBytes;
     private final TransactionCodec codec = new TransactionCodec();
     /** The transactions that are open, and those that are over but whose sessions don't know it yet. */
     private final Map<UUID, ServedTransaction> open = new ConcurrentHashMap<>();
@@ -89,6 +86,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private final BackgroundRequests background;
     private final Watchdog watchdog;
+    private final OverdueTransactions overdue;
+    private final AtomicInteger replacedFiles = new AtomicInteger();
+    private volatile boolean isReplacingFile;
 
     /**
      * Creates the server, and starts checking for overdue transactions.
@@ -115,7 +115,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             long minFreeBytes,
             TransactionTime time) {
         this.time = time;
-        this.minFreeBytes = minFreeBytes;
         this.replicator = replicator;
         this.machine = machine;
         this.limits = limits;
@@ -124,6 +123,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
         this.watchdog = watchdog;
+        overdue = new OverdueTransactions(replicator, machine, limits, minFreeBytes);
         background = new BackgroundRequests(machine.analyzer(), watchdog);
         connections = new TransactionConnections(machine, watchdog);
         machine.onRowWritten((table, rowid) -> reservations.written(table, rowid, null));
@@ -191,6 +191,16 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         if (!replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
         }
+        int replacedBefore = replacedFiles.get();
+        TransactionReply reply = openAndAnswer(origin, request);
+        boolean wasFileReplaced = isReplacingFile || replacedFiles.get() != replacedBefore;
+        // The client has seen nothing of the old file, so it can begin again on the new one.
+        return wasFileReplaced && reply.status() == Status.GONE
+                ? TransactionReply.of(Status.NOT_LEADER, reply.message())
+                : reply;
+    }
+
+    private TransactionReply openAndAnswer(NodeId origin, TransactionRequest request) {
         Deadline deadline = Deadline.in(request.timeout());
         ServedTransaction served;
         try {
@@ -332,21 +342,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     /** Ends overdue transactions, and forgets those that have long been over. */
     void endOverdue() {
         long now = time.nanoTime();
-        boolean fillsDisk = isDiskShort();
-        Set<NodeId> gone = open.values().stream().anyMatch(ServedTransaction::holdsOthersUp) ? unreachable() : Set.of();
-        open.forEach((name, served) -> {
-            try {
-                String reason = reasonToEnd(served, now, fillsDisk, gone);
-                if (reason != null) {
-                    served.live.close(reason);
-                }
-            } catch (RuntimeException e) { // the next check must still run
-                log.error("a transaction could not be ended", e);
-            }
-            if (isForgettable(served, now)) {
-                open.remove(name);
-            }
-        });
+        overdue.endAmong(open.values(), now);
+        open.values().removeIf(served -> isForgettable(served, now));
         synchronized (answered) {
             Iterator<ServedTransaction> oldest = answered.values().iterator();
             while (oldest.hasNext() && isForgettable(oldest.next(), now)) {
@@ -357,42 +354,14 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         machine.writeGate().setBlocker(WriteBlockers.find(open, watchdog, now));
     }
 
-    private @Nullable String reasonToEnd(ServedTransaction served, long nowNanos, boolean fillsDisk, Set<NodeId> gone) {
-        if (fillsDisk && served.isWorking()) {
-            return "it would have filled the leader's disk";
-        } else if (served.holdsOthersUp() && gone.contains(served.origin)) {
-            return "the node that its client uses became unreachable while other writers were waiting";
-        }
-        return served.overdue(nowNanos, limits, machine.writeGate()::isApplierWaiting);
-    }
-
     /** A forgotten transaction is never appended; its session's node relies on that. */
     private static boolean isForgettable(ServedTransaction served, long nowNanos) {
         return served.isSettled() && nowNanos - served.usedNanos() > OUTCOME_LIFETIME.toNanos();
     }
 
-    private Set<NodeId> unreachable() {
-        return replicator.status().members().stream()
-                .filter(member -> Boolean.FALSE.equals(member.reachable()))
-                .map(member -> member.member().nodeId())
-                .collect(Collectors.toSet());
-    }
-
-    /**
-     * Whether the disk is nearly full. This is the only limit on what one statement writes, and it keeps space free for
-     * the log and for others.
-     */
-    private boolean isDiskShort() {
-        if (open.isEmpty()) {
-            return false;
-        }
-        long freeBytes = Disks.freeBytesBeside(machine.file());
-        boolean isKnown = freeBytes > 0;
-        return isKnown && freeBytes < minFreeBytes;
-    }
-
     @Override
     public void suspend() {
+        isReplacingFile = true;
         endAll("the leader's database file was replaced");
     }
 
@@ -400,6 +369,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     public void resume() {
         machine.writeGate().nextGeneration(); // a connection that comes back late has the old file
         connections.reopen();
+        replacedFiles.incrementAndGet();
+        isReplacingFile = false;
     }
 
     /** Ends all transactions, and closes their connections to the database file. */

@@ -192,6 +192,31 @@ class TransactionServerTests {
                         rows -> assertThat(rows.rows()).containsExactly(List.of("of the snapshot", 0L)));
     }
 
+    /** A client may begin as soon as its own node has applied a load, which the leader is still applying. */
+    @Test
+    void aTransactionThatBeginsWhileTheFileIsReplacedIsToldToTryAgain() {
+        server.suspend();
+        TransactionReply reply = ask(1, "CREATE TABLE t(a)");
+        server.resume();
+
+        assertThat(reply.status()).isEqualTo(Status.NOT_LEADER);
+        assertThat(reply.message()).isEqualTo("the leader's database file was replaced");
+    }
+
+    @Test
+    void aFirstStatementThatHasWaitedForALoadIsToldToTryAgain() throws Exception {
+        node.othersWrite = new CompletableFuture<>();
+        CompletableFuture<TransactionReply> first = CompletableFuture.supplyAsync(() -> ask(1, "CREATE TABLE t(a)"));
+        await().until(() -> !server.report().open().isEmpty());
+
+        server.suspend();
+        server.resume();
+        node.othersWrite.complete(null);
+
+        assertThat(first.get(10, TimeUnit.SECONDS).status()).isEqualTo(Status.NOT_LEADER);
+        assertThat(server.openTransactions()).isZero();
+    }
+
     /** The transaction would be too large for the log, and committing only a part of it is never allowed. */
     @Test
     void aTransactionThatIsTooLongIsOverAsAWhole() {

@@ -31,7 +31,7 @@ public record TransactionReply(
         GONE,
         /** The next statement was not run, and the transaction goes on; the message says why. */
         NOT_DONE,
-        /** This node doesn't lead; nothing was begun. */
+        /** This node doesn't lead, or can't serve yet, which the message then explains. Nothing was begun. */
         NOT_LEADER,
         /** This node doesn't know the transaction, or not any more. */
         NOT_KNOWN,
