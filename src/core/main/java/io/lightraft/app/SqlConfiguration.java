@@ -77,7 +77,7 @@ class SqlConfiguration {
             ExecutorService transactionThreads) {
         PeerCalls peers = (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
         return new TransactionClient(
-                node.id(), replica, server, peers, transactionThreads, new LocalTransactionFates(readers));
+                node.id(), replica, server, peers, transactionThreads, new LocalTransactionFates(node.id(), readers));
     }
 
     @Bean

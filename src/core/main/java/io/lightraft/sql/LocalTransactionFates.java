@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.StatementResult;
@@ -8,11 +9,13 @@ import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
+import io.lightraft.sql.transaction.protocol.TransactionFates.CommitFate;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.springframework.dao.DataAccessException;
 
 /** Looks up the outcomes of COMMITs in this node's own file. Thread-safe. */
@@ -28,6 +31,7 @@ public final class LocalTransactionFates implements TransactionFates {
         T run(Connection connection) throws SQLException;
     }
 
+    private final NodeId self;
     private final ReaderPool readers;
 
     /** The log's clock, as it was at {@link #clockReadNanos}. */
@@ -36,7 +40,8 @@ public final class LocalTransactionFates implements TransactionFates {
     private volatile long clockReadNanos =
             System.nanoTime() - CLOCK_LIFETIME.multipliedBy(2).toNanos();
 
-    public LocalTransactionFates(ReaderPool readers) {
+    public LocalTransactionFates(NodeId self, ReaderPool readers) {
+        this.self = self;
         this.readers = readers;
     }
 
@@ -66,7 +71,10 @@ public final class LocalTransactionFates implements TransactionFates {
         List<StatementResult> results = IdempotencyStore.find(connection, key);
         AppliedState state = readState(connection);
         if (results != null) {
-            return new CommitFate.Applied(results);
+            // The members don't ask a removed node before they give an entry up.
+            Set<Long> members = state.confState().members();
+            boolean isRemoved = !members.isEmpty() && !members.contains(self.raftId());
+            return isRemoved ? new CommitFate.Undecided() : new CommitFate.Applied(results);
         }
         if (state.term() <= term) {
             return new CommitFate.Undecided();

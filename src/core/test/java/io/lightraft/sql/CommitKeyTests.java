@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
+import io.lightraft.raft.api.ConfState;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -16,6 +18,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.transaction.ClientTransaction;
 import io.lightraft.sql.transaction.TransactionClient;
+import io.lightraft.sql.transaction.protocol.TransactionFates.CommitFate;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import java.nio.file.Path;
@@ -48,7 +51,7 @@ class CommitKeyTests {
                 node.transactions,
                 (peer, json, timeout) -> new byte[0],
                 Runnable::run,
-                new LocalTransactionFates(node.readers));
+                new LocalTransactionFates(NodeId.of(0), node.readers));
         node.commitElsewhere("CREATE TABLE t(a)");
         node.catchUp();
     }
@@ -90,6 +93,17 @@ class CommitKeyTests {
         assertThat(late.commit(KEY, Deadline.in(LONG), LONG).status()).isEqualTo(Status.GONE);
         assertThat(ask().status()).isEqualTo(Status.GONE);
         assertThat(rows()).isEqualTo("[[0]]");
+    }
+
+    @Test
+    void theStateOfANodeThatIsNoMemberProvesNoCommit() {
+        node.machine.bootstrap(new AppliedPosition(node.machine.appliedIndex(), 1, ConfState.ofVoters(List.of(1L))));
+        begun().commit(KEY, Deadline.in(LONG), LONG);
+
+        assertThat(new LocalTransactionFates(NodeId.of(0), node.readers).of(KEY, 1, 0))
+                .isInstanceOf(CommitFate.Applied.class);
+        assertThat(new LocalTransactionFates(NodeId.of(1), node.readers).of(KEY, 1, 0))
+                .isInstanceOf(CommitFate.Undecided.class);
     }
 
     @Test

@@ -86,7 +86,12 @@ class SessionTransactionsTests {
                 new Database.Cluster(
                         seen,
                         new TransactionClient(
-                                HERE, seen, node.transactions, peers, threads, new LocalTransactionFates(node.readers)),
+                                HERE,
+                                seen,
+                                node.transactions,
+                                peers,
+                                threads,
+                                new LocalTransactionFates(NodeId.of(0), node.readers)),
                         peers,
                         node.machine.rules().inForce()),
                 node.readers,

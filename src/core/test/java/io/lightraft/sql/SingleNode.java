@@ -83,7 +83,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
                                 transactions,
                                 (peer, json, timeout) -> new byte[0],
                                 Runnable::run,
-                                new LocalTransactionFates(readers)),
+                                new LocalTransactionFates(NodeId.of(0), readers)),
                         (peer, json, timeout) -> new byte[0],
                         machine.rules().inForce()),
                 readers,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
 import io.lightraft.node.SimulatedCluster.Node;
+import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReplicaException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,6 +94,34 @@ class ProposalFateTests {
         CompletableFuture<String> write = leader.propose("a", 10);
         cluster.run(100);
         assertThat(failureOf(write)).isInstanceOf(ReplicaException.OutcomeUnknown.class);
+    }
+
+    /** The members may give the entry up without asking that node. */
+    @Test
+    void aNodeDoesNotAcknowledgeAWriteThatFollowsItsRemoval() {
+        int appliedAfterRemoval = 0;
+        for (long seed = 1; seed <= 30; seed++) {
+            SimulatedCluster cluster = new SimulatedCluster(3, seed);
+            Node leader = cluster.leader();
+            Node removed = cluster.follower();
+            cluster.run(100);
+            cluster.nodes.values().forEach(node -> node.writeTicks = 3); // so that both entries commit together
+            leader.propose("first", LONG);
+            cluster.run(1);
+            leader.changeMembers(MemberRequest.remove(removed.member.nodeId()), 1_000);
+            CompletableFuture<String> write = removed.propose("late", 150);
+            cluster.run(200);
+
+            assertThat(write).as("seed %d", seed).isCompletedExceptionally();
+            if (removed.state.contains("late")) {
+                appliedAfterRemoval++;
+                assertThat(failureOf(write))
+                        .as("seed %d", seed)
+                        .isInstanceOf(ReplicaException.OutcomeUnknown.class)
+                        .hasMessageContaining("this node was removed");
+            }
+        }
+        assertThat(appliedAfterRemoval).isPositive();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.lightraft.node;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.poison.AttemptStore;
+import io.lightraft.node.poison.AttemptStore.Attempt;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -68,17 +69,21 @@ final class SimulationPoison {
     /**
      * Does the command's harm, if it has any. Call this before the command has any effect.
      *
+     * @param isAlone whether the node is no member, and nobody has applied the entry. Such a node is never spared: it
+     *     would differ from members that skip the entry, and the simulation has no comparison of hashes to repair that.
+     *     {@code ProposalFateTests} shows that it acknowledges nothing
      * @throws SimulationShelf.Death if the command crashes the node's process
      * @throws FailedEntryException if the command fails on this node
      */
-    void apply(long node, CommittedEntry entry) {
+    void apply(long node, CommittedEntry entry, boolean isAlone) {
         if (random == null) {
             return;
         }
         Dose dose = doses.computeIfAbsent(entry.index(), index -> draw(random));
-        if (dose.harm() == Harm.NONE
+        boolean isSpared = dose.harm() == Harm.NONE
                 || dose.spared().contains(node)
-                || dose.hits().merge(node, 1, Integer::sum) > dose.attempts()) {
+                || dose.hits().merge(node, 1, Integer::sum) > dose.attempts();
+        if (isSpared && !isAlone) {
             return;
         }
         if (dose.harm() == Harm.ENDS_THE_PROCESS) {

@@ -4,6 +4,7 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
+import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -214,7 +215,8 @@ final class SimulationState implements StateMachine<String>, StateFile {
                         .split(" ");
                 if (!words[0].equals("T") && !words[0].equals("P")) {
                     try {
-                        poison.apply(id, entry);
+                        boolean isMember = applied.confState().members().contains(id);
+                        poison.apply(id, entry, !isMember && !invariants.wasApplied(entry.index()));
                     } catch (FailedEntryException failed) {
                         if (results.isEmpty() || entry.index() % 2 == 0) {
                             throw failed;

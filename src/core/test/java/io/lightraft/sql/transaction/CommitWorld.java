@@ -88,7 +88,7 @@ final class CommitWorld
         home = SqliteStateMachine.open(directory.resolve("home.sqlite"), ClusterLimits.DEFAULT);
         watchdog = new Watchdog(cluster);
         readers = new ReaderPool(home, watchdog, 1);
-        fates = new LocalTransactionFates(readers);
+        fates = new LocalTransactionFates(NodeId.of(0), readers);
         server = new TransactionServer(this, cluster, watchdog, TransactionLimits.DEFAULT, 0, this);
         commit(CommandCodec.encode(new Command.Write(List.of(Statement.of("CREATE TABLE t(x)")), Command.Mode.EACH)));
         deliver();

@@ -81,7 +81,7 @@ final class ScriptedLeader implements AutoCloseable {
                                 server,
                                 (peer, request, timeout) -> server.handle(node, request),
                                 Runnable::run,
-                                new LocalTransactionFates(readers)),
+                                new LocalTransactionFates(NodeId.of(0), readers)),
                         (peer, json, timeout) -> new byte[0],
                         machine.rules().inForce()),
                 readers,

@@ -23,7 +23,8 @@
  * <li><b>After a loss of power a node doesn't know what it had applied</b>, as SQLite syncs its log only now and then. So it
  *     gives up no entry that its Raft log held when the machine was started, nor one from before its disk was emptied.
  *     For those entries an operator has to decide.
- * <li><b>All members are asked, learners included</b>, since each of them answers clients.
+ * <li><b>All members are asked, learners included</b>, since each of them answers clients. A removed node is not
+ *     asked, so it acknowledges no entry that follows its removal ({@code ProposalFlow}).
  * <li><b>A file records which entry a process was applying when it ended.</b> It is written before each entry, and not
  *     synced, as it only has to outlive the process. This is done for entries that the log held at the start, and for
  *     those of a batch that failed, which are applied one at a time: so it costs ordinary writes nothing, and no

@@ -110,7 +110,7 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
         return open.isEmpty();
     }
 
-    private void failAsUnknown(String reason) {
+    void failAsUnknown(String reason) {
         open.forEach(appended ->
                 appended.result.completeExceptionally(new ReplicaException.OutcomeUnknown("outcome unknown: " + reason
                         + " while the transaction was being committed. Check whether it was applied"

@@ -3,6 +3,7 @@ package io.lightraft.node.proposal;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
+import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
@@ -21,6 +22,9 @@ public final class ProposalFlow<R> {
     private static final int MAX_PENDING = 20_000;
     private static final long MAX_PENDING_BYTES = 64L << 20;
 
+    private static final String REMOVED = "this node was removed from the cluster";
+
+    private final UUID incarnation;
     private final Raft raft;
     private final FrameSender sender;
     private final ProposalOrigin<R> origin;
@@ -40,6 +44,7 @@ public final class ProposalFlow<R> {
             FrameSender sender,
             CommandAppender appender,
             Supplier<String> whyNoAnswer) {
+        this.incarnation = incarnation;
         this.raft = raft;
         this.sender = sender;
         this.origin = new ProposalOrigin<>(incarnation, MAX_PENDING, MAX_PENDING_BYTES, this::send, whyNoAnswer);
@@ -89,6 +94,13 @@ public final class ProposalFlow<R> {
     }
 
     public void applied(AppliedEntry<R> entry) {
+        EntryHeader header = entry.header();
+        boolean isOwn = header != null && header.incarnation().equals(incarnation);
+        if (isOwn && !raft.confState().members().contains(raft.id())) {
+            // The members may still skip the entry as one that nobody can apply, and would not ask this node.
+            origin.failAsUnknown(REMOVED);
+            lockedAppends.failAsUnknown(REMOVED);
+        }
         origin.applied(entry.term(), entry.header(), entry.result());
         lockedAppends.applied(entry);
         queue.applied(entry.index());

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>refused by the leader of its term, which then never appends it: not done;
  *   <li>a snapshot replaced the state while it was under way: outcome unknown, unless it is repeatable: then it is
  *       proposed again;
+ *   <li>applied here after this node's removal: outcome unknown, as the members may give the entry up;
  *   <li>the deadline passed while it was under way: outcome unknown.
  * </ul>
  *
@@ -306,13 +307,18 @@ public final class ProposalOrigin<R> {
             notDone(pending, new ReplicaException.Stopped(reason + ". Nothing was done."));
         }
         waiting.clear();
+        failAsUnknown(reason);
+        windows.clear();
+    }
+
+    /** Tells the clients of all proposals that are under way that their outcome is unknown. */
+    void failAsUnknown(String reason) {
         for (ProposalWindow<R> window : windows.values()) {
             for (PendingProposal<R> pending : window.unresolved()) {
                 pending.future.completeExceptionally(new ReplicaException.OutcomeUnknown(
                         "outcome unknown: " + reason + " while the write was in progress."));
             }
         }
-        windows.clear();
     }
 
     /** Whether no client waits for an answer. Writes whose deadline has passed may still be under way. */
