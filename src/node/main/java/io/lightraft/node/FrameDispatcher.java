@@ -78,6 +78,8 @@ final class FrameDispatcher<R> {
         }
         if (message instanceof Message.RequestPreVote request) {
             core.failover.otherCampaigns(request);
+        } else if (message instanceof Message.HeartbeatResponse response) {
+            core.output.heartbeats.received(response);
         }
         if (message instanceof Message.InstallSnapshot install) {
             snapshotArrived(install);

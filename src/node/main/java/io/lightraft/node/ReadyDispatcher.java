@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.read.LinearizableReads;
+import io.lightraft.node.read.ReadHeartbeats;
 import io.lightraft.node.snapshot.FollowerCatchUp;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
@@ -11,6 +12,7 @@ import io.lightraft.raft.api.Ready;
 /** Passes the output of the consensus core to the parts of the replica that act on it. Owned by the raft loop. */
 final class ReadyDispatcher {
 
+    final ReadHeartbeats heartbeats = new ReadHeartbeats(this::send);
     private final LinearizableReads reads;
     private final NodeHealth health;
     private final FollowerCatchUp catchUp;
@@ -25,6 +27,7 @@ final class ReadyDispatcher {
 
     void handOut(Ready output) {
         for (ReadState state : output.readStates()) {
+            heartbeats.confirmed();
             reads.confirmed(state.context(), state.index());
         }
         for (Message message : output.messages()) {
@@ -36,9 +39,15 @@ final class ReadyDispatcher {
                 effects.apply(apply);
             } else if (message instanceof Message.InstallSnapshot install) {
                 catchUp.send(install);
+            } else if (message instanceof Message.Heartbeat heartbeat) {
+                heartbeats.send(heartbeat);
             } else {
-                effects.send(message.to(), new Frame.Raft(message));
+                send(message);
             }
         }
+    }
+
+    private void send(Message message) {
+        effects.send(message.to(), new Frame.Raft(message));
     }
 }

@@ -92,7 +92,7 @@ public final class ReplicaCore<R> {
     private final RulesUpgrade upgrade;
     private final ComparisonSchedule comparisons;
     final LeaderFailover failover;
-    private final ReadyDispatcher output;
+    final ReadyDispatcher output;
     private final LongSupplier wallClockMillis;
     final FrameDispatcher<R> frames = new FrameDispatcher<>(this);
 
@@ -393,6 +393,7 @@ public final class ReplicaCore<R> {
         catchUp.tick();
         raft.tick();
         reads.tick();
+        output.heartbeats.tick();
         membership.tick(nowMillis, tickCount % RESEND_TICKS == 0);
         if (tickCount % RESEND_TICKS == 0) {
             proposals.resendIfStuck();
