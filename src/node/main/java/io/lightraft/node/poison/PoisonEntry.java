@@ -177,9 +177,9 @@ public final class PoisonEntry {
         }
         if (now.remedy() == Remedy.TRIES_AGAIN) {
             ticksToRetry--;
-            if (doAllFail()) {
+            if (doAllFail() || (!isMember() && reports.hasAnyApplied())) {
                 giveUp(false);
-            } else if (ticksToRetry <= 0 && mayTryAgain()) {
+            } else if (ticksToRetry <= 0 && isMember()) {
                 applyAgain(0);
             }
         } else if (isGivenUp() && membersNotGivenUp().isEmpty()) {
@@ -316,11 +316,11 @@ public final class PoisonEntry {
     }
 
     /**
-     * Whether this node may retry the entry. The members don't wait for a removed node's report, so it must not be the
-     * only one to apply it.
+     * The members don't wait for a removed node's report, so it never retries. It gives up and takes a copy: a member
+     * that has got past the entry may have skipped it.
      */
-    private boolean mayTryAgain() {
-        return raft.confState().members().contains(raft.id()) || reports.hasAnyApplied();
+    private boolean isMember() {
+        return raft.confState().members().contains(raft.id());
     }
 
     /** Returns the member to ask for a copy of its state, because it has applied the entry; 0 if there is none. */
