@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -95,6 +96,28 @@ class HttpTransportTests {
         await().until(() -> two.received.size() == 3000);
         assertThat(two.received.stream().mapToLong(TestNode::numberOf).toArray())
                 .isEqualTo(LongStream.rangeClosed(1, 3000).toArray());
+    }
+
+    /** An answer is written by the thread that received the question, the other frames by the sender. */
+    @Test
+    void answersKeepTheirPlaceAmongTheOtherFrames() {
+        connectBoth();
+        AtomicLong numbers = new AtomicLong();
+        Runnable sendNext = () -> {
+            synchronized (numbers) {
+                two.transport.send(1, heartbeat(2, 1, numbers.incrementAndGet()));
+            }
+        };
+        two.onFrame(question -> sendNext.run());
+
+        for (long i = 1; i <= 500; i++) {
+            one.transport.send(2, heartbeat(1, 2, i));
+            sendNext.run();
+        }
+
+        await().until(() -> one.received.size() == 1000);
+        assertThat(one.received.stream().mapToLong(TestNode::numberOf).toArray())
+                .isEqualTo(LongStream.rangeClosed(1, 1000).toArray());
     }
 
     /** Every other node keeps two streams to the hub open permanently. */

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The frames that wait for one stream's sender. Many threads add, the sender removes. Bounded by count and by bytes. */
+/** The frames that wait for one stream's sender. Many threads add, one at a time removes. Bounded by count and by bytes. */
 final class FrameQueue {
 
     /** How long a frame that can wait is held back. Usually the next entries come sooner. */
@@ -41,6 +41,7 @@ final class FrameQueue {
     /** Whether the sender keeps sleeping as long as no urgent frame is queued. */
     private boolean patient;
 
+    private boolean quiet;
     private boolean woken;
 
     FrameQueue(int maxFrames, long maxBytes) {
@@ -67,10 +68,23 @@ final class FrameQueue {
         bytes += size;
         urgent |= !canWait;
         gathers |= canWait;
-        if (urgent || !patient) {
+        boolean isSenderNeeded = urgent || !patient;
+        if (isSenderNeeded && !quiet) {
             notifyAll();
         }
         return Outcome.QUEUED;
+    }
+
+    /** Lets new frames leave the sender asleep, until {@link #endQuiet}, because the caller will try to write them. */
+    synchronized void beginQuiet() {
+        quiet = true;
+    }
+
+    synchronized void endQuiet() {
+        quiet = false;
+        if (!frames.isEmpty()) {
+            notifyAll();
+        }
     }
 
     /** The next frame, or null at once when there is none. */
@@ -85,15 +99,15 @@ final class FrameQueue {
         return frame;
     }
 
-    /** The next frame, or null when none came within the time or {@link #wake} was called. */
-    synchronized @Nullable Frame poll(long waitMillis) throws InterruptedException {
+    /** Waits for a frame, the timeout or {@link #wake}. Returns whether there is a frame. */
+    synchronized boolean await(long waitMillis) throws InterruptedException {
         patient = gathers;
         boolean wasWoken = patient && waitFor(() -> urgent, GATHER_MILLIS);
         patient = false;
         if (!wasWoken) {
             waitFor(() -> !frames.isEmpty(), waitMillis);
         }
-        return poll();
+        return !frames.isEmpty();
     }
 
     /** Waits, whatever is queued, until the time is over or {@link #wake} is called. */

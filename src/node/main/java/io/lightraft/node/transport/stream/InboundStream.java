@@ -48,16 +48,19 @@ public final class InboundStream {
      *
      * @throws ProtocolException when the frame was meant for another node
      */
-    public synchronized void deliver(Frame frame) throws ProtocolException {
-        if (superseded) {
-            return;
-        }
+    public void deliver(Frame frame) throws ProtocolException {
         if (frame instanceof Frame.Raft raft && raft.message().to() != selfId) {
             throw new ProtocolException(
                     "received a message for Raft id " + raft.message().to() + ", but this node has Raft id " + selfId);
         }
-        link.delivered(frame);
-        handler.received(head.from(), frame);
+        link.handle(head.lane(), () -> handOn(frame));
+    }
+
+    private synchronized void handOn(Frame frame) {
+        if (!superseded) {
+            link.delivered(frame);
+            handler.received(head.from(), frame);
+        }
     }
 
     /** Marks the stream as replaced. From then on none of its frames reaches the handler, though lines may be read. */

@@ -91,6 +91,15 @@ public final class PeerLink {
         askedAt = System.nanoTime();
     }
 
+    /** Runs the handling of a frame from the peer. Answers to a control frame are sent by the same thread, if possible. */
+    void handle(Lane lane, Runnable handling) {
+        if (lane == Lane.CONTROL) {
+            sender(lane).sendAfter(handling);
+        } else {
+            handling.run();
+        }
+    }
+
     void delivered(Frame frame) {
         boolean isRead = frame instanceof Frame.Raft raft && raft.message() instanceof Message.ReadIndex;
         if (frame instanceof Frame.Proposals || isRead) {

@@ -5,16 +5,18 @@ import io.lightraft.node.transport.frame.FrameCodec;
 import io.lightraft.node.transport.frame.FrameHandler;
 import io.lightraft.node.transport.peer.TransportConfig;
 import java.io.IOException;
+import java.util.concurrent.locks.ReentrantLock;
 import okhttp3.MediaType;
 import okhttp3.RequestBody;
 import okio.Buffer;
 import okio.BufferedSink;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the endless body of a stream: a line for each queued frame, and an empty line as a keep-alive. Belongs to the
- * sender's thread, on which OkHttp calls it once the peer has accepted the stream.
+ * Writes the endless body of a stream: a line for each queued frame, and an empty line as a keep-alive. OkHttp calls it on
+ * the sender's thread, once the peer has accepted the stream.
  */
 final class StreamBody extends RequestBody {
 
@@ -33,6 +35,11 @@ final class StreamBody extends RequestBody {
     private final Lane lane;
     private final Runnable onAccepted;
     private long silenceMillis;
+
+    /** Held while frames are taken from the queue and written, so that they keep their order. Guards the sink. */
+    private final ReentrantLock writer = new ReentrantLock();
+
+    private @Nullable BufferedSink openSink;
     /** When the current write to the socket began; 0 if there is none. */
     private volatile long writingSinceNanos;
 
@@ -69,28 +76,57 @@ final class StreamBody extends RequestBody {
     public void writeTo(BufferedSink sink) throws IOException {
         onAccepted.run();
         long acceptedAt = System.nanoTime();
-        Buffer lines = new Buffer();
+        writer.lock();
         try {
+            openSink = sink;
             while (true) {
-                Frame frame = queue.poll();
-                if (frame == null) {
-                    write(lines, sink);
-                    checkHeard(acceptedAt);
-                    frame = queue.poll(config.keepAliveMillis());
-                }
-                if (frame == null) {
-                    lines.writeByte('\n');
-                } else {
-                    append(frame, lines);
-                }
-                if (lines.size() >= BATCH_BYTES) {
-                    write(lines, sink);
-                    checkHeard(acceptedAt);
+                writeBatch(sink);
+                checkHeard(acceptedAt);
+                if (!awaitFrame()) {
+                    write(new Buffer().writeByte('\n'), sink);
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        } finally {
+            openSink = null;
+            writer.unlock();
+        }
+    }
+
+    private boolean awaitFrame() throws InterruptedException {
+        writer.unlock();
+        try {
+            return queue.await(config.keepAliveMillis());
+        } finally {
+            writer.lock();
+        }
+    }
+
+    /** Writes queued frames on the calling thread, if the stream is open and the sender is asleep. */
+    void writeIfIdle() throws IOException {
+        if (writer.tryLock()) {
+            try {
+                if (openSink != null) {
+                    writeBatch(openSink);
+                }
+            } finally {
+                writer.unlock();
+            }
+        }
+    }
+
+    private void writeBatch(BufferedSink sink) throws IOException {
+        Buffer lines = new Buffer();
+        for (Frame frame = queue.poll(); frame != null; frame = queue.poll()) {
+            append(frame, lines);
+            if (lines.size() >= BATCH_BYTES) {
+                break;
+            }
+        }
+        if (lines.size() > 0) {
+            write(lines, sink);
         }
     }
 

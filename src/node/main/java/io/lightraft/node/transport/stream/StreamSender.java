@@ -101,6 +101,23 @@ final class StreamSender {
     }
 
     /**
+     * Runs an action, and then writes the frames that it has queued on the same thread: waking the sender would cost more
+     * than the write. The caller may block if the peer doesn't read, so it must serve no other peer.
+     */
+    void sendAfter(Runnable action) {
+        queue.beginQuiet();
+        try {
+            action.run();
+            body.writeIfIdle();
+        } catch (IOException e) {
+            cancelReason = StreamFailure.of(e).reason();
+            cancelStream();
+        } finally {
+            queue.endQuiet();
+        }
+    }
+
+    /**
      * Called when the peer has opened a stream to this node. The peer may have done so because it hears nothing from
      * us: our stream's other end may have vanished, or be at the peer's old address. So our stream is reopened, unless
      * it has just been opened and so already reaches the peer as it is now.

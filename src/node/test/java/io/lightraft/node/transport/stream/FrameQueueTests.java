@@ -41,6 +41,15 @@ class FrameQueueTests {
     }
 
     @Test
+    void aFrameThatIsLeftAfterAQuietTimeGoesToTheSender() throws Exception {
+        CompletableFuture<Frame> taken = take();
+        queue.beginQuiet();
+        queue.offer(commit(7), false);
+        queue.endQuiet();
+        assertThat(taken.get(10, TimeUnit.SECONDS)).isEqualTo(commit(7));
+    }
+
+    @Test
     void aWakeEndsTheWaitWithoutAFrame() throws Exception {
         CompletableFuture<Frame> taken = take();
 
@@ -105,7 +114,7 @@ class FrameQueueTests {
         CompletableFuture<Frame> taken = new CompletableFuture<>();
         Thread sender = new Thread(() -> {
             try {
-                taken.complete(queue.poll(FOR_EVER_MILLIS));
+                taken.complete(queue.await(FOR_EVER_MILLIS) ? queue.poll() : null);
             } catch (InterruptedException e) {
                 taken.completeExceptionally(e);
             }
