@@ -97,7 +97,7 @@ final class QueryRunner implements AutoCloseable {
     /** Skips the rows that an earlier attempt has sent, which came in the same order. */
     private void stream(Prepared query, Statement statement, ResultSink sink) throws IOException, SQLException {
         Parameters.bind(query, statement);
-        try (Cursor cursor = new Cursor(query, true)) {
+        try (Cursor cursor = new Cursor(query, () -> true)) {
             if (!columnsSent) {
                 sink.columns(cursor.columns());
                 columnsSent = true;

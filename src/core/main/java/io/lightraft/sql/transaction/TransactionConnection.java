@@ -92,6 +92,7 @@ final class TransactionConnection {
         } finally {
             machine.openingLock().unlock();
         }
+        writer.trustSchemaWhile(() -> gate.isSurelyCurrent(generation));
         analyzer = machine.analyzer();
         inserts = new RowidInserts(writer);
         try {

@@ -7,6 +7,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -86,6 +88,23 @@ class TransactionServerTests {
         TransactionReply first = ask(1, "SELECT random()");
         assertThat(first.status()).isEqualTo(Status.OPEN);
         assertThat(ask(1, "SELECT random()")).isSameAs(first);
+    }
+
+    @Test
+    void aQueryThatStaysPreparedHasTheColumnsOfItsOwnSnapshot() {
+        List<String> changes = List.of(
+                "CREATE TABLE t(a)", "INSERT INTO t VALUES(1)", "ALTER TABLE t RENAME a TO b", "ALTER TABLE t ADD c");
+        List<List<String>> names = new ArrayList<>();
+        for (String change : changes) {
+            node.commitElsewhere(change);
+            node.catchUp();
+            UUID reader = UUID.randomUUID();
+            StatementResult.Rows rows = (StatementResult.Rows) only(ask(reader, 1, Kind.RUN, "SELECT * FROM t"));
+            names.add(rows.columns().stream().map(Column::name).toList());
+            ask(reader, 0, Kind.CLOSE);
+        }
+
+        assertThat(names).containsExactly(List.of("a"), List.of("a"), List.of("b"), List.of("b", "c"));
     }
 
     @Test

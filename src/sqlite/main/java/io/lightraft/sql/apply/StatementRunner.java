@@ -394,7 +394,7 @@ final class StatementRunner implements AutoCloseable {
         }
         budget.count(true);
         ran = true;
-        try (Cursor cursor = new Cursor(prepared, writer.isWriting())) {
+        try (Cursor cursor = new Cursor(prepared, writer::hasSameSchema)) {
             return result(statement, head, cursor);
         }
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.core.Codes;
 import org.sqlite.core.DB;
@@ -34,18 +35,18 @@ public final class Cursor implements AutoCloseable {
 
     /** Runs a statement up to its first row, or to its end if it has no columns. */
     public Cursor(Prepared prepared) throws SQLException {
-        this(prepared, false);
+        this(prepared, () -> false);
     }
 
-    /** @param sameSchema whether the schema is known to be that of the statement's earlier executions */
-    public Cursor(Prepared prepared, boolean sameSchema) throws SQLException {
+    /** @param sameSchema asked after the first step: whether the schema is that of the statement's earlier executions */
+    public Cursor(Prepared prepared, BooleanSupplier sameSchema) throws SQLException {
         this.prepared = prepared;
         try {
             hasRow = prepared.start() && prepared.hasColumns();
         } catch (SQLException e) {
             throw OverridingFunction.restoreInterruption(e);
         }
-        columns = prepared.resultColumns(sameSchema);
+        columns = prepared.resultColumns(sameSchema.getAsBoolean());
     }
 
     public List<Column> columns() {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -27,6 +28,7 @@ public final class WriteConnection implements AutoCloseable {
     private final SQLiteUpdateListener allListeners = this::tellListeners;
 
     private ClusterLimits limits;
+    private BooleanSupplier isSchemaUnchanged = () -> false;
     private boolean writing;
     private boolean markedForReopen;
     private long rollbacks;
@@ -119,6 +121,16 @@ public final class WriteConnection implements AutoCloseable {
     /** Whether {@link #begin} has taken the write lock, so that no other connection can change the schema. */
     public boolean isWriting() {
         return writing;
+    }
+
+    /** Sets what tells, without the write lock, that no other connection has changed the schema since this was opened. */
+    public void trustSchemaWhile(BooleanSupplier isUnchanged) {
+        isSchemaUnchanged = isUnchanged;
+    }
+
+    /** Whether the schema is known to be that of this connection's earlier statements. Ask once the snapshot is taken. */
+    public boolean hasSameSchema() {
+        return writing || isSchemaUnchanged.getAsBoolean();
     }
 
     public void commit() throws SQLException {

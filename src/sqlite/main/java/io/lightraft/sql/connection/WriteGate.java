@@ -19,6 +19,7 @@ public final class WriteGate implements FileUser {
     private final AtomicInteger generation = new AtomicInteger();
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile boolean applierWaits;
+    private volatile boolean isApplying;
     private volatile @Nullable WriteBlocker blocker;
     private volatile Runnable onWanted = () -> {};
     private volatile IntConsumer onGeneration = number -> {};
@@ -26,6 +27,14 @@ public final class WriteGate implements FileUser {
     /** Returns a number that changes when connections opened earlier should no longer be used. */
     public int generation() {
         return generation.get();
+    }
+
+    /**
+     * Whether all that is committed by now belongs to that generation. False while the apply worker has the lock, as it
+     * begins the next generation only after it has committed the change.
+     */
+    public boolean isSurelyCurrent(int number) {
+        return !isApplying && generation.get() == number;
     }
 
     public void nextGeneration() {
@@ -59,6 +68,7 @@ public final class WriteGate implements FileUser {
         beginToWait();
         permit.acquireUninterruptibly();
         waiting.decrementAndGet();
+        isApplying = true;
         applierWaits = false;
     }
 
@@ -100,6 +110,7 @@ public final class WriteGate implements FileUser {
 
     /** Releases the lock. Its holder must call this exactly once. */
     public void leave() {
+        isApplying = false;
         permit.release();
     }
 
