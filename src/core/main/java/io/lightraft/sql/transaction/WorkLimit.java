@@ -63,13 +63,18 @@ final class WorkLimit implements BooleanSupplier, StatementWatch.TimeLimit {
         return TimeUnit.MILLISECONDS.toNanos(watchedMillis) / MAX_SLOWDOWN > nanos || isExceeded();
     }
 
-    /** The last reading of a thread's CPU clock, which is reused for {@link #PRECISION_NANOS}. */
+    /**
+     * The last reading of a thread's CPU clock. An older reading makes work that had to wait for a processor seem longer,
+     * by at most what the thread has done since.
+     */
     private static final class RecentCpuTime {
-        private long readNanos = System.nanoTime() - 2 * PRECISION_NANOS;
+
+        private static final long MAX_AGE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+        private long readNanos = System.nanoTime() - 2 * MAX_AGE_NANOS;
         private long cpuNanos;
 
         long at(long nowNanos) {
-            if (nowNanos - readNanos > PRECISION_NANOS) {
+            if (nowNanos - readNanos > MAX_AGE_NANOS) {
                 readNanos = nowNanos;
                 cpuNanos = cpuNanos(Thread.currentThread().getId());
             }
