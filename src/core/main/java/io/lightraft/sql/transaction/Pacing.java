@@ -29,9 +29,9 @@ final class Pacing {
         this.timer = timer;
     }
 
-    /** Waits for a third of the open transactions, so that the others keep the node busy. */
+    /** Waits for a quarter of the open transactions, so that the others keep the node busy. */
     static Pacing ofReadPoints(IntSupplier open, ScheduledExecutorService timer) {
-        return new Pacing(lastSize -> open.getAsInt() / 3, timer);
+        return new Pacing(lastSize -> open.getAsInt() / 4, timer);
     }
 
     /**

@@ -295,11 +295,10 @@ final class RequestRunner {
         if (!fresh) {
             waiting = true;
             try {
-                await(
-                        leads
-                                ? leader.replicator().awaitCommitted(deadline.remaining())
-                                : leader.readPoints().await(deadline),
-                        deadline);
+                CompletableFuture<Long> point = leads
+                        ? leader.replicator().awaitCommitted(deadline.remaining())
+                        : leader.readPoints().await(deadline);
+                await(point, deadline);
                 fresh = true;
             } finally {
                 endWait();

@@ -118,6 +118,7 @@ final class ServedTransaction {
         return runner.run(request, () -> tookTooLong);
     }
 
+    /** Picks the statement that operators see. No other statement starts with these letters, so none is parsed. */
     private static String firstBesidesBegin(List<Statement> statements) {
         for (Statement statement : statements) {
             String sql = statement.sql();

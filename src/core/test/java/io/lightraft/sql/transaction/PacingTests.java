@@ -20,11 +20,11 @@ class PacingTests {
     }
 
     @Test
-    void underLoadARoundWaitsForAThirdOfTheOpenTransactions() {
+    void underLoadARoundWaitsForAQuarterOfTheOpenTransactions() {
         pacing.completed(8, 2 * MILLISECOND);
 
-        assertThat(pacing.delayNanos(9, 0, 0)).isPositive();
-        assertThat(pacing.delayNanos(10, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(6, 0, 0)).isPositive();
+        assertThat(pacing.delayNanos(7, 0, 0)).isZero();
         open = 5;
         assertThat(pacing.delayNanos(1, 0, 0)).isZero();
     }
