@@ -15,14 +15,17 @@ import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.function.OverridingFunction;
 import io.lightraft.sql.text.QueryCost;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.watchdog.LengthLimit;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +44,8 @@ final class ReadConnection extends ProgressHandler {
 
     private static final String TOO_LARGE =
             "the result needs more memory than this node has available. Select fewer rows or columns.";
-    private static final Pattern INTEGRITY_CHECK =
-            Pattern.compile("PRAGMA\\s+(main\\.)?(integrity|quick)_check\\b", Pattern.CASE_INSENSITIVE);
-
+    private static final List<String> INTEGRITY_CHECKS =
+            List.of("integrity_check", "quick_check", "pragma_integrity_check", "pragma_quick_check");
     private static final Logger log = LoggerFactory.getLogger(ReadConnection.class);
 
     /** How many opcodes SQLite runs between calls of the progress handler: about a tenth of a millisecond. */
@@ -285,13 +287,18 @@ final class ReadConnection extends ProgressHandler {
     }
 
     private void stream(Statement statement, ResultSink sink) throws IOException, SQLException {
-        String sql = statement.sql();
-        boolean isPragma = sql.regionMatches(true, 0, "PRAGMA", 0, "PRAGMA".length()); // spares queries the matcher
-        if (isPragma && INTEGRITY_CHECK.matcher(sql).lookingAt()) {
+        if (mayCheckIntegrity(statement.sql())) {
             runIntegrityCheck(statement, sink);
         } else {
             queries.run(statement, sink);
         }
+    }
+
+    private static boolean mayCheckIntegrity(String sql) {
+        return SqlTexts.one(sql).kind() == SqlText.Kind.LOCAL_READ
+                && SqlLexer.tokens(sql).stream()
+                        .anyMatch(
+                                token -> INTEGRITY_CHECKS.contains(token.text().toLowerCase(Locale.ROOT)));
     }
 
     private void checkLease() throws SQLException {

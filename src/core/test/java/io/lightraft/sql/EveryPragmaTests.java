@@ -138,7 +138,11 @@ class EveryPragmaTests {
         run("CREATE TABLE c(a CHECK (a > 0))");
         Statement insert = Statement.of("INSERT INTO c VALUES(-1)");
         last(behind("PRAGMA ignore_check_constraints = ON"), insert);
-        for (String check : List.of("PRAGMA integrity_check", "PRAGMA main.quick_check(5)")) {
+        for (String check : List.of(
+                "PRAGMA integrity_check",
+                "PRAGMA main.quick_check(5)",
+                "/* first */ PRAGMA/**/main . \"Integrity_Check\"",
+                "SELECT * FROM pragma_integrity_check")) {
             for (String begin : List.of("SELECT 1", "BEGIN", "BEGIN READONLY")) {
                 assertThat(rows(last(behind(begin), Statement.of(check))))
                         .as("%s behind %s", check, begin)
