@@ -11,6 +11,7 @@ import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.StatementScanner;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
@@ -78,7 +79,7 @@ public final class SqlDump {
                 .filter(object -> !object.sql().isEmpty())
                 .toList();
         List<String> names = withShadowTables(only, objects);
-        Predicate<String> wanted = name -> only.isEmpty() || names.stream().anyMatch(name::equalsIgnoreCase);
+        Predicate<String> wanted = name -> only.isEmpty() || names.stream().anyMatch(each -> isSameName(each, name));
         line("PRAGMA foreign_keys=OFF;");
         line("BEGIN TRANSACTION;");
         for (SchemaObject table : tablesInOrder(objects)) {
@@ -115,7 +116,7 @@ public final class SqlDump {
         List<String> names = new ArrayList<>(tables);
         for (String name : tables) {
             SchemaObject table = objects.stream()
-                    .filter(object -> object.isTableOrView() && object.name().equalsIgnoreCase(name))
+                    .filter(object -> object.isTableOrView() && isSameName(object.name(), name))
                     .findAny()
                     .orElseThrow(() -> new ReplicaException.Rejected("no such table: " + name));
             if (table.isVirtualTable()) {
@@ -125,6 +126,10 @@ public final class SqlDump {
             }
         }
         return names;
+    }
+
+    private static boolean isSameName(String one, String other) {
+        return AsciiCase.lower(one).equals(AsciiCase.lower(other));
     }
 
     private void writeTable(SchemaObject table) throws SQLException, IOException {

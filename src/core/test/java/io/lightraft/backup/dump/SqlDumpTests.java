@@ -29,4 +29,18 @@ class SqlDumpTests {
 
         assertThat(dump.toString(UTF_8)).contains("notes_data").doesNotContain("notes_old");
     }
+
+    @Test
+    void onlyAsciiLettersOfANameMatchInEitherCase(@TempDir Path directory) throws SQLException, IOException {
+        Path file = directory.resolve("db");
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+            SqliteConnections.execute(connection, "CREATE TABLE été(wanted)");
+            SqliteConnections.execute(connection, "CREATE TABLE Été(other)");
+        }
+        ByteArrayOutputStream dump = new ByteArrayOutputStream();
+
+        SqlDump.write(file, List.of("éTé"), dump);
+
+        assertThat(dump.toString(UTF_8)).contains("wanted").doesNotContain("other");
+    }
 }
