@@ -126,9 +126,13 @@ class ChangesCommandTests {
         }
 
         Command follow(String table, String options) {
+            return follow(table, options, table);
+        }
+
+        Command follow(String consumer, String options, String table) {
             return new Command(
                     0,
-                    "--tables " + table + " --consumer " + table + " --post http://127.0.0.1:"
+                    "--tables " + table + " --consumer " + consumer + " --post http://127.0.0.1:"
                             + server.getAddress().getPort() + options);
         }
 
@@ -212,6 +216,19 @@ class ChangesCommandTests {
             try (Command command = receiver.follow("searched", " --after snapshot")) {
                 receiver.awaitAccepted("reset", "r1", "r2", "position");
             }
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void aSnapshotResetsOnlyTheTablesThatAreFollowed() throws Exception {
+        for (String table : List.of("été", "Été")) {
+            db.execute("CREATE TABLE " + table + "(id INTEGER PRIMARY KEY)");
+            db.execute("PRAGMA watch='" + table + "'");
+        }
+        try (Receiver receiver = new Receiver(length -> 200);
+                Command command = receiver.follow("cased", " --after snapshot", "été")) {
+            receiver.awaitAccepted("reset", "position");
         }
     }
 

@@ -9,6 +9,7 @@ import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.NodeResponse;
 import io.lightraft.jdbc.hrana.SingleNodeStream;
+import io.lightraft.sql.text.AsciiCase;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -83,10 +84,11 @@ final class FeedNodes implements AutoCloseable {
         if (result.has("error")) {
             throw new IOException(result.path("error").asString(""));
         }
+        List<String> wanted = tables.stream().map(AsciiCase::lower).toList();
         return result.path("values")
                 .valueStream()
                 .map(row -> row.path(0).asString())
-                .filter(name -> tables.isEmpty() || tables.stream().anyMatch(name::equalsIgnoreCase))
+                .filter(name -> wanted.isEmpty() || wanted.contains(AsciiCase.lower(name)))
                 .toList();
     }
 
