@@ -51,6 +51,10 @@ record TriggerText(SchemaObject definition, String header, List<Step> steps) {
         String sql = trigger.sql();
         List<Token> tokens = SqlLexer.tokens(sql);
         int begin = 0;
+        // Skip the event, or "CREATE TRIGGER begin INSERT ON t" would look like the start of the body.
+        while (!tokens.get(begin).isWord("ON")) {
+            begin++;
+        }
         while (!beginsBody(tokens.get(begin), tokens.get(begin + 1))) {
             begin++;
         }

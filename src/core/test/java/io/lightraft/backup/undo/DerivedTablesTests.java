@@ -212,4 +212,19 @@ class DerivedTablesTests {
 
         assertThat(db.rows("SELECT total FROM invoice")).isEqualTo("320");
     }
+
+    @Test
+    void aTriggerMayBeNamedBegin() throws IOException {
+        db.run(
+                "CREATE TABLE doc(id INTEGER PRIMARY KEY, body)",
+                "CREATE VIRTUAL TABLE f USING fts5(body, content='')",
+                "CREATE TRIGGER added AFTER INSERT ON doc"
+                        + " BEGIN INSERT INTO f(rowid, body) VALUES(new.id, new.body); END",
+                "CREATE TRIGGER begin DELETE ON doc"
+                        + " BEGIN INSERT INTO f(f, rowid, body) VALUES('delete', old.id, old.body); END");
+
+        assertThat(db.undo(db.run("INSERT INTO doc VALUES(1, 'apple')"))).isEmpty();
+
+        assertThat(db.rows("SELECT rowid FROM f('apple')")).isEmpty();
+    }
 }
