@@ -36,7 +36,11 @@ final class EntryStates implements AutoCloseable {
             attach.setString(1, beforeFile.toAbsolutePath().toUri() + "?immutable=1");
             attach.execute();
         } catch (SQLException e) {
-            connection.close();
+            try {
+                connection.close();
+            } catch (SQLException notClosed) {
+                e.addSuppressed(notClosed);
+            }
             throw e;
         }
     }

@@ -25,9 +25,16 @@ final class Trial implements UndoScript.Output {
         this.states = states;
     }
 
-    /** Whether the script leaves a table as it was before the entry. */
+    /** Whether the script leaves a table as it was before the entry. After an exception, close the states. */
     boolean restores(UndoPlan plan, Table table) throws SQLException, IOException {
         states.execute("BEGIN");
+        boolean isRestored = runAndCompare(plan, table);
+        states.execute("SAVEPOINT ended"); // begins a transaction, in case a failure has ended ours
+        states.execute("ROLLBACK");
+        return isRestored;
+    }
+
+    private boolean runAndCompare(UndoPlan plan, Table table) throws SQLException, IOException {
         try {
             new UndoScript(plan, this).writeChanges();
             states.execute("SAVEPOINT written"); // makes full-text tables write what they have buffered
@@ -37,9 +44,6 @@ final class Trial implements UndoScript.Output {
                 throw e;
             }
             return false;
-        } finally {
-            states.execute("SAVEPOINT ended"); // begins a transaction, in case the failure has ended ours
-            states.execute("ROLLBACK");
         }
     }
 
