@@ -14,6 +14,7 @@ import io.lightraft.sql.table.AppliedState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -86,7 +87,8 @@ public final class CopyUpload {
 
     /** A branch's first copy needs no log before it. */
     private static boolean hasLogUpTo(Branch branch, CopyName copy) {
-        boolean isFirstCopy = branch.copies().get(0).equals(copy);
+        List<CopyName> listed = branch.copies();
+        boolean isFirstCopy = !listed.isEmpty() && listed.get(0).equals(copy);
         return isFirstCopy || branch.pieces().stream().anyMatch(piece -> piece.last() >= copy.index());
     }
 }
