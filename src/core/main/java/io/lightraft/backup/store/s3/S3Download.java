@@ -33,6 +33,7 @@ final class S3Download extends InputStream {
     private int position;
     private long received;
     private long total;
+    private boolean closed;
     private @Nullable ResponseInputStream<GetObjectResponse> response;
 
     S3Download(S3Connection store, String key) throws IOException {
@@ -59,7 +60,7 @@ final class S3Download extends InputStream {
                     in.skipNBytes(from); // this store ignores the range and sends the whole object
                 }
                 return in;
-            } catch (IOException e) {
+            } catch (IOException | RuntimeException e) {
                 in.abort();
                 throw e;
             }
@@ -88,6 +89,9 @@ final class S3Download extends InputStream {
 
     /** Gets the next chunk if this one is used up. Returns false at the end of the object. */
     private boolean fill() throws IOException {
+        if (closed) {
+            throw new IOException("the download of " + key + " is closed");
+        }
         if (position < chunk.length()) {
             return true;
         }
@@ -171,7 +175,6 @@ final class S3Download extends InputStream {
         } else {
             abort();
         }
-        received = total;
-        position = chunk.length();
+        closed = true;
     }
 }

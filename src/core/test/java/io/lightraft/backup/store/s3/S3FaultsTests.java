@@ -300,6 +300,17 @@ class S3FaultsTests {
     }
 
     @Test
+    void aClosedDownloadDoesNotLookComplete() throws IOException {
+        try (FaultyStore store = new FaultyStore(FINE);
+                S3BackupStore place = store.open()) {
+            InputStream download = place.read("log/1");
+            download.close();
+
+            assertThatThrownBy(download::read).isInstanceOf(IOException.class).hasMessageContaining("closed");
+        }
+    }
+
+    @Test
     void explainsAWrongClock() throws IOException {
         String date =
                 RFC_1123_DATE_TIME.format(OffsetDateTime.now(ZoneOffset.UTC).minusHours(1));
