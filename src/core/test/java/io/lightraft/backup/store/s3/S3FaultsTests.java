@@ -311,6 +311,17 @@ class S3FaultsTests {
     }
 
     @Test
+    void explainsARefusalWithoutDetails() throws IOException {
+        AwsServiceException refusal =
+                AwsServiceException.builder().message("refused").statusCode(403).build();
+        S3Address address =
+                S3Address.of(new PlaceSettings("s3://shop", "http://127.0.0.1:1", null, null), Map.of(), name -> null);
+
+        assertThat(new S3Errors(address).explain(refusal, S3Access.READ, null))
+                .hasMessageContaining("has no permission");
+    }
+
+    @Test
     void explainsAWrongClock() throws IOException {
         String date =
                 RFC_1123_DATE_TIME.format(OffsetDateTime.now(ZoneOffset.UTC).minusHours(1));
