@@ -162,7 +162,7 @@ public final class TrainingRun extends Subcommand {
     private static String toml(Path directory, List<Ports> nodes) {
         StringBuilder toml = new StringBuilder("[cluster]\nname = \"train\"\n");
         for (Ports node : nodes) {
-            toml.append("[[nodes]]\nclientBindPort = %d\nrpcBindPort = %d\nhttpBindPort = %d\n"
+            toml.append("[[nodes]]\nclientBindPort = %s\nrpcBindPort = %s\nhttpBindPort = %s\n"
                     .formatted(node.client(), node.rpc(), node.http()));
         }
         return toml + "[driver]\nname = \"sqlite\"\npathPrefix = '" + directory.resolve("data") + "'\n";
