@@ -6,6 +6,9 @@ package io.lightraft.backup.save;
  * @param number identifies the order in the node's report
  * @param folder the backup folder that gets the copy
  * @param leastIndex the lowest acceptable index of the copy: the start of the branch, or the last database load
- * @param provenIndex the index of the newest copy if only a trial restore is wanted; 0 to make a new copy
+ * @param provenIndex the index of the newest copy if only a trial restore is wanted, or {@link #NEW_COPY}
  */
-record CopyOrder(long number, String folder, long leastIndex, long provenIndex) {}
+record CopyOrder(long number, String folder, long leastIndex, long provenIndex) {
+
+    static final long NEW_COPY = 0;
+}

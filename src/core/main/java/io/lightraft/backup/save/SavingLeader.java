@@ -47,8 +47,11 @@ final class SavingLeader {
     /**
      * The state of the work, for {@link BackupStatus}.
      *
+     * @param progress how far the log is saved. Only {@link SavingLeader#state()} fills it in, as the saver keeps it
      * @param failure why the last attempt to save failed
      * @param warning something that an operator should look into
+     * @param provenMillis when a trial restore last matched a copy; 0 if none has
+     * @param doubt why the last trial restore failed
      */
     record State(
             @Nullable Progress progress,
@@ -65,11 +68,11 @@ final class SavingLeader {
          */
         @Nullable
         Instant withoutCopySince() {
-            return progress == null
-                            || copy != null
-                            || !progress.branch().copies().isEmpty()
-                    ? null
-                    : progress.branch().begun();
+            if (progress == null) {
+                return null;
+            }
+            boolean hasCopy = copy != null || !progress.branch().copies().isEmpty();
+            return hasCopy ? null : progress.branch().begun();
         }
 
         static final State NONE = new State(null, null, null, null, null, 0, null);
@@ -226,7 +229,7 @@ final class SavingLeader {
             }
             state = state.withFailure(null);
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            String reason = String.valueOf(e.getMessage());
+            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
             if (!reason.equals(state.failure) && !stopping) {
                 logger.warn("the backup can't be saved; will keep retrying: {}", reason);
             }
@@ -292,9 +295,9 @@ final class SavingLeader {
     }
 
     private void orderCopies(Instant now, Progress progress, ReplicaStatus status, @Nullable CopyReport report) {
-        CopyReport end = copies.checkReport(report, now);
-        if (end != null) {
-            end(now, end);
+        CopyReport result = copies.checkReport(report, now);
+        if (result != null) {
+            recordResult(now, result);
             checkFiles(now, progress);
         }
         if (copies.isWaiting()) {
@@ -303,7 +306,7 @@ final class SavingLeader {
         String reason =
                 schedule.reason(now, origin.get(), progress.savedIndex(), progress.loadIndex(), work.perEntry());
         if (reason != null) {
-            order(now, progress, status, 0);
+            order(now, progress, status, CopyOrder.NEW_COPY);
             logger.info("node {} is making a database copy for the backup: {}", copies.node(), reason);
         } else if (schedule.wantsProof(now)) {
             order(
@@ -327,7 +330,7 @@ final class SavingLeader {
         copies.assign(new CopyOrder(now.toEpochMilli(), folder, leastIndex, provenIndex), status, now);
     }
 
-    private void end(Instant now, CopyReport report) {
+    private void recordResult(Instant now, CopyReport report) {
         String failure = report.failure();
         if (failure != null) {
             schedule.failed(now);
@@ -338,7 +341,8 @@ final class SavingLeader {
             return;
         }
         NewestCopy copy = state.copy;
-        if (report.clockMillis() > 0) {
+        boolean isNewCopy = report.clockMillis() > 0;
+        if (isNewCopy) {
             copy = new NewestCopy(report.index(), Instant.ofEpochMilli(report.clockMillis()), origin.get());
             schedule.recordCopy(copy);
             untilCleaning = new Pause(now, BackupWatch.UNTIL_SEEN);
