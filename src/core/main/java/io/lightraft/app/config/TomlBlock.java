@@ -151,6 +151,7 @@ final class TomlBlock {
     }
 
     private String text(String key, Object value) {
+        // An unquoted date, as in name = 2026-01-31, counts as text, so that existing files stay valid.
         boolean isText = value instanceof String || value instanceof Temporal;
         if (!isText || value.toString().isBlank()) {
             throw wrong(key, "must be a quoted string, but is " + shown(value));

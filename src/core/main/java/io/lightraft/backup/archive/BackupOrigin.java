@@ -8,7 +8,7 @@ import io.lightraft.sql.table.LineageTable;
  *
  * @param cluster the cluster's name
  * @param lineage the lineage of the cluster's data; it changes when the cluster is recovered
- * @param release the Lightraft release
+ * @param release the Lightraft release; "null" for a development build, which has no manifest
  * @param sqlite the SQLite release; another release may compute different results
  */
 public record BackupOrigin(String cluster, String lineage, String release, String sqlite) {

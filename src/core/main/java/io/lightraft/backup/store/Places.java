@@ -76,6 +76,7 @@ public final class Places {
             if (!isFile(to)) {
                 return Path.of(to);
             }
+            // Only a URL with escapes is parsed as a URI, which would refuse the spaces in one that was typed by hand.
             String rest = to.substring(FILE.length()).replaceFirst("^//(localhost)?(?=/)", "");
             return rest.contains("%") ? Path.of(URI.create(FILE + "//" + rest)) : Path.of(rest);
         } catch (IllegalArgumentException e) { // includes InvalidPathException

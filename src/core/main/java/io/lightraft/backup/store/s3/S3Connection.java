@@ -38,7 +38,9 @@ final class S3Connection implements AutoCloseable {
     private final AwsClients.Timeouts timeouts;
     private final S3Client s3;
     private final Set<FutureTask<?>> inProgress = ConcurrentHashMap.newKeySet();
+    /** Never shut down, as {@link #sendBestEffort} needs it after {@link #close}. Idle threads end by themselves. */
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("backup-store"));
+
     private volatile boolean closed;
 
     S3Connection(S3Address address, S3Credentials credentials, SdkHttpClient http, AwsClients.Timeouts timeouts) {
