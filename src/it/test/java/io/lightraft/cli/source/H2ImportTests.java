@@ -40,6 +40,16 @@ class H2ImportTests extends DatabaseImportTestBase {
     }
 
     @Test
+    void timestampThatDefaultsToTheCurrentDateIsMidnight() throws SQLException {
+        inSource("CREATE TABLE t(due timestamp DEFAULT CURRENT_DATE)");
+
+        imported();
+
+        assertThat(rows("INSERT INTO t DEFAULT VALUES RETURNING due").get(0))
+                .matches("\\d{4}-\\d{2}-\\d{2} 00:00:00\\.000");
+    }
+
+    @Test
     void textsAreComparedAsBefore() throws SQLException {
         inSource("""
                 CREATE TABLE t(code char(4), name varchar_ignorecase(9), raw varchar, list varchar array);

@@ -32,6 +32,9 @@ final class DefaultTranslator {
             + "(?:current_(?:timestamp|date|time)|local(?:timestamp|time)|now|curdate|curtime|utc_timestamp"
             + "|(?:transaction|statement|clock)_timestamp)(?:\\(\\d?\\))?(?: AT TIME ZONE 'utc'::text)?" + CASTS);
 
+    /** The part of a match of {@link #NOW} that drops the time of day. */
+    private static final Pattern DATE_ONLY = Pattern.compile("(?i)current_date|curdate|::date\\b");
+
     private static final Pattern RANDOM_UUID =
             Pattern.compile("(?i)\\(*(?:\\w+\\.)?(?:gen_random_uuid|uuid_generate_v4|random_uuid|uuid)\\(\\)" + CASTS);
 
@@ -56,12 +59,17 @@ final class DefaultTranslator {
             return switch (type.kind()) {
                 case DATE -> Optional.of("CURRENT_DATE");
                 case TIME -> Optional.of("(strftime('%H:%M:%f', 'now'))");
-                case DATE_TIME, INSTANT -> Optional.of("(strftime('%Y-%m-%d %H:%M:%f', 'now'))");
+                case DATE_TIME, INSTANT -> Optional.of(currentTimestamp(expression));
                 default -> Optional.empty();
             };
         }
         boolean holdsUuids = type.kind() == ValueKind.UUID || type.kind() == ValueKind.TEXT;
         return holdsUuids && RANDOM_UUID.matcher(expression).matches() ? Optional.of("(uuid4())") : Optional.empty();
+    }
+
+    private static String currentTimestamp(String expression) {
+        String time = DATE_ONLY.matcher(expression).find() ? "00:00:00.000" : "%H:%M:%f";
+        return "(strftime('%Y-%m-%d " + time + "', 'now'))";
     }
 
     /** Lets the source read its own literal, which then takes the same path as the column's values. */
