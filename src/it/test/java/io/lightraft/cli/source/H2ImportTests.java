@@ -104,6 +104,13 @@ class H2ImportTests extends DatabaseImportTestBase {
     }
 
     @Test
+    void reservedNameIsRefusedEvenInADryRun() throws SQLException {
+        inSource("CREATE TABLE _lightraft2(a int)");
+
+        assertThat(refused("--dry-run")).contains("the name _LIGHTRAFT2 is reserved");
+    }
+
+    @Test
     void dryRunOnlyReports() throws SQLException {
         inSource("CREATE TABLE t(a int); INSERT INTO t VALUES(1); CREATE VIEW v AS SELECT 1");
 

@@ -1,6 +1,7 @@
 package io.lightraft.cli.source;
 
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlText;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,6 +48,6 @@ final class ObjectNames {
 
     private static boolean isReserved(String name) {
         String lower = AsciiCase.lower(name);
-        return lower.startsWith("sqlite_") || lower.startsWith("_lightraft_");
+        return lower.startsWith("sqlite_") || lower.startsWith(SqlText.RESERVED_PREFIX);
     }
 }
