@@ -130,6 +130,9 @@ final class RowCopier {
     }
 
     private static String shorten(String value) {
-        return value.length() > MAX_SHOWN_CHARS ? value.substring(0, MAX_SHOWN_CHARS) + "..." : value;
+        if (value.codePointCount(0, value.length()) <= MAX_SHOWN_CHARS) {
+            return value;
+        }
+        return value.substring(0, value.offsetByCodePoints(0, MAX_SHOWN_CHARS)) + "...";
     }
 }
