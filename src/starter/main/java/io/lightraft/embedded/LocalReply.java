@@ -122,16 +122,31 @@ final class LocalReply extends ReplyReader implements StepSink {
 
     /** Passes the collected batch to the program, once that has taken the previous one. */
     private void handOver() throws IOException {
-        writer = Thread.currentThread();
-        while (ready != null) {
-            checkNotCutOff();
-            LockSupport.park(this);
+        if (ready != null) {
+            awaitTaken();
         }
-        writer = null;
         ready = collected;
         collected = new ArrayList<>();
         bytes = 0;
         LockSupport.unpark(reader);
+    }
+
+    /** Waits until the program has taken the batch that is ready. An interrupt is deferred, or parking would spin. */
+    private void awaitTaken() throws IOException {
+        boolean interrupted = false;
+        writer = Thread.currentThread();
+        try {
+            while (ready != null) {
+                checkNotCutOff();
+                LockSupport.park(this);
+                interrupted |= Thread.interrupted();
+            }
+        } finally {
+            writer = null;
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** Waits for the first batch. An answer that never begins counts as lost. */
