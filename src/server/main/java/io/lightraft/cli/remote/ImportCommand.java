@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,14 +148,15 @@ public final class ImportCommand extends FileCommand {
     }
 
     @Option(names = "--ignore-unknown", arity = "0", description = "Leave out columns that the table lacks.")
-    private boolean ignoreUnknown;
+    void ignoreUnknown(boolean given) {
+        if (given) {
+            parameters.put("ignore-unknown", "");
+        }
+    }
 
     /** Returns the options as parameters of {@code /db/import}. */
     public Map<String, String> parameters() {
-        if (ignoreUnknown) {
-            parameters.put("ignore-unknown", "");
-        }
-        return parameters;
+        return Collections.unmodifiableMap(parameters);
     }
 
     /** Whether an option was given that only a JDBC URL takes. */
@@ -165,8 +167,9 @@ public final class ImportCommand extends FileCommand {
     @Override
     void run(Transfers node, String argument) throws IOException {
         if (argument.startsWith("jdbc:")) {
-            parameters.computeIfPresent("table", (option, last) -> String.join(",", tables));
-            database.run(node, argument, parameters(), out, errors);
+            Map<String, String> options = new LinkedHashMap<>(parameters);
+            options.replace("table", String.join(",", tables));
+            database.run(node, argument, options, out, errors);
         } else if (hasDatabaseOptions()) {
             throw usageError("Expected a URL that begins with jdbc:, because the options are for a database.");
         } else {
