@@ -7,6 +7,7 @@ import io.lightraft.cli.source.Source;
 import io.lightraft.sql.schema.ClusterSchema;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -73,7 +74,8 @@ final class DatabaseImport {
         List<String> takenNames = namesInCluster(node);
         Path file = Files.createTempFile("lightraft-import-", ".db"); // only this user can read it
         file.toFile().deleteOnExit(); // in case the process is interrupted
-        try {
+        Closeable deletion = () -> Files.deleteIfExists(file);
+        try (deletion) {
             Report report;
             try (ProgressLine progress = new ProgressLine(errors)) {
                 report = new DatabaseCopy(source, copyOptions, progress::show).writeTo(file, takenNames);
@@ -84,8 +86,6 @@ final class DatabaseImport {
             } else {
                 send(node, file, report, out, errors);
             }
-        } finally {
-            Files.deleteIfExists(file);
         }
     }
 
@@ -129,8 +129,7 @@ final class DatabaseImport {
 
     private static void send(Transfers node, Path file, Report report, PrintStream out, PrintStream errors)
             throws IOException {
-        JsonNode result =
-                ImportUpload.send(node, "/db/import?progress", Files.newInputStream(file), Files.size(file), errors);
+        JsonNode result = ImportUpload.send(node, "/db/import?progress", file, errors);
         Map<String, Long> imported = new HashMap<>();
         for (JsonNode table : result.path("tables")) {
             imported.put(table.path("name").asString(), table.path("rows").asLong());

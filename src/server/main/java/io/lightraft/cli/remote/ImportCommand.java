@@ -209,8 +209,7 @@ public final class ImportCommand extends FileCommand {
         url.append(parameter("name", String.valueOf(file.getFileName())));
         try (DatabaseSnapshot snapshot = DatabaseSnapshot.isDatabase(file) ? DatabaseSnapshot.take(file) : null) {
             Path content = snapshot == null ? file : snapshot.file();
-            return ImportUpload.send(
-                    node, url.toString(), Files.newInputStream(content), Files.size(content), progress);
+            return ImportUpload.send(node, url.toString(), content, progress);
         }
     }
 

@@ -11,6 +11,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,6 +21,12 @@ import tools.jackson.databind.json.JsonMapper;
 final class ImportUpload {
 
     private ImportUpload() {}
+
+    /** Sends a regular file, and returns the node's answer. */
+    static JsonNode send(Transfers node, String url, Path file, PrintStream progress) throws IOException {
+        long bytes = Files.size(file);
+        return send(node, url, Files.newInputStream(file), bytes, progress);
+    }
 
     /**
      * Sends a stream, closes it, and returns the node's answer.
