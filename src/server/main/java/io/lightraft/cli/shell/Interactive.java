@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
@@ -36,9 +38,15 @@ final class Interactive {
     private static final int HISTORY_ENTRIES = 5_000;
     private static final Size DEFAULT_SIZE = Size.of(80, 24);
 
-    /** A login, a URL with a password, or a constant together with a word that suggests a secret. */
-    private static final Pattern SECRET = Pattern.compile(
-            "(?ism)^\\s*\\.?login\\b|;\\s*\\.login\\b|://[^\\s/]*:[^\\s/]*@|\\A(?=.*(passw|secret|token))(?=.*('|\\.param))");
+    private static final Set<PosixFilePermission> OWNER_ONLY =
+            Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
+
+    private static final Pattern LOGIN = Pattern.compile("(?im)^\\s*\\.?login\\b|;\\s*\\.login\\b");
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^\\s/]*:[^\\s/]*@");
+    private static final Pattern SECRET_WORD = Pattern.compile("(?i)passw|secret|token");
+
+    /** A string literal, or a command that sets a parameter. */
+    private static final Pattern CONSTANT = Pattern.compile("(?i)'|\\.param");
 
     private Interactive() {}
 
@@ -148,7 +156,7 @@ final class Interactive {
                 .history(new DefaultHistory() {
                     @Override
                     public void add(Instant time, String line) {
-                        if (!SECRET.matcher(line).find()) {
+                        if (!mayHoldSecret(line)) {
                             super.add(time, line);
                         }
                     }
@@ -166,6 +174,13 @@ final class Interactive {
                 .build();
     }
 
+    private static boolean mayHoldSecret(String line) {
+        if (LOGIN.matcher(line).find() || URL_WITH_PASSWORD.matcher(line).find()) {
+            return true;
+        }
+        return SECRET_WORD.matcher(line).find() && CONSTANT.matcher(line).find();
+    }
+
     /** Returns the history file, which only its owner may read; null if there is to be none, or can't be. */
     private static @Nullable Path historyFile(ShellOutput out) throws IOException {
         String name = System.getenv("LIGHTRAFT_HISTORY");
@@ -174,16 +189,25 @@ final class Interactive {
         }
         Path file = name == null ? FileCommands.home().resolve(".lightraft_history") : Path.of(name);
         try {
-            Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)
-                    .close();
-            if (Files.isRegularFile(file)
-                    && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-            }
+            createPrivately(file);
             return Files.isRegularFile(file) ? file : null;
         } catch (IOException e) {
             out.notice("The history is not saved: " + FileErrors.reason(e) + "\n");
             return null;
+        }
+    }
+
+    /** A new file is private from the start: whoever opened it before a chmod could go on reading it. */
+    private static void createPrivately(Path file) throws IOException {
+        Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.newByteChannel(file, options).close();
+            return;
+        }
+        Files.newByteChannel(file, options, PosixFilePermissions.asFileAttribute(OWNER_ONLY))
+                .close();
+        if (Files.isRegularFile(file)) { // not /dev/null
+            Files.setPosixFilePermissions(file, OWNER_ONLY);
         }
     }
 }
