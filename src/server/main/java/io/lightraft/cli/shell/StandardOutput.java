@@ -21,7 +21,7 @@ final class StandardOutput extends OutputStream {
 
         /**
          * Whether the reader has gone, as {@code head} does. Java gives no error number, and the system's message may
-         * be translated, so the message is only a fallback for where the descriptor is unknown.
+         * be translated, so the message is only a fallback: for a socket, and where the descriptor is unknown.
          */
         boolean isClosedPipe() {
             return StandardStreams.descriptor(DESCRIPTOR).startsWith("pipe:")
@@ -47,5 +47,10 @@ final class StandardOutput extends OutputStream {
         } catch (IOException e) {
             throw new Failure(e);
         }
+    }
+
+    @Override
+    public void flush() throws IOException {
+        out.flush();
     }
 }
