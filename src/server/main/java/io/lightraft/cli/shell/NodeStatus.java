@@ -37,7 +37,7 @@ final class NodeStatus {
                 node.state() == NodeClient.State.READY,
                 whyStopped(connection),
                 raft.impediment(),
-                null,
+                /* clocks= */ null,
                 ReplicaStatus.Counts.NONE,
                 raft.members().stream().map(NodeStatus::member).toList());
     }
