@@ -171,8 +171,11 @@ public final class StayingProtocol extends Http11NioProtocol {
             try {
                 endpoint.linger(sc, selector);
             } finally {
-                super.close(force);
-                selector.close();
+                try {
+                    super.close(force);
+                } finally {
+                    selector.close();
+                }
             }
         }
     }
@@ -223,8 +226,11 @@ public final class StayingProtocol extends Http11NioProtocol {
                 close(); // closes only the TLS layer
                 endpoint.linger(sc, selector);
             } finally {
-                super.close(force);
-                selector.close();
+                try {
+                    super.close(force);
+                } finally {
+                    selector.close();
+                }
             }
         }
     }
