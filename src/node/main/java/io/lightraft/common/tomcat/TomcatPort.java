@@ -185,7 +185,7 @@ public final class TomcatPort implements AutoCloseable {
         connector.pause();
         protocol.closeServerSocketGraceful();
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (isBusy() && System.nanoTime() < deadline) {
+        while (isBusy() && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL_MILLIS);
         }
     }
