@@ -48,7 +48,6 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ALL_ADDRESSES = "0.0.0.0";
     private static final int ANY_PORT = 0;
-    private static final int MAX_PORT = 65_535;
 
     /** Short timings for a single node. It has no peers to wait for, and should not delay the application's start. */
     private static final RaftTimings ALONE = new RaftTimings(50, 200, RaftTimings.DEFAULT.logEntries(), 0);
@@ -79,7 +78,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
     }
 
     private static int ownIndex(LightraftProperties properties, List<HostPort> addresses) {
-        String node = properties.node() == null || properties.node().isBlank() ? null : properties.node();
+        String node = nullIfBlank(properties.node());
         if (!addresses.isEmpty()) {
             return index(node, addresses, ThisMachine.find());
         }
@@ -137,8 +136,8 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         checkRange("lightraft.backup.keep-days", backup.keepDays(), 0, BackupConfig.MAX_KEEP_DAYS);
         BackupConfig config = new BackupConfig(
                 backup.to(),
-                StringUtils.hasText(backup.endpoint()) ? backup.endpoint() : null,
-                StringUtils.hasText(backup.region()) ? backup.region() : null,
+                nullIfBlank(backup.endpoint()),
+                nullIfBlank(backup.region()),
                 backup.intervalSeconds(),
                 backup.keepDays(),
                 text(backup.keyFile()),
@@ -170,6 +169,10 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
             ports.add(Port.NC);
         }
         return ports;
+    }
+
+    private static @Nullable String nullIfBlank(@Nullable String value) {
+        return StringUtils.hasText(value) ? value : null;
     }
 
     private static @Nullable String text(@Nullable Path file) {
@@ -242,8 +245,9 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         if (port == null) {
             return new HostPort(LOOPBACK, ANY_PORT);
         }
-        if (port < 0 || port > MAX_PORT) {
-            throw new StartupException(name + " is " + port + ", but a port must be between 1 and " + MAX_PORT);
+        if (port < ANY_PORT || port > HostPort.MAX_PORT) {
+            throw new StartupException(
+                    name + " is " + port + ", but a port must be between 1 and " + HostPort.MAX_PORT);
         }
         boolean hasPassword = properties.adminPasswordFile() != null;
         return new HostPort(hasPassword ? ALL_ADDRESSES : LOOPBACK, port);
