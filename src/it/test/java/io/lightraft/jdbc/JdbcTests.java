@@ -287,6 +287,22 @@ class JdbcTests {
     }
 
     @Test
+    void withoutAutoCommitATextMayEndTheTransactionThatItsFirstStatementBegins() throws Exception {
+        connection.setAutoCommit(false);
+        statement.execute("INSERT INTO t(v) VALUES('a'); ROLLBACK");
+        assertThat(committed()).isEmpty();
+
+        assertThatThrownBy(() -> statement.execute("INSERT INTO t(v) VALUES('b'); SELECT nix; COMMIT"))
+                .hasMessageContaining("nix");
+        connection.rollback();
+        assertThat(committed()).isEmpty();
+
+        assertThat(statement.executeUpdate("INSERT INTO t(v) VALUES('c'); INSERT INTO t(v) VALUES('d'); COMMIT"))
+                .isEqualTo(2);
+        assertThat(committed()).isEqualTo("c d");
+    }
+
+    @Test
     void aPreparedQueryTellsItsColumnsBeforeItRuns() throws Exception {
         try (PreparedStatement query = connection.prepareStatement("SELECT v AS name, id + ? FROM t")) {
             assertThat(query.getMetaData().getColumnCount()).isEqualTo(2);

@@ -55,40 +55,64 @@ final class Batch {
     List<Outcome> runScript() throws SQLException {
         session.enter();
         try {
-            boolean onlyReads = kinds.stream().allMatch(kind -> kind == SqlKind.READ);
-            if (session.isReadOnly() && session.isAutoCommit() && !onlyReads) {
+            if (session.isReadOnly() && session.isAutoCommit() && !onlyReads(kinds)) {
                 throw new SQLException(
                         "A read-only connection runs several statements in one string only if all are queries.",
                         SqlStates.READ_ONLY_TRANSACTION);
             }
-            sendScript(onlyReads);
-            throwFailure();
+            int beforeEnd = statementsBeforeEnd();
+            if (beforeEnd > 0 && needsBegin()) {
+                sendScript(
+                        beforeEnd); // on their own, because a request with BEGIN may be resent, so it must not commit
+            }
+            sendScript(statements.size());
             return outcomes;
         } finally {
             session.leave();
         }
     }
 
-    private void sendScript(boolean onlyReads) throws SQLException {
-        SqlKind control = transactionControl();
-        boolean begins = !session.isAutoCommit() && !transaction.isOpen() && control != SqlKind.CONTROL;
+    private boolean needsBegin() {
+        return !session.isAutoCommit() && !transaction.isOpen();
+    }
+
+    /** Counts the statements before the first COMMIT or ROLLBACK. Returns 0 if there is none, or a BEGIN precedes it. */
+    private int statementsBeforeEnd() {
+        int control = kinds.indexOf(SqlKind.CONTROL);
+        boolean ends =
+                control >= 0 && !statements.get(control).parsed().firstWord().equals("BEGIN");
+        return ends ? control : 0;
+    }
+
+    /** Sends the script's statements that have not run yet, up to the given index, and throws if one fails. */
+    private void sendScript(int end) throws SQLException {
+        int start = outcomes.size();
+        List<SqlKind> part = kinds.subList(start, end);
+        boolean onlyReads = onlyReads(part);
+        SqlKind control = transactionControl(part);
+        boolean begins = needsBegin() && control != SqlKind.CONTROL;
         SqlKind access = onlyReads ? SqlKind.READ : SqlKind.WRITE;
         session.beforeStatement(access);
         List<String> texts = statements.stream().map(BoundStatement::sql).toList();
-        announceFirstBegin(texts);
+        announceFirstBegin(texts.subList(start, end));
         boolean startsInTransaction = begins || transaction.isOpen();
 
-        SqlKind strongest = kinds.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access;
-        boolean isOpen = send(texts.size(), begins, strongest, riskOfScript(onlyReads, control != null));
+        SqlKind strongest = part.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access;
+        boolean isOpen = send(end, begins, strongest, riskOfScript(onlyReads, control != null));
 
         transaction.updateFromNode(isOpen, control, failure);
-        session.sender.settings.remember(texts.subList(0, outcomes.size()), startsInTransaction);
+        session.sender.settings.remember(texts.subList(start, outcomes.size()), startsInTransaction);
+        throwFailure();
     }
 
-    /** Returns the kind of the script's statements that may begin or end a transaction, or null if it has none. */
-    private @Nullable SqlKind transactionControl() {
+    private static boolean onlyReads(List<SqlKind> part) {
+        return part.stream().allMatch(kind -> kind == SqlKind.READ);
+    }
+
+    /** Returns the kind of the statements that may begin or end a transaction, or null if there are none. */
+    private @Nullable SqlKind transactionControl(List<SqlKind> part) {
         return Stream.of(SqlKind.CONTROL, SqlKind.SAVEPOINT)
-                .filter(kind -> kinds.contains(kind) && transaction.isChangedBy(kind))
+                .filter(kind -> part.contains(kind) && transaction.isChangedBy(kind))
                 .findFirst()
                 .orElse(null);
     }
