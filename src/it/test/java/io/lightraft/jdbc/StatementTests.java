@@ -10,6 +10,7 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLSyntaxErrorException;
+import java.sql.Statement;
 import java.sql.Timestamp;
 import java.util.Arrays;
 import java.util.List;
@@ -142,6 +143,44 @@ class StatementTests extends StatementFixture {
     @ValueSource(strings = {"journal_mode = WAL", "table_info(sqlite_schema)", "table_info = sqlite_schema"})
     void executeQueryRunsPragmasThatTakeAnArgumentAndReturnRows(String pragma) throws SQLException {
         assertThat(statement.executeQuery("PRAGMA " + pragma).next()).isTrue();
+    }
+
+    @Test
+    void closesOnCompletionOnlyAfterTheLastResultSet() throws SQLException {
+        statement.closeOnCompletion();
+        statement.executeQuery("SELECT 0");
+        statement.execute("SELECT 1; SELECT 2");
+
+        assertThat(statement.getMoreResults()).isTrue();
+        ResultSet last = statement.getResultSet();
+        assertThat(text(last)).isEqualTo("2");
+        last.close();
+        assertThat(statement.isClosed()).isTrue();
+    }
+
+    @Test
+    void closesTheResultSetsThatItHasKept() throws SQLException {
+        statement.execute("SELECT 1; SELECT 2; SELECT 3; SELECT 4");
+        ResultSet first = statement.getResultSet();
+        statement.getMoreResults(Statement.KEEP_CURRENT_RESULT);
+        assertThat(text(first)).isEqualTo("1");
+
+        statement.getMoreResults(Statement.CLOSE_ALL_RESULTS);
+        assertThat(first.isClosed()).isTrue();
+
+        ResultSet third = statement.getResultSet();
+        statement.getMoreResults(Statement.KEEP_CURRENT_RESULT);
+        statement.close();
+        assertThat(third.isClosed()).isTrue();
+    }
+
+    @Test
+    void aBatchDiscardsTheResultsOfAnEarlierRun() throws SQLException {
+        statement.execute("SELECT 1; SELECT 2");
+        statement.addBatch("CREATE TABLE t(v)");
+        statement.executeBatch();
+
+        assertThat(statement.getMoreResults()).isFalse();
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /** A JDBC statement: runs SQL, and keeps the result of the last run. */
@@ -40,6 +42,9 @@ class LightraftStatement extends PlainStatement {
 
     /** The outcomes not yet handed to the program, when one SQL string had several statements. */
     private final Deque<Outcome> more = new ArrayDeque<>();
+
+    /** The open result sets of the last run: the current one, and those that {@link #getMoreResults} has kept. */
+    private final Queue<LightraftResultSet> openResults = new ConcurrentLinkedQueue<>();
 
     private GeneratedKeys keysWanted = GeneratedKeys.NONE;
 
@@ -70,7 +75,6 @@ class LightraftStatement extends PlainStatement {
      */
     final boolean run(BoundStatement statement, GeneratedKeys wanted) throws SQLException {
         discardLastRun();
-        more.clear();
         keysWanted = wanted;
         List<String> statements = split(statement);
         if (statements.isEmpty()) {
@@ -117,7 +121,10 @@ class LightraftStatement extends PlainStatement {
     }
 
     private ResultSet resultSet(Rows rows, Origin origin) {
-        return new LightraftResultSet(this, rows, origin, connection.dateTimes(), maxRows, scrolls, this::resultClosed);
+        LightraftResultSet opened = new LightraftResultSet(
+                this, rows, origin, connection.dateTimes(), maxRows, scrolls, this::resultClosed);
+        openResults.add(opened);
+        return opened;
     }
 
     /** Moves to the outcome of the next statement in the same SQL string, and returns whether it is a result set. */
@@ -137,19 +144,20 @@ class LightraftStatement extends PlainStatement {
         return true;
     }
 
-    /** Discards the result set and the generated keys of the previous execution. */
+    /** Discards the results and the generated keys of the previous execution. */
     private void discardLastRun() throws SQLException {
-        closeResult();
+        checkOpen();
+        more.clear();
         executed = List.of();
+        discardResultSets();
     }
 
-    private void closeResult() throws SQLException {
-        checkOpen();
-        ResultSet last = result;
+    /** Closes the open result sets. Each leaves the queue first, so that {@link #resultClosed} ignores it. */
+    private void discardResultSets() throws SQLException {
         result = null;
         updateCount = NO_UPDATE_COUNT;
-        if (last != null) {
-            last.close();
+        for (ResultSet rows = openResults.poll(); rows != null; rows = openResults.poll()) {
+            rows.close();
         }
     }
 
@@ -175,7 +183,7 @@ class LightraftStatement extends PlainStatement {
 
     final long update(BoundStatement statement, GeneratedKeys wanted) throws SQLException {
         if (run(statement, wanted)) {
-            closeResult();
+            discardResultSets();
         }
         return changedRows;
     }
@@ -296,28 +304,37 @@ class LightraftStatement extends PlainStatement {
     @Override
     public boolean getMoreResults(int current) throws SQLException {
         checkOpen();
-        if (current == KEEP_CURRENT_RESULT) {
-            result = null;
-        } else if (current != CLOSE_CURRENT_RESULT && current != CLOSE_ALL_RESULTS) {
-            throw new SQLException(
-                    "Invalid argument for getMoreResults(): " + current + ".", SqlStates.INVALID_ARGUMENT);
+        List<ResultSet> toClose = switch (current) {
+            case KEEP_CURRENT_RESULT -> List.of();
+            case CLOSE_CURRENT_RESULT -> result == null ? List.of() : List.of(result);
+            case CLOSE_ALL_RESULTS -> List.copyOf(openResults);
+            default ->
+                throw new SQLException(
+                        "Invalid argument for getMoreResults(): " + current + ".", SqlStates.INVALID_ARGUMENT);
+        };
+        for (ResultSet rows : toClose) {
+            rows.close();
         }
-        closeResult();
         return nextResult();
     }
 
+    /** Closes the statement on completion: when the program has closed the last result set of a run. */
     private void resultClosed() {
-        if (closesOnCompletion) {
-            closed = true;
+        boolean byProgram = openResults.removeIf(LightraftResultSet::isClosed);
+        if (closesOnCompletion && byProgram && openResults.isEmpty()) {
+            closed |= more.stream().allMatch(outcome -> outcome.rows() == null);
         }
     }
 
     @Override
     public void close() throws SQLException {
-        if (!isClosed()) {
-            discardLastRun();
+        try {
+            if (!isClosed()) {
+                discardLastRun();
+            }
+        } finally {
+            closed = true;
         }
-        closed = true;
     }
 
     @Override
