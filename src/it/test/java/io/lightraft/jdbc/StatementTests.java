@@ -184,6 +184,21 @@ class StatementTests extends StatementFixture {
     }
 
     @Test
+    void abortWithoutAnExecutorLeavesTheConnectionOpen() throws SQLException {
+        assertThatThrownBy(() -> connection.abort(null)).isInstanceOf(SQLException.class);
+
+        assertThat(query("SELECT 1")).isEqualTo("1");
+    }
+
+    @Test
+    void aClosedConnectionSelectsNoSchema() throws SQLException {
+        connection.close();
+
+        assertThatThrownBy(() -> connection.setSchema("north")).hasMessageContaining("closed");
+        assertThatThrownBy(() -> connection.setCatalog("shop")).hasMessageContaining("closed");
+    }
+
+    @Test
     void isValidDoesNotWaitForAnotherThreadsStatement() throws Exception {
         FutureTask<String> endless = new FutureTask<>(
                 () -> query("WITH RECURSIVE c(x) AS (VALUES(1) UNION ALL SELECT x + 1 FROM c) SELECT max(x) FROM c"));

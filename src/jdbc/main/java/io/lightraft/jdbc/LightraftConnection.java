@@ -258,7 +258,10 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     @Override
-    public void abort(Executor executor) {
+    public void abort(@Nullable Executor executor) throws SQLException {
+        if (executor == null) {
+            throw new SQLException("The executor cannot be null.", SqlStates.INVALID_ARGUMENT);
+        }
         session.abort();
         executor.execute(session::close);
     }
@@ -311,11 +314,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     @Override
     public void setSchema(@Nullable String schema) throws SQLException {
+        checkOpen();
         schemaNames().select("schema", schema);
     }
 
     @Override
     public void setCatalog(@Nullable String catalog) throws SQLException {
+        checkOpen();
         schemaNames().select("catalog", catalog);
     }
 
