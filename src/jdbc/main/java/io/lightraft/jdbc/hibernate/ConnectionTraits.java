@@ -8,6 +8,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -59,6 +60,8 @@ record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase, Schema
         connection.setAutoCommit(false);
         try (Statement query = connection.createStatement()) {
             return query.execute("select unicode_lower('')");
+        } catch (SQLTransientException e) {
+            throw e; // a timeout or a lost node says nothing about the functions
         } catch (SQLException e) {
             System.getLogger(LightraftDialect.class.getName())
                     .log(
@@ -68,7 +71,7 @@ record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase, Schema
                             e.getMessage());
             return false;
         } finally {
-            if (autoCommit) {
+            if (autoCommit && !connection.isClosed()) { // a pool closes it after a connection error
                 connection.rollback();
                 connection.setAutoCommit(true);
             }
