@@ -26,12 +26,27 @@ class DialectProbesTests {
         try (Connection holder = node.connect();
                 Statement lock = holder.createStatement();
                 Connection starting = node.connect("?begin=immediate")) {
-            assertThat(ConnectionTraits.of(starting.getMetaData()).unicodeCase()).isTrue();
+            assertThat(ConnectionTraits.of(starting.getMetaData()).unicodeCase())
+                    .isTrue();
             lock.execute("BEGIN IMMEDIATE");
             starting.setNetworkTimeout(Runnable::run, 300);
 
             assertThatThrownBy(() -> ConnectionTraits.of(starting.getMetaData()))
                     .hasCauseInstanceOf(SQLTransientException.class);
+        }
+    }
+
+    @Test
+    void onlyTheTypeOfAColumnShowsThatArraysAreJson() throws SQLException {
+        try (Connection connection = node.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE notes(body TEXT /* JSON ARRAY TEXT */ DEFAULT 'JSON ARRAY TEXT')");
+            assertThat(new ExistingSchema(connection.getMetaData()).hasJsonArrays())
+                    .isFalse();
+
+            statement.execute("CREATE TABLE posts(tags JSON ARRAY TEXT NOT NULL)");
+            assertThat(new ExistingSchema(connection.getMetaData()).hasJsonArrays())
+                    .isTrue();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.text.CreateTable;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -31,16 +32,21 @@ final class ExistingSchema {
         if (metadata == null) {
             return;
         }
-        String sql = "select name, instr(sql, '" + JSON_ARRAY_TYPE + "') > 0 from sqlite_schema where type = 'table'";
         try (Statement query = metadata.getConnection().createStatement();
-                ResultSet row = query.executeQuery(sql)) {
+                ResultSet row = query.executeQuery("select name, sql from sqlite_schema where type = 'table'")) {
             while (row.next()) {
                 tableNames.put(lowerAscii(row.getString(1)), row.getString(1));
-                hasJsonArrays |= row.getBoolean(2);
+                hasJsonArrays |= hasJsonArray(row.getString(2));
             }
         } catch (SQLException e) {
             throw new JDBCException("Could not read the tables of the Lightraft database", e);
         }
+    }
+
+    private static boolean hasJsonArray(String definition) {
+        CreateTable table = definition.contains(JSON_ARRAY_TYPE) ? CreateTable.parse(definition) : null;
+        return table != null
+                && table.columns().stream().anyMatch(column -> column.type().equals(JSON_ARRAY_TYPE));
     }
 
     /** Returns this schema, or reads it now if the dialect was created without a connection. */
