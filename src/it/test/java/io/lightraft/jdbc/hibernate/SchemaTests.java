@@ -10,6 +10,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Index;
+import jakarta.persistence.JoinColumn;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToOne;
@@ -79,6 +80,16 @@ class SchemaTests {
         @ManyToOne
         @OnDelete(action = OnDeleteAction.CASCADE)
         Owner breeder;
+    }
+
+    @Entity(name = "Part")
+    static class Part {
+        @Id
+        long id;
+
+        @ManyToOne
+        @JoinColumn(name = "`whole (id)`")
+        Part whole;
     }
 
     private static final List<Class<?>> PETS = List.of(Owner.class, Pet.class);
@@ -158,6 +169,16 @@ class SchemaTests {
         open(PETS, "update", Map.of()).close();
         try (SessionFactory db = open(PETS, "update", Map.of())) {
             assertKeysHold(db);
+        }
+    }
+
+    @Test
+    void updateAddsAKeyWhoseColumnHasParenthesesInItsName() {
+        try (SessionFactory db = open(List.of(Part.class), "none", Map.of())) {
+            run(db, "create table Part(id integer primary key)");
+        }
+        try (SessionFactory db = open(List.of(Part.class), "update", Map.of())) {
+            assertRefuses(db, "FOREIGN KEY", "insert into Part values (1, 9)");
         }
     }
 

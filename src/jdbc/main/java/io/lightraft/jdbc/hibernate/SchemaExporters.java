@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.hibernate;
 
 import io.lightraft.jdbc.text.ColumnDefaults;
+import io.lightraft.jdbc.text.SqlScanner;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -119,7 +120,18 @@ final class SchemaExporters {
 
         /** Returns {@code constraint … references …}, the form that a foreign key has in its column's definition. */
         private static String columnConstraint(ForeignKey key, Metadata metadata, SqlStringGenerationContext context) {
-            return definition(key, metadata, context).replaceFirst("(?i) foreign key ?\\(.*?\\)", "");
+            String definition = definition(key, metadata, context);
+            return definition.substring(0, indexOfKeyword(definition, "FOREIGN"))
+                    + definition.substring(indexOfKeyword(definition, "REFERENCES"));
+        }
+
+        private static int indexOfKeyword(String sql, String keyword) {
+            for (SqlScanner scanner = new SqlScanner(sql); scanner.next(); ) {
+                if (scanner.word().equals(keyword)) {
+                    return scanner.end() - keyword.length();
+                }
+            }
+            throw new MappingException("The definition of a foreign key lacks " + keyword + ": " + sql);
         }
 
         private static void warnOfMissingKey(Table table, ForeignKey key, SqlStringGenerationContext context) {
