@@ -4,9 +4,7 @@ import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.ReplyReader;
-import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
-import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.jdbc.text.LockingClause;
@@ -20,24 +18,14 @@ import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Runs the statements of a connection, one at a time. BEGIN travels with the first statement of a transaction, so that an
- * empty one costs nothing:
- *
- * <pre>
- * outside of a transaction   [statement]
- * first in a transaction     [BEGIN, statement]
- * later in a transaction     [statement]
- * </pre>
- *
- * The end of each reply says whether a transaction is open.
+ * The state of a connection: its modes, its transaction and its stream. It lets one {@link SingleStatement} or
+ * {@link Batch} run at a time, and ends transactions.
  */
 final class DriverSession {
 
-    private static final Set<String> COMMITTING_WORDS = Set.of("COMMIT", "END", "RELEASE");
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
     private static final int RELEASE_TIMEOUT_SECONDS = 30;
 
@@ -143,7 +131,7 @@ final class DriverSession {
                 return rollBackLostTransaction(kind);
             }
             beforeStatement(kind);
-            return run(statement, kind, framing(statement, kind, begins), rows, call);
+            return new SingleStatement(this, statement, kind, call).run(begins, rows);
         } finally {
             leave();
         }
@@ -157,46 +145,16 @@ final class DriverSession {
         return new Outcome(null, 0, null);
     }
 
-    private Framing framing(BoundStatement statement, SqlKind kind, boolean begins) {
-        boolean beginsItself = kind == SqlKind.SAVEPOINT && !begins;
-        if (transaction.isOpen() || kind == SqlKind.CONTROL || beginsItself) {
-            return Framing.NONE;
-        } else if (begins && statement.needsTransaction()) {
-            return Framing.BEGIN;
-        }
-        return readOnly && kind != SqlKind.READ ? Framing.READ_ONLY_TRANSACTION : Framing.NONE;
-    }
-
-    private Outcome run(BoundStatement statement, SqlKind kind, Framing framing, int rows, Call call)
-            throws SQLException {
-        boolean controlsTransaction = transaction.isChangedBy(kind);
-        if (controlsTransaction) {
-            transaction.willControl(statement.sql());
-        }
-        boolean mayBeginOrEnd = controlsTransaction || framing == Framing.READ_ONLY_TRANSACTION;
-        Risk risk = risk(statement.parsed(), kind);
-        try {
-            ReplyReader reply = send(statement, kind, framing, risk, call);
-            IncomingRows incoming = new IncomingRows(this, reply, mayBeginOrEnd ? kind : null, risk);
-            return outcome(reply, incoming, statement, kind, rows);
-        } catch (SQLException e) {
-            endTransactionIfStreamBroke(risk, e);
-            throw e;
-        }
-    }
-
     /** Continues the open transaction as a concurrent one. If the node refuses, it continues with its lock. */
     private void releaseWriteLock() {
         try {
             BoundStatement release = new BoundStatement("SET TRANSACTION CONCURRENT");
             // Not execute(), which would record this thread as the connection's user.
             beforeStatement(SqlKind.READ);
-            ReplyReader reply =
-                    send(release, SqlKind.READ, Framing.NONE, Risk.IN_TRANSACTION, call(RELEASE_TIMEOUT_SECONDS));
-            outcome(reply, new IncomingRows(this, reply, null, Risk.IN_TRANSACTION), release, SqlKind.READ, 0);
+            new SingleStatement(this, release, SqlKind.READ, call(RELEASE_TIMEOUT_SECONDS)).run(false, 0);
             transaction.becameConcurrent();
         } catch (SQLException e) {
-            endTransactionIfStreamBroke(Risk.IN_TRANSACTION, e);
+            // If the transaction is lost, the program learns of it with its next statement.
         }
     }
 
@@ -207,33 +165,6 @@ final class DriverSession {
         }
         Rows rows = execute(query, query.kind(), Rows.ALL, call, false).rows();
         return rows == null ? new Rows(List.of(), List.of()) : rows;
-    }
-
-    private ReplyReader send(BoundStatement statement, SqlKind kind, Framing framing, Risk risk, Call call)
-            throws SQLException {
-        return switch (framing) {
-            case NONE -> sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
-            case BEGIN -> {
-                // BeginModes treats all savepoints as the same statement, whatever their names.
-                ParsedSql first = kind == SqlKind.SAVEPOINT ? ParsedSql.of("SAVEPOINT") : statement.parsed();
-                yield begin(List.of(statement.step(When.AFTER_SUCCESS)), first, call);
-            }
-            case READ_ONLY_TRANSACTION -> {
-                List<Step> steps = List.of(
-                        statement.step(When.AFTER_SUCCESS),
-                        new Step(When.AFTER_SUCCESS, "COMMIT"),
-                        new Step(When.AFTER_FAILURE, "ROLLBACK"));
-                yield begin(steps, statement.parsed(), call);
-            }
-        };
-    }
-
-    private Risk risk(ParsedSql sql, SqlKind kind) {
-        if (!transaction.isOpen()) {
-            return kind == SqlKind.WRITE || kind == SqlKind.NO_TRANSACTION ? Risk.ATOMIC_WRITE : Risk.NONE;
-        }
-        boolean commits = transaction.isChangedBy(kind) && COMMITTING_WORDS.contains(sql.firstWord());
-        return commits && transaction.hasWritten() ? Risk.COMMITS : Risk.IN_TRANSACTION;
     }
 
     /** Sends BEGIN together with the steps, and returns the reply, positioned at the first of those steps. */
@@ -288,28 +219,10 @@ final class DriverSession {
         }
     }
 
-    private Outcome outcome(
-            ReplyReader reply, IncomingRows incoming, BoundStatement statement, SqlKind kind, int wanted)
-            throws SQLException {
-        if (reply.columns().isEmpty()) {
-            incoming.finish();
-            ServerError error = incoming.error();
-            if (error != null) {
-                throw Errors.of(error);
-            }
-            if (kind == SqlKind.PRAGMA) {
-                sender.settings.remember(List.of(statement.sql()), transaction.isOpen());
-            }
-            return incoming.outcome(null);
-        }
-        Rows rows = new Rows(reply.columns(), incoming, lock);
-        // Whether a write succeeded is known only after the last row that it returns.
-        rows.read(kind.isRead() ? wanted : Rows.ALL);
-        if (!incoming.isFinished()) {
-            unread.add(rows);
-            reply.deadline(Deadline.in(timeoutMillis));
-        }
-        return incoming.outcome(rows);
+    /** Records that the program gets a result whose rows are still arriving. Its query timeout no longer applies. */
+    void leaveUnread(Rows rows, ReplyReader reply) {
+        unread.add(rows);
+        reply.deadline(Deadline.in(timeoutMillis));
     }
 
     /** Returns the columns that a query would produce, without running it. */
