@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>level</td><td>linearizable</td><td>how fresh reads outside transactions must be</td></tr>
  * <tr><td>once</td><td>false</td><td>gives each write outside a transaction an idempotency key, so that it can be
  *     resent after a lost answer and still runs only once</td></tr>
+ * <tr><td>protocol</td><td>auto</td><td>{@code http} never to switch to the binary protocol</td></tr>
  * <tr><td>foreign_keys</td><td>on</td><td>whether foreign keys are enforced</td></tr>
  * <tr><td>case_sensitive_like, recursive_triggers</td><td>off</td><td>SQLite's settings of these names</td></tr>
  * </table>
