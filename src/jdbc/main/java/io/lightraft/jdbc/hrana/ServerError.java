@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.hrana;
 
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ public record ServerError(
         Object extended = fields.get("extended_code");
         return new ServerError(
                 String.valueOf(fields.get("message")),
-                String.valueOf(fields.get("code")),
+                Objects.toString(fields.get("code"), ""),
                 extended == null ? null : extended.toString());
     }
 }

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.hrana;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,5 +42,10 @@ class ErrorCauseTests {
                 .isNull();
         assertThat(new ServerError("can't watch " + text, "BLOCKED", null).cause())
                 .isNull();
+    }
+
+    @Test
+    void anErrorWithoutACodeHasAnEmptyOne() {
+        assertThat(ServerError.of(Map.of("message", "failed"))).isEqualTo(new ServerError("failed", "", null));
     }
 }
