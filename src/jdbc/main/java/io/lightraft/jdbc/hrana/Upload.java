@@ -82,7 +82,12 @@ final class Upload {
         long sent = 0;
         for (int count = content.read(chunk); count >= 0; count = content.read(chunk)) {
             sent += count;
-            checkLength(sent <= length);
+            if (sent >= length) {
+                // The node acts as soon as it has the last byte, so that waits until the content is known to end.
+                checkLength(sent == length && content.read() < 0);
+                write("", chunk, count, "");
+                return;
+            }
             write("", chunk, count, "");
         }
         checkLength(sent == length);
