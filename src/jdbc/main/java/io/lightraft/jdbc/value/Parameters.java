@@ -40,9 +40,9 @@ public final class Parameters {
         } else if (value instanceof byte[] bytes) {
             return bytes.clone();
         } else if (value instanceof Blob blob) {
-            return blob.getBytes(1, (int) blob.length());
+            return bytes(blob);
         } else if (value instanceof Clob clob) {
-            return clob.getSubString(1, (int) clob.length());
+            return text(clob);
         } else if (value instanceof InputStream stream) {
             return bytes(stream, Long.MAX_VALUE);
         } else if (value instanceof Reader reader) {
@@ -64,8 +64,14 @@ public final class Parameters {
         return value.toString();
     }
 
+    private static byte[] bytes(Blob blob) throws SQLException {
+        int length = (int) blob.length();
+        return length == 0 ? new byte[0] : blob.getBytes(1, length); // an empty one has no position 1
+    }
+
     /** Reads at most {@code length} bytes from a stream. */
     public static byte[] bytes(InputStream stream, long length) throws SQLException {
+        checkLength(length);
         try {
             return stream.readNBytes((int) Math.min(length, Integer.MAX_VALUE));
         } catch (IOException e) {
@@ -73,8 +79,14 @@ public final class Parameters {
         }
     }
 
+    private static String text(Clob clob) throws SQLException {
+        int length = (int) clob.length();
+        return length == 0 ? "" : clob.getSubString(1, length);
+    }
+
     /** Reads at most {@code length} characters from a reader. */
     public static String text(Reader reader, long length) throws SQLException {
+        checkLength(length);
         try {
             StringWriter text = new StringWriter();
             char[] buffer = new char[BUFFER_CHARS];
@@ -87,6 +99,12 @@ public final class Parameters {
             return text.toString();
         } catch (IOException e) {
             throw new SQLDataException("Cannot read the parameter's Reader: " + e.getMessage(), "22000", e);
+        }
+    }
+
+    private static void checkLength(long length) throws SQLException {
+        if (length < 0) {
+            throw new SQLDataException("The length of a parameter must not be negative: " + length + ".", "22023");
         }
     }
 }
