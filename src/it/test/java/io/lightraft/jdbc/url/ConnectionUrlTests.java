@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the values of the driver's properties. */
@@ -99,5 +100,13 @@ class ConnectionUrlTests {
                     .isZero();
             assertThatThrownBy(() -> url(Property.CONNECT_TIMEOUT, zero)).hasMessageContaining("connectTimeout");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'//,/', names no host", "//localhost/?token=abc%0A, line break"})
+    void refusesWhatCouldMakeNoValidRequest(String rest, String reason) {
+        assertThatThrownBy(() -> new ConnectionUrl(ConnectionUrl.PREFIX + rest, new Properties()))
+                .isInstanceOf(SQLException.class)
+                .hasMessageContaining(reason);
     }
 }

@@ -156,6 +156,9 @@ public final class ConnectionUrl {
         for (String host : (slash < 0 ? address : address.substring(0, slash)).split(",")) {
             hosts.add(host(host.strip()));
         }
+        if (hosts.isEmpty()) {
+            throw invalid("The JDBC URL names no host. Expected jdbc:lightraft://host:port,host:port/?name=value");
+        }
         return hosts;
     }
 
@@ -174,9 +177,12 @@ public final class ConnectionUrl {
         throw invalid("Invalid port in the JDBC URL: '" + host + "'. Expected a number from 1 to 65535");
     }
 
-    private @Nullable String authorization() {
+    private @Nullable String authorization() throws SQLException {
         String token = values.get(Property.TOKEN);
         if (token != null && !token.isEmpty()) {
+            if (token.contains("\r") || token.contains("\n")) { // it would end the HTTP header
+                throw invalid("The token contains a line break. Remove it");
+            }
             return "Bearer " + token;
         }
         String login = get(Property.USER) + ":" + get(Property.PASSWORD);
