@@ -1,8 +1,10 @@
 package io.lightraft.jdbc.keys;
 
 import io.lightraft.jdbc.keys.TableKeys.Query;
+import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,7 @@ public final class ColumnTypes {
 
     /** Returns the types by the columns' names, whose case is ignored. The map is empty if there is no such table. */
     public static Map<String, DeclaredType> read(Query query, String table) throws SQLException {
-        Map<String, DeclaredType> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Map<String, DeclaredType> types = new TreeMap<>(Comparator.comparing(SqlNames::upper));
         for (@Nullable Object[] column : query.run("SELECT name, type FROM pragma_table_xinfo(?)", table)) {
             types.put(String.valueOf(column[0]), DeclaredType.of((String) column[1]));
         }

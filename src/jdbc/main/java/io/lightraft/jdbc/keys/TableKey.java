@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.keys;
 
+import io.lightraft.jdbc.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ public record TableKey(List<String> columns, List<String> primaryKey, boolean is
 
     /** Whether this name means the rowid. */
     public boolean isRowid(String column) {
-        return rowidNames().anyMatch(column::equalsIgnoreCase);
+        return rowidNames().anyMatch(name -> SqlNames.same(name, column));
     }
 
     /** Returns a name for the rowid, or null if the table's columns hide all of them. */
@@ -61,6 +62,6 @@ public record TableKey(List<String> columns, List<String> primaryKey, boolean is
         return Stream.concat(
                 isRowid ? primaryKey.stream() : Stream.empty(),
                 Stream.of("rowid", "_rowid_", "oid")
-                        .filter(name -> columns.stream().noneMatch(name::equalsIgnoreCase)));
+                        .filter(name -> columns.stream().noneMatch(column -> SqlNames.same(column, name))));
     }
 }

@@ -1,5 +1,7 @@
 package io.lightraft.jdbc.keys;
 
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
 import io.lightraft.jdbc.keys.TableKeys.Query;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
@@ -86,10 +88,6 @@ public record UuidColumn(Set<UuidForm> stored, UuidForm declared) {
             }
         }
         return forms;
-    }
-
-    private static String quote(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     /** Returns the form in which to send a parameter for this column. */

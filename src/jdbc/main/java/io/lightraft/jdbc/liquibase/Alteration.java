@@ -1,10 +1,11 @@
 package io.lightraft.jdbc.liquibase;
 
-import static io.lightraft.jdbc.liquibase.TableRebuild.quote;
+import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.SqlScanner;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -280,14 +281,14 @@ final class Alteration {
     /** The driver reports an empty name for a key that has none, so that is what dropAll asks for. */
     private static void dropForeignKey(TableDefinition table, DropForeignKeyConstraintStatement drop) {
         String name = drop.getConstraintName() == null ? "" : drop.getConstraintName();
-        boolean found = table.remove(key -> key.isForeignKey() && key.name().equalsIgnoreCase(name));
+        boolean found = table.remove(key -> key.isForeignKey() && SqlNames.same(key.name(), name));
         require(found || name.isEmpty(), "foreign key " + name, drop.getBaseTableName());
     }
 
     private List<String> dropUnique(DropUniqueConstraintStatement drop) {
         String name = drop.getConstraintName();
         String table = drop.getTableName();
-        if (indexes(table).stream().anyMatch(index -> index.equalsIgnoreCase(name))) {
+        if (indexes(table).stream().anyMatch(index -> SqlNames.same(index, name))) {
             return List.of(
                     "SAVEPOINT drop_key",
                     "DROP INDEX " + quote(name),
@@ -296,7 +297,7 @@ final class Alteration {
         }
         return rebuild(table, definition -> {
             boolean found = definition.remove(
-                    key -> key.kind().equals("UNIQUE") && key.name().equalsIgnoreCase(name));
+                    key -> key.kind().equals("UNIQUE") && SqlNames.same(key.name(), name));
             require(found, "unique constraint " + name, table);
         });
     }

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.ColumnDefaults;
+import io.lightraft.jdbc.text.SqlNames;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -89,7 +90,7 @@ final class ColumnSql {
         String name = table.allConstraints()
                 .filter(constraint -> constraint.kind().equals("PRIMARY")
                         && !constraint.name().isEmpty())
-                .map(constraint -> "CONSTRAINT " + TableRebuild.quote(constraint.name()) + " ")
+                .map(constraint -> "CONSTRAINT " + SqlNames.quote(constraint.name()) + " ")
                 .findFirst()
                 .orElse("");
         table.remove(constraint -> constraint.kind().equals("PRIMARY"));

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.liquibase;
 
-import static io.lightraft.jdbc.liquibase.TableRebuild.quote;
+import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;

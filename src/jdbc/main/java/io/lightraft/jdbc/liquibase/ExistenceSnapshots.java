@@ -1,8 +1,8 @@
 package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.SqlNames;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,14 +52,15 @@ public final class ExistenceSnapshots implements SnapshotGenerator {
                 .flatMap(parsed -> parsed.allConstraints().stream())
                 .filter(constraint -> constraint.kind().equals("UNIQUE"))
                 .map(CreateTable.Constraint::name);
-        return Stream.concat(declared, uniqueIndexes(database, table).stream()).anyMatch(name::equalsIgnoreCase);
+        return Stream.concat(declared, uniqueIndexes(database, table).stream())
+                .anyMatch(found -> SqlNames.same(found, name));
     }
 
     private static boolean hasColumns(LightraftDatabase database, UniqueConstraint wanted) {
-        Set<String> columns = lowerCase(wanted.getColumns().stream().map(Column::getName));
+        Set<String> columns = upperCase(wanted.getColumns().stream().map(Column::getName));
         String ofIndex = "SELECT coalesce(name, '') FROM pragma_index_info(?)";
         return uniqueIndexes(database, wanted.getRelation().getName()).stream()
-                .map(index -> lowerCase(database.schema().firstColumn(ofIndex, index).stream()))
+                .map(index -> upperCase(database.schema().firstColumn(ofIndex, index).stream()))
                 .anyMatch(columns::equals);
     }
 
@@ -70,8 +71,8 @@ public final class ExistenceSnapshots implements SnapshotGenerator {
                         table);
     }
 
-    private static Set<String> lowerCase(Stream<String> names) {
-        return names.map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+    private static Set<String> upperCase(Stream<String> names) {
+        return names.map(SqlNames::upper).collect(Collectors.toSet());
     }
 
     /** Adds nothing to the snapshots of tables, so that {@code dropAll} doesn't drop an object twice. */

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -65,7 +66,7 @@ final class TableDefinition {
 
     Column column(String name) {
         return columns.stream()
-                .filter(column -> column.name.equalsIgnoreCase(name.strip()))
+                .filter(column -> SqlNames.same(column.name, name.strip()))
                 .findFirst()
                 .orElseThrow(() -> new UnexpectedLiquibaseException("No column " + name + " in: " + this));
     }
@@ -99,7 +100,7 @@ final class TableDefinition {
                 && key.get(0).constraints.stream().noneMatch(Constraint::isDescendingKey); // a quirk of SQLite
         return written.hasRowid()
                 && !keyIsRowid
-                && columns.stream().noneMatch(column -> column.name.equalsIgnoreCase("_rowid_"));
+                && columns.stream().noneMatch(column -> SqlNames.same(column.name, "_rowid_"));
     }
 
     boolean hasAutoincrement() {

@@ -1,5 +1,7 @@
 package io.lightraft.jdbc.liquibase;
 
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,10 +120,6 @@ final class TableRebuild {
 
     private static boolean isGenerated(Column column) {
         return column.has("GENERATED") || column.has("AS");
-    }
-
-    static String quote(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     static String literal(String text) {

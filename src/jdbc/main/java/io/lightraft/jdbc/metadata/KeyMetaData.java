@@ -8,6 +8,7 @@ import static java.sql.DatabaseMetaData.importedKeyRestrict;
 import static java.sql.DatabaseMetaData.importedKeySetDefault;
 import static java.sql.DatabaseMetaData.importedKeySetNull;
 
+import io.lightraft.jdbc.text.SqlNames;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -74,12 +75,10 @@ final class KeyMetaData {
         }
 
         boolean references(PrimaryKeyColumn primary) {
-            if (!parentTable.equalsIgnoreCase(primary.table())) {
+            if (!SqlNames.same(parentTable, primary.table())) {
                 return false;
             }
-            return parentColumn == null
-                    ? position == primary.position()
-                    : parentColumn.equalsIgnoreCase(primary.name());
+            return parentColumn == null ? position == primary.position() : SqlNames.same(parentColumn, primary.name());
         }
     }
 

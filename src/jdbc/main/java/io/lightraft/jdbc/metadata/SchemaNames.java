@@ -1,9 +1,9 @@
 package io.lightraft.jdbc.metadata;
 
+import io.lightraft.jdbc.text.SqlNames;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +58,7 @@ public final class SchemaNames {
      * @throws SQLException if it or another user expects a table of that name in another schema
      */
     public synchronized void claim(Object user, String schema, String table) throws SQLException {
-        String key = table.toLowerCase(Locale.ROOT);
+        String key = SqlNames.upper(table);
         for (Map<String, String> tables : claims.values()) {
             String other = tables.get(key);
             if (other != null && !other.equalsIgnoreCase(schema)) {

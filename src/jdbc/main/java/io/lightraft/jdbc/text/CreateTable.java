@@ -61,7 +61,7 @@ public final class CreateTable {
 
         public boolean references(String table) {
             int references = find("REFERENCES");
-            return references >= 0 && tokens.name(references + 1).equalsIgnoreCase(table);
+            return references >= 0 && SqlNames.same(tokens.name(references + 1), table);
         }
 
         /** Whether it makes its foreign key, or else the one declared before it, wait for the commit. */
@@ -200,7 +200,7 @@ public final class CreateTable {
     /** Whether a name or a keyword occurs in SQL, other than in a text. */
     public static boolean mentions(String sql, String name) {
         for (SqlScanner scanner = new SqlScanner(sql); scanner.next(); ) {
-            if (scanner.first() != '\'' && scanner.name().equalsIgnoreCase(name)) {
+            if (scanner.first() != '\'' && SqlNames.same(scanner.name(), name)) {
                 return true;
             }
         }

@@ -124,6 +124,6 @@ public final class IdentityColumns {
     private boolean listsOnly(int open, Range column) {
         return tokens.is(open, "(")
                 && tokens.split(open, ",").size() == 1
-                && tokens.name(open + 1).equalsIgnoreCase(tokens.name(column.first()));
+                && SqlNames.same(tokens.name(open + 1), tokens.name(column.first()));
     }
 }

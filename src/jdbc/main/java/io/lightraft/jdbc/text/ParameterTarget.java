@@ -15,7 +15,7 @@ public sealed interface ParameterTarget {
     record Named(List<String> tables, String name) implements ParameterTarget {
         @Override
         public Optional<String> among(List<String> columns) {
-            return columns.stream().filter(name::equalsIgnoreCase).findFirst();
+            return columns.stream().filter(column -> SqlNames.same(column, name)).findFirst();
         }
     }
 

@@ -20,7 +20,7 @@ final class ParameterTargets {
 
         /** @param qualifier what precedes a column's name, or "" */
         boolean fits(String qualifier) {
-            return qualifier.isEmpty() || qualifier.equalsIgnoreCase(alias) || qualifier.equalsIgnoreCase(name);
+            return qualifier.isEmpty() || SqlNames.same(qualifier, alias) || SqlNames.same(qualifier, name);
         }
     }
 

@@ -2,7 +2,6 @@ package io.lightraft.jdbc.text;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Splits SQL into tokens, skipping whitespace and comments. */
 public final class SqlScanner {
@@ -171,7 +170,7 @@ public final class SqlScanner {
      * Returns the token in upper case, to compare with keywords. A quoted name keeps its quotes, so it never matches.
      */
     public String word() {
-        return text().toUpperCase(Locale.ROOT);
+        return SqlNames.upper(text());
     }
 
     /** Returns the token as a name, without its quotes. */

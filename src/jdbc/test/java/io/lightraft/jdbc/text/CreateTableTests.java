@@ -56,4 +56,14 @@ class CreateTableTests {
     void readsNothingElse(String sql) {
         assertThat(CreateTable.parse(sql)).isNull();
     }
+
+    @Test
+    void ignoresTheCaseOfAsciiLettersOnly() {
+        CreateTable table = CreateTable.parse("CREATE TABLE t(är, Är, un\u0131que, FOREIGN KEY(är) REFERENCES öl)");
+
+        assertThat(table.columns()).hasSize(3);
+        Constraint key = table.constraints().get(0);
+        assertThat(key).matches(it -> it.covers("äR") && !it.covers("Är"));
+        assertThat(key).matches(it -> it.references("öL") && !it.references("Öl"));
+    }
 }
