@@ -353,4 +353,15 @@ class LiquibaseTests {
             assertThatThrownBy(() -> liquibase.update("")).hasMessageContaining("not supported");
         }
     }
+
+    @Test
+    void aDroppedColumnTakesNothingAlongThatOnlySharesItsSpelling() throws Exception {
+        sql("CREATE TABLE made(a, length, desc, CHECK (length(a) < 3)); CREATE UNIQUE INDEX by_a ON made(a DESC)");
+
+        update("", """
+                {dropColumn: {tableName: made, columnName: length}}, {dropColumn: {tableName: made, columnName: desc}}""");
+
+        assertRefused("INSERT INTO made VALUES ('long')", "CHECK");
+        assertRefused("INSERT INTO made VALUES ('a'), ('a')", "UNIQUE");
+    }
 }

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.liquibase;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import io.lightraft.jdbc.text.ColumnReferences;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
@@ -167,8 +168,7 @@ final class Alteration {
         }
         for (String index : indexes(name)) {
             String create = database.schema().definition("index", index).orElseThrow();
-            String body = create.substring(create.indexOf('('));
-            if (columns.stream().anyMatch(column -> CreateTable.mentions(body, column))) {
+            if (columns.stream().anyMatch(column -> ColumnReferences.inIndex(create, column))) {
                 sql.add("DROP INDEX " + quote(index));
             }
         }

@@ -76,7 +76,8 @@ public final class CreateTable {
         /** Whether the constraint is about this column of its own table. */
         public boolean covers(String column) {
             int open = tokens.find(range.first(), range.last() + 1, "(", "REFERENCES");
-            return tokens.is(open, "(") && mentions(tokens.source(new Range(open, tokens.partner(open))), column);
+            return tokens.is(open, "(")
+                    && ColumnReferences.inRange(tokens, new Range(open, tokens.partner(open)), column);
         }
 
         public boolean isAutoincrement() {
