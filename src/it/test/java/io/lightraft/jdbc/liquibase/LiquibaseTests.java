@@ -364,4 +364,12 @@ class LiquibaseTests {
         assertRefused("INSERT INTO made VALUES ('long')", "CHECK");
         assertRefused("INSERT INTO made VALUES ('a'), ('a')", "UNIQUE");
     }
+
+    @Test
+    void aViewIsNotRenamedIfThatWouldDropATriggerOfTheSameName() throws Exception {
+        sql("CREATE TRIGGER names INSTEAD OF INSERT ON names BEGIN SELECT 1; END");
+
+        assertThatThrownBy(() -> update("", "{renameView: {oldViewName: names, newViewName: renamed}}"))
+                .hasMessageContaining("A view or trigger uses names");
+    }
 }

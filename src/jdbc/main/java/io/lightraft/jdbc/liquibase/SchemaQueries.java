@@ -46,10 +46,11 @@ final class SchemaQueries {
                 type);
     }
 
-    /** Returns the CREATE statements of all views and triggers but one. */
+    /** Returns the CREATE statements of all triggers, and of all views but one. */
     List<String> viewsAndTriggersExcept(String name) {
         return firstColumn(
-                "SELECT sql FROM sqlite_schema WHERE type IN ('view', 'trigger') AND name <> ? COLLATE NOCASE", name);
+                "SELECT sql FROM sqlite_schema WHERE type = 'trigger' OR (type = 'view' AND name <> ? COLLATE NOCASE)",
+                name);
     }
 
     /** Returns the other tables that have a foreign key to a table. */
