@@ -372,4 +372,14 @@ class LiquibaseTests {
         assertThatThrownBy(() -> update("", "{renameView: {oldViewName: names, newViewName: renamed}}"))
                 .hasMessageContaining("A view or trigger uses names");
     }
+
+    @Test
+    void aComputedDefaultLeavesTheConstraintsInTheTypeAlone() throws Exception {
+        update("", """
+                {createTable: {tableName: made, columns: [
+                  {column: {name: a, type: 'varchar(9) COLLATE NOCASE', defaultValueComputed: 'char(97)'}}]}}""");
+
+        sql("INSERT INTO made DEFAULT VALUES");
+        assertThat(sql("SELECT a FROM made WHERE a = 'A'")).containsExactly("a");
+    }
 }

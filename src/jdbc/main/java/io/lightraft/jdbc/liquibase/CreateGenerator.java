@@ -105,9 +105,16 @@ public final class CreateGenerator extends LightraftGenerator {
         }
     }
 
-    /** Liquibase's text for the default may read as several constraints, so only NOT NULL and PRIMARY KEY are kept. */
+    /**
+     * Liquibase's text for the default may read as several constraints, so of those after its start only NOT NULL and
+     * PRIMARY KEY are kept. Those before it came with the type.
+     */
     private static void setComputedDefault(Column column, DatabaseFunction function, Database database) {
-        column.constraints.removeIf(constraint -> !constraint.kind().matches("NOT|PRIMARY"));
+        List<Constraint> all = column.constraints;
+        int start = (int) all.stream()
+                .takeWhile(constraint -> !constraint.kind().matches("DEFAULT|GENERATED"))
+                .count();
+        all.subList(start, all.size()).removeIf(constraint -> !constraint.kind().matches("NOT|PRIMARY"));
         column.add(ColumnSql.defaultClause(function, column.type, database));
     }
 
