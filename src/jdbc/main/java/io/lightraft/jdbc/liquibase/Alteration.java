@@ -95,7 +95,8 @@ final class Alteration {
         if (added.stream().anyMatch(Alteration::needsRebuild)) {
             sql.addAll(rebuild(name, table -> added.forEach(add -> addColumn(table, add))));
         } else {
-            added.forEach(add -> sql.add("ALTER TABLE " + quote(name) + " ADD COLUMN " + column(add)));
+            added.forEach(add -> sql.add(
+                    "ALTER TABLE " + quote(name) + " ADD COLUMN " + column(add).sql()));
         }
         for (AddColumnStatement add : added) {
             if (add.isUnique()) {
@@ -296,8 +297,7 @@ final class Alteration {
                     "RELEASE drop_key");
         }
         return rebuild(table, definition -> {
-            boolean found = definition.remove(
-                    key -> key.kind().equals("UNIQUE") && SqlNames.same(key.name(), name));
+            boolean found = definition.remove(key -> key.kind().equals("UNIQUE") && SqlNames.same(key.name(), name));
             require(found, "unique constraint " + name, table);
         });
     }

@@ -90,7 +90,7 @@ public final class CreateGenerator extends LightraftGenerator {
             counters.addAll(ColumnSql.startWith(create.getTableName(), generated.getStartWith()));
         }
         table.constraints.replaceAll(CreateGenerator::correctForeignKey);
-        return Stream.concat(Stream.of(table.toString()), counters.stream()).toList();
+        return Stream.concat(Stream.of(table.sql()), counters.stream()).toList();
     }
 
     /** Other types are left alone: they may end in constraints, which the column has taken apart already. */

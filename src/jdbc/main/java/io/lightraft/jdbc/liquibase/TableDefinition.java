@@ -42,8 +42,7 @@ final class TableDefinition {
             constraints.add(Constraint.of(constraint));
         }
 
-        @Override
-        public String toString() {
+        String sql() {
             return Stream.concat(Stream.of(nameSql, type), constraints.stream().map(Constraint::sql))
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining(" "));
@@ -68,7 +67,7 @@ final class TableDefinition {
         return columns.stream()
                 .filter(column -> SqlNames.same(column.name, name.strip()))
                 .findFirst()
-                .orElseThrow(() -> new UnexpectedLiquibaseException("No column " + name + " in: " + this));
+                .orElseThrow(() -> new UnexpectedLiquibaseException("No column " + name + " in: " + sql()));
     }
 
     Stream<Constraint> allConstraints() {
@@ -107,11 +106,10 @@ final class TableDefinition {
         return allConstraints().anyMatch(Constraint::isAutoincrement);
     }
 
-    @Override
-    public String toString() {
+    /** Returns the CREATE TABLE statement, with the edits. */
+    String sql() {
         return Stream.concat(
-                        columns.stream().map(Column::toString),
-                        constraints.stream().map(Constraint::sql))
+                        columns.stream().map(Column::sql), constraints.stream().map(Constraint::sql))
                 .collect(Collectors.joining(", ", written.head() + "(", ")" + written.options()));
     }
 }

@@ -78,7 +78,7 @@ final class TableRebuild {
                 "PRAGMA foreign_keys = OFF",
                 "DROP TABLE " + quote(table),
                 "PRAGMA foreign_keys = ON",
-                definition.toString());
+                definition.sql());
     }
 
     /** Saves and restores the table's AUTOINCREMENT counter around statements that drop it. */
