@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.keys.TableKey;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.text.ParameterTarget;
 import io.lightraft.jdbc.text.ParsedSql;
@@ -24,7 +25,8 @@ final class UuidParameters {
             return UuidForm.TEXT;
         }
         for (String table : target.tables()) {
-            Optional<String> column = target.among(tables.get(table, query).columns());
+            TableKey key = tables.get(table, query);
+            Optional<String> column = target.among(key.columns(), key.generated());
             if (column.isPresent()) {
                 return tables.uuidForm(table, column.get(), query);
             }

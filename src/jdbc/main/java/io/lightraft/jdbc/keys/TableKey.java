@@ -2,7 +2,9 @@ package io.lightraft.jdbc.keys;
 
 import io.lightraft.jdbc.text.SqlNames;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -10,38 +12,45 @@ import org.jspecify.annotations.Nullable;
  * How the rows of a table are identified.
  *
  * @param columns all columns, in order; empty if there is no such table
+ * @param generated the columns whose values SQLite computes
  * @param isRowid whether the rowid is the key: the primary key is its alias, or there is none
  * @param isVirtual whether it is a view or a virtual table, for which RETURNING gives no rowid
  */
-public record TableKey(List<String> columns, List<String> primaryKey, boolean isRowid, boolean isVirtual) {
+public record TableKey(
+        List<String> columns, Set<String> generated, List<String> primaryKey, boolean isRowid, boolean isVirtual) {
 
     /**
      * Every primary key has an index, except for the rowid's alias. Views and virtual tables have no root page. {@code
-     * hidden = 1} marks the hidden columns of a virtual table.
+     * hidden = 1} marks the hidden columns of a virtual table, and a higher value the generated columns.
      */
     static final String QUERY = """
-            SELECT name, pk, EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'),
+            SELECT name, pk, hidden > 1, EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'),
               EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ?1 COLLATE NOCASE AND type <> 'trigger' AND rootpage = 0)
             FROM pragma_table_xinfo(?1) WHERE hidden <> 1 ORDER BY cid""";
 
     // The columns of QUERY. The last two are the same in all rows.
     private static final int NAME = 0;
     private static final int IN_PRIMARY_KEY = 1;
-    private static final int KEY_HAS_INDEX = 2;
-    private static final int IS_VIRTUAL = 3;
+    private static final int IS_GENERATED = 2;
+    private static final int KEY_HAS_INDEX = 3;
+    private static final int IS_VIRTUAL = 4;
 
     static TableKey of(List<@Nullable Object[]> rows) {
         List<String> columns = new ArrayList<>();
+        Set<String> generated = new HashSet<>();
         List<String> primaryKey = new ArrayList<>();
         for (@Nullable Object[] row : rows) {
             columns.add(String.valueOf(row[NAME]));
+            if (isTrue(row[IS_GENERATED])) {
+                generated.add(String.valueOf(row[NAME]));
+            }
             if (isTrue(row[IN_PRIMARY_KEY])) {
                 primaryKey.add(String.valueOf(row[NAME]));
             }
         }
         boolean isVirtual = !rows.isEmpty() && isTrue(rows.get(0)[IS_VIRTUAL]);
         boolean isRowid = rows.isEmpty() || !isTrue(rows.get(0)[KEY_HAS_INDEX]);
-        return new TableKey(List.copyOf(columns), List.copyOf(primaryKey), isRowid, isVirtual);
+        return new TableKey(List.copyOf(columns), Set.copyOf(generated), List.copyOf(primaryKey), isRowid, isVirtual);
     }
 
     static boolean isTrue(@Nullable Object flag) {

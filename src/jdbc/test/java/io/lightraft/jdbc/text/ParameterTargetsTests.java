@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,8 +33,16 @@ class ParameterTargetsTests {
 
         assertThat(targets.values().stream()
                         .map(target -> target.tables() + "."
-                                + target.among(List.of("a", "b", "c")).orElseThrow())
+                                + target.among(List.of("a", "b", "c"), Set.of()).orElseThrow())
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void anInsertWithoutColumnsHasNoValueForAGeneratedOne() {
+        ParameterTarget second =
+                ParameterTargets.of("INSERT INTO t VALUES (?, ?)").get(2);
+
+        assertThat(second.among(List.of("a", "b", "c"), Set.of("b"))).contains("c");
     }
 }
