@@ -45,9 +45,20 @@ public final class Pragmas {
     public static boolean needsNoTransaction(String pragma) {
         String name = assigned(pragma);
         if (name.equals("foreign_keys")) {
-            return Stream.of("ON", "TRUE", "YES", "1").anyMatch(on -> SqlKind.hasWord(pragma, on));
+            return Stream.of("ON", "TRUE", "YES", "1").anyMatch(on -> hasValue(pragma, on));
         }
         return OF_SESSION.contains(name);
+    }
+
+    /** A value may be written with or without quotes. */
+    private static boolean hasValue(String pragma, String value) {
+        SqlScanner scanner = new SqlScanner(pragma);
+        while (scanner.next()) {
+            if (SqlNames.same(scanner.name(), value)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Cuts the positions off {@code PRAGMA consumed}, which has no parameters. Returns other statements as they are. */
