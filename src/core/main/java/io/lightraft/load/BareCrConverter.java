@@ -8,20 +8,21 @@ final class BareCrConverter {
 
     private enum Context {
         CODE,
-        STRING,
-        QUOTED_NAME,
+        /** In a string or a quoted name. */
+        QUOTED,
         LINE_COMMENT,
         BLOCK_COMMENT
     }
 
     private Context context = Context.CODE;
     private byte previous;
+    private byte closingQuote;
 
     /** Converts the next chunk of the text in place, and returns it. */
     byte[] convert(byte[] chunk) {
         for (int i = 0; i < chunk.length; i++) {
             byte next = chunk[i];
-            if (next == '\r' && context != Context.STRING && context != Context.QUOTED_NAME) {
+            if (next == '\r' && context != Context.QUOTED) {
                 chunk[i] = '\n';
             }
             advance(next);
@@ -32,21 +33,21 @@ final class BareCrConverter {
     private void advance(byte next) {
         Context after = switch (context) {
             case CODE -> openedBy(next);
-            case STRING -> closedIf(next == '\'');
-            case QUOTED_NAME -> closedIf(next == '"');
-            case LINE_COMMENT -> closedIf(next == '\r');
+            case QUOTED -> closedIf(next == closingQuote);
+            case LINE_COMMENT -> closedIf(next == '\r' || next == '\n');
             case BLOCK_COMMENT -> closedIf(previous == '*' && next == '/');
         };
-        // The star that opens a comment must not also close it.
-        boolean opensBlockComment = context == Context.CODE && after == Context.BLOCK_COMMENT;
-        previous = opensBlockComment ? 0 : next;
+        if (context == Context.CODE && after == Context.QUOTED) {
+            closingQuote = next == '[' ? (byte) ']' : next;
+        }
+        // A byte that has opened or closed a comment must not begin another delimiter too.
+        previous = after == context ? next : 0;
         context = after;
     }
 
     private Context openedBy(byte next) {
         return switch (next) {
-            case '\'' -> Context.STRING;
-            case '"' -> Context.QUOTED_NAME;
+            case '\'', '"', '`', '[' -> Context.QUOTED;
             case '-' -> previous == '-' ? Context.LINE_COMMENT : Context.CODE;
             case '*' -> previous == '/' ? Context.BLOCK_COMMENT : Context.CODE;
             default -> Context.CODE;
