@@ -26,11 +26,21 @@ record IntegrityViolation(Kind kind, String index, String message) {
         DAMAGE
     }
 
-    private static final Pattern OF_INDEX = Pattern.compile("(a row|rowid|non-unique|wrong) .*? index (?<name>.*)");
+    /** Anchored, because the name of an index may look like a row number too. */
+    private static final Pattern ROW_NUMBER = Pattern.compile("^(?<before>rowid not at end-of-record for )?row \\d+");
+
+    private static final Pattern OF_INDEX =
+            Pattern.compile("(a row|rowid|non-unique|wrong) .*? index (?<name>(?s:.*))");
+    private static final Pattern IMPRECISE =
+            Pattern.compile("(?<message>index (?<name>(?s:.*)) stores an imprecise floating-point value) for row \\d+");
     private static final Pattern OF_VALUES = Pattern.compile("\\S+ value in .*|CHECK constraint failed in .*");
 
     static IntegrityViolation parse(String line) {
-        String message = line.replaceFirst("\\brow \\d+", "a row");
+        Matcher imprecise = IMPRECISE.matcher(line);
+        if (imprecise.matches()) {
+            return new IntegrityViolation(Kind.MISMATCH, imprecise.group("name"), imprecise.group("message"));
+        }
+        String message = ROW_NUMBER.matcher(line).replaceFirst("${before}a row");
         Matcher ofIndex = OF_INDEX.matcher(message);
         if (ofIndex.matches()) {
             return new IntegrityViolation(indexKind(message), ofIndex.group("name"), message);
