@@ -1,10 +1,13 @@
 package io.lightraft.load;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.lightraft.backup.dump.NonUtf8Text;
 import io.lightraft.common.StrictUtf8;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -16,7 +19,6 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FastByteArrayOutputStream;
@@ -25,6 +27,9 @@ import org.springframework.util.FastByteArrayOutputStream;
 final class Script {
 
     private static final String CREATE_TABLE = "CREATE TABLE ";
+
+    /** How much of the line of a dot command is kept. The line itself may not fit in memory. */
+    private static final int MAX_COMMAND_BYTES = 64 << 10;
 
     /** Where scanning has stopped. */
     private enum Stop {
@@ -133,7 +138,7 @@ final class Script {
 
     private static String table(String sql) {
         String table = SqlHead.of(sql).table();
-        return table == null ? "" : table.toLowerCase(Locale.ROOT);
+        return table == null ? "" : AsciiCase.lower(table);
     }
 
     private @Nullable String readStatement() throws IOException {
@@ -148,9 +153,7 @@ final class Script {
                 runCommand();
             }
             if (bytes.size() > maxStatementBytes) {
-                throw failure(
-                        SqlErrors.TOO_BIG,
-                        "a statement is longer than " + maxStatementBytes + " bytes (statementBytes)");
+                throw tooLong(bytes);
             }
             if (stop == Stop.SEMICOLON) {
                 if (scanner.hasBegun()) {
@@ -161,6 +164,14 @@ final class Script {
             }
         }
         return bytes.size() > 0 && scanner.hasBegun() ? decode(bytes.toByteArray()) : null;
+    }
+
+    private SqlFailure tooLong(FastByteArrayOutputStream bytes) {
+        String beginning = bytes.toString(ISO_8859_1); // only its comments and newlines matter
+        return failure(
+                SqlErrors.TOO_BIG,
+                "a statement is longer than " + maxStatementBytes + " bytes (statementBytes)",
+                lineAt(beginning, firstToken(beginning)));
     }
 
     private Stop scanChunk() {
@@ -204,7 +215,10 @@ final class Script {
     private void runCommand() throws IOException {
         FastByteArrayOutputStream bytes = new FastByteArrayOutputStream(64);
         while (hasInput() && chunk[position] != '\n') {
-            bytes.write(chunk[position++]);
+            if (bytes.size() < MAX_COMMAND_BYTES) {
+                bytes.write(chunk[position]);
+            }
+            position++;
         }
         String command = bytes.toString().strip();
         String name = ShellCommand.name(command);
@@ -245,15 +259,26 @@ final class Script {
                     "a name is not in UTF-8. Convert the script, for example with iconv, or load the"
                             + " database file instead");
         }
-        Token first = new SqlLexer(all).next();
-        int start = first == null ? 0 : first.start();
-        for (int i = 0; i < start; i++) {
-            line += all.charAt(i) == '\n' ? 1 : 0;
-        }
+        int start = firstToken(all);
+        line = lineAt(all, start);
         if (isNonUtf8 && firstNonUtf8Line == 0) {
             firstNonUtf8Line = line;
         }
         return all.substring(start);
+    }
+
+    private static int firstToken(String statement) {
+        Token first = new SqlLexer(statement).next();
+        return first == null ? 0 : first.start();
+    }
+
+    /** Returns the script's line for a position in the current statement, which includes its leading comments. */
+    private int lineAt(String statement, int offset) {
+        int found = 1 + newlinesBefore;
+        for (int i = 0; i < offset; i++) {
+            found += statement.charAt(i) == '\n' ? 1 : 0;
+        }
+        return found;
     }
 
     void note(String note) {
