@@ -9,6 +9,7 @@ import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -83,7 +84,7 @@ final class SchemaRepair {
     }
 
     private static boolean isReserved(String name) {
-        return name.regionMatches(true, 0, SqlText.RESERVED_PREFIX, 0, SqlText.RESERVED_PREFIX.length());
+        return AsciiCase.lower(name).startsWith(SqlText.RESERVED_PREFIX);
     }
 
     /** Whether an object has a reserved name, or is a trigger that mentions one. A view may read any table. */
@@ -122,6 +123,7 @@ final class SchemaRepair {
                     .map(column -> "'1'")
                     .collect(Collectors.joining(","));
         } catch (SQLException e) {
+            rethrowUnlessOfContent(e);
             String why = NodeFault.reason(e);
             if (!why.startsWith("no such module")) { // SchemaReview reports that
                 notes.add("the virtual table " + table + " can't be opened: " + why);
@@ -158,12 +160,15 @@ final class SchemaRepair {
     }
 
     /** Returns the first message of a table's integrity check, or null if it passes. */
-    private @Nullable String integrityViolation(String table) {
+    private @Nullable String integrityViolation(String table) throws SQLException {
         try {
             String violation = jdbc.queryForList("PRAGMA integrity_check(" + Token.literal(table) + ")", String.class)
                     .get(0);
             return violation.equals("ok") ? null : violation;
         } catch (DataAccessException e) {
+            if (e.getMostSpecificCause() instanceof SQLException cause) {
+                rethrowUnlessOfContent(cause);
+            }
             return NodeFault.reason(e);
         }
     }
@@ -175,18 +180,16 @@ final class SchemaRepair {
     /** Tries the writes and rolls them back. Returns the error that would stop a node, or null if there is none. */
     private @Nullable String fatalWriteError(List<String> writes) throws SQLException {
         for (String write : writes) {
-            SqliteConnections.execute(connection, "BEGIN");
             boolean isFlushing = false;
-            try {
-                SqliteConnections.execute(connection, write);
+            try (Transaction transaction = new Transaction()) {
+                transaction.execute(write);
                 isFlushing = true;
-                SqliteConnections.execute(connection, "SAVEPOINT written"); // makes full-text tables flush to the file
+                transaction.execute("SAVEPOINT written"); // makes full-text tables flush to the file
             } catch (SQLException e) {
+                rethrowUnlessOfContent(e);
                 if (isFlushing || SqlErrors.isDamagedFile(e)) {
                     return SqlErrors.message(e);
                 } // else it is an ordinary error, such as a duplicate key
-            } finally {
-                SqliteConnections.execute(connection, "ROLLBACK");
             }
         }
         return null;
@@ -194,14 +197,45 @@ final class SchemaRepair {
 
     /** Runs a write in its own transaction. Returns false if it failed and was rolled back. */
     private boolean tryWrite(String write) throws SQLException {
-        SqliteConnections.execute(connection, "BEGIN");
-        try {
-            SqliteConnections.execute(connection, write);
-            SqliteConnections.execute(connection, "COMMIT");
+        try (Transaction transaction = new Transaction()) {
+            transaction.execute(write);
+            transaction.execute("COMMIT");
             return true;
         } catch (SQLException e) {
-            SqliteConnections.execute(connection, "ROLLBACK");
+            rethrowUnlessOfContent(e);
             return false;
+        }
+    }
+
+    /** A cancelled load or a failing disk says nothing about the file's content, and ends the repair. */
+    private static void rethrowUnlessOfContent(SQLException e) throws SQLException {
+        if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)
+                || SqlErrors.isPrimary(e, SqlErrors.IO_ERROR)
+                || SqlErrors.isDiskFull(e)) {
+            throw e;
+        }
+    }
+
+    /** Closing it rolls back whatever has not been committed. */
+    private final class Transaction implements AutoCloseable {
+
+        Transaction() throws SQLException {
+            SqliteConnections.execute(connection, "BEGIN");
+        }
+
+        void execute(String sql) throws SQLException {
+            SqliteConnections.execute(connection, sql);
+        }
+
+        @Override
+        public void close() throws SQLException {
+            try {
+                execute("ROLLBACK");
+            } catch (SQLException e) {
+                if (!SqlErrors.isMissingTransaction(e)) { // some errors end the transaction too
+                    throw e;
+                }
+            }
         }
     }
 
