@@ -124,8 +124,12 @@ final class ForeignDatabase {
             LongTextFunctions.replaceAllButLike(connection, limits.maxValueBytes());
             LongTextFunctions.replaceLike(connection);
             return connection;
-        } catch (SQLException e) {
-            connection.close();
+        } catch (SQLException | RuntimeException e) {
+            try {
+                connection.close();
+            } catch (SQLException notClosed) {
+                e.addSuppressed(notClosed);
+            }
             throw e;
         }
     }

@@ -44,7 +44,14 @@ final class OutgoingDatabase extends InputStream {
     }
 
     static InputStream packed(InputStream in) {
-        return new DeflaterInputStream(in, new Deflater(Deflater.BEST_SPEED), BUFFER_BYTES);
+        Deflater deflater = new Deflater(Deflater.BEST_SPEED);
+        return new DeflaterInputStream(in, deflater, BUFFER_BYTES) {
+            @Override
+            public void close() throws IOException {
+                deflater.end(); // the stream frees only a deflater that it has created itself
+                super.close();
+            }
+        };
     }
 
     private static byte[] sha256(Path file) throws IOException {
