@@ -27,26 +27,38 @@ final class ScriptForeignKeys {
     /** @param changesRows whether the statement itself can change existing rows */
     private record Write(String table, boolean changesRows) {}
 
+    /**
+     * A pragma that sqlite3 would obey.
+     *
+     * @param wanted whether sqlite3 would have foreign keys on after it
+     * @param enforced whether the transaction has them on
+     */
+    private record Pragma(int line, boolean wanted, boolean enforced) {
+        /** Before the first one, sqlite3 and the transaction agree. */
+        static final Pragma NONE = new Pragma(0, false, false);
+    }
+
+    /** What all pragmas so far have asked for, even those that sqlite3 would ignore. */
+    private enum History {
+        NEVER_OFF,
+        OFF,
+        ON_AGAIN;
+
+        History after(boolean on) {
+            if (!on) {
+                return OFF;
+            }
+            return this == NEVER_OFF ? NEVER_OFF : ON_AGAIN;
+        }
+    }
+
     private final ClusterSchema.Client transaction;
 
     /** The writes that run no action in the current schema. */
     private final Set<Write> harmless = new HashSet<>();
 
-    /** The line of the last pragma that sqlite3 would obey; 0 if there is none. */
-    private int pragmaLine;
-
-    /** Whether the transaction has foreign keys on. Read at each pragma that sqlite3 would obey. */
-    private boolean enforced;
-
-    /** Whether sqlite3 would have them on. Equal to {@link #enforced} until the first such pragma. */
-    private boolean wanted;
-
-    /** After any {@code foreign_keys=OFF}, a transaction drops tables as if the keys were off. */
-    private boolean everOff;
-
-    /** The value of the last pragma, even of one that sqlite3 would ignore. */
-    private boolean lastOn;
-
+    private Pragma last = Pragma.NONE;
+    private History history = History.NEVER_OFF;
     /** The number of violations before the first write that the script wants checked, and SQLite doesn't check. */
     private long violationsBefore = NOT_COUNTED;
 
@@ -61,17 +73,14 @@ final class ScriptForeignKeys {
      * @param inOwnTransaction whether it is between the script's own BEGIN and COMMIT, where sqlite3 ignores it too
      */
     void set(boolean on, boolean inOwnTransaction, int line) throws IOException {
-        everOff |= !on;
-        lastOn = on;
+        history = history.after(on);
         if (inOwnTransaction) {
             return;
         }
         if (!on) {
             checkViolations();
         }
-        enforced = number("PRAGMA foreign_keys") == 1;
-        wanted = on;
-        pragmaLine = line;
+        last = new Pragma(line, on, number("PRAGMA foreign_keys") == 1);
     }
 
     /** Checks a statement that is about to run. */
@@ -91,7 +100,7 @@ final class ScriptForeignKeys {
             }
             harmless.add(write);
         }
-        if (wanted && violationsBefore == NOT_COUNTED) {
+        if (last.wanted() && violationsBefore == NOT_COUNTED) {
             violationsBefore = number(VIOLATIONS);
         }
     }
@@ -99,10 +108,14 @@ final class ScriptForeignKeys {
     /** Whether sqlite3 would run a statement with foreign keys on and the transaction runs it with them off, or vice versa. */
     private boolean runsWithOtherSetting(SqlHead head) {
         if (head.verb().equals("DROP") && head.word().equals("TABLE")) {
-            boolean dropsWithoutKeys = everOff || !enforced;
-            return wanted && lastOn && dropsWithoutKeys;
+            return switch (history) {
+                case NEVER_OFF -> last.wanted() && !last.enforced();
+                case OFF -> false;
+                // After any foreign_keys=OFF, a transaction drops tables as if the keys were off.
+                case ON_AGAIN -> last.wanted();
+            };
         }
-        return head.countsRows() && wanted != enforced;
+        return head.countsRows() && last.wanted() != last.enforced();
     }
 
     /** Whether a write may run an ON DELETE or ON UPDATE action. */
@@ -142,7 +155,7 @@ final class ScriptForeignKeys {
     void checkViolations() throws IOException {
         if (violationsBefore != NOT_COUNTED && number(VIOLATIONS) > violationsBefore) {
             throw Script.failure(
-                    SqlErrors.CONSTRAINT, "FOREIGN KEY constraint failed after this PRAGMA foreign_keys", pragmaLine);
+                    SqlErrors.CONSTRAINT, "FOREIGN KEY constraint failed after this PRAGMA foreign_keys", last.line());
         }
         violationsBefore = NOT_COUNTED;
     }
@@ -154,7 +167,7 @@ final class ScriptForeignKeys {
     private RuntimeException refusal(String why, int line) {
         return Script.failure(
                 SqlErrors.REFUSED,
-                why + ", but the PRAGMA foreign_keys in line " + pragmaLine + " has no effect, because the script runs"
+                why + ", but the PRAGMA foreign_keys in line " + last.line() + " has no effect, because the script runs"
                         + " as one transaction. Move the PRAGMA before the first write, or split the script there",
                 line);
     }
