@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +41,6 @@ final class SqliteImport {
     private static final Comparator<SchemaObject> CREATION_ORDER = Comparator.comparing(
                     (SchemaObject object) -> object.type() != SchemaObject.Type.TABLE)
             .thenComparing(object -> object.type() == SchemaObject.Type.TRIGGER);
-
-    /** A full-text table that stores no content, or has a hidden column for the language. */
-    private static final Pattern NOT_COPYABLE =
-            Pattern.compile("(?i)\\bcontent\\s*=\\s*(''|\"\"|[,)])|\\blanguageid\\s*=");
-
-    /** A virtual table that only shows what is stored or computed elsewhere. */
-    private static final Pattern WITHOUT_OWN_ROWS =
-            Pattern.compile("(?i)\\busing\\s+\\W?(fts5vocab|fts4aux|fts3tokenize|dbstat)");
-
-    private static final Pattern FTS5 = Pattern.compile("(?i)\\busing\\s+\\W?fts5\\b");
-    private static final Pattern FULL_TEXT = Pattern.compile("(?i)\\busing\\s+\\W?fts");
 
     private final SqlSession live;
     private final ImportOptions options;
@@ -165,13 +153,10 @@ final class SqliteImport {
 
     private void copyTable(SQLiteConnection source, SchemaObject definition) throws SQLException, IOException {
         String name = definition.name();
-        if (isVirtual(definition, WITHOUT_OWN_ROWS)) {
+        if (isVirtual(definition, module -> !module.hasOwnRows())) {
             return;
-        } else if (isVirtual(definition, NOT_COPYABLE)) {
-            throw new ImportException("the full-text table " + shown(name)
-                    + " can't be copied, because it stores no content or uses the languageid option."
-                    + " Import the other tables with --table NAME, or use load for the whole file");
         }
+        checkIsCopyable(definition);
         List<ImportResult.Column> columns = columns(source, name);
         List<String> names =
                 new ArrayList<>(columns.stream().map(ImportResult.Column::name).toList());
@@ -179,7 +164,7 @@ final class SqliteImport {
         if (rowid != null) {
             names.add(rowid); // a full-text index may refer to it
         }
-        if (isVirtual(definition, FTS5)) {
+        if (isVirtual(definition, VirtualTableModule::isFts5)) {
             copyFullTextOptions(source, name);
         }
         FirstRows firstRows = new FirstRows(options);
@@ -199,8 +184,16 @@ final class SqliteImport {
         }
     }
 
-    private static boolean isVirtual(SchemaObject table, Pattern kind) {
-        return table.isVirtualTable() && kind.matcher(table.sql()).find();
+    private static void checkIsCopyable(SchemaObject table) {
+        if (isVirtual(table, module -> module.isContentless() || module.hasLanguageColumn())) {
+            throw new ImportException("the full-text table " + shown(table.name())
+                    + " can't be copied, because it stores no content or uses the languageid option."
+                    + " Import the other tables with --table NAME, or use load for the whole file");
+        }
+    }
+
+    private static boolean isVirtual(SchemaObject table, Predicate<VirtualTableModule> kind) {
+        return VirtualTableModule.of(table).filter(kind).isPresent();
     }
 
     /** FTS5 keeps options such as its rank function in a shadow table, not in its definition. */
@@ -222,7 +215,7 @@ final class SqliteImport {
     private static @Nullable String rowidAlias(SQLiteConnection source, SchemaObject table) throws SQLException {
         SchemaReader schema = SchemaReader.of(source);
         boolean hasRowid = table.isVirtualTable()
-                ? isVirtual(table, FULL_TEXT)
+                ? isVirtual(table, VirtualTableModule::isFullText)
                 : schema.table(table).hasRowid();
         if (!hasRowid) {
             return null;
@@ -233,6 +226,7 @@ final class SqliteImport {
 
     private void fill(SQLiteConnection source, SchemaObject table, TargetTable existing, boolean checksForeignKeys)
             throws SQLException, IOException {
+        checkIsCopyable(table);
         List<String> from = new ArrayList<>();
         List<ImportResult.Column> to = new ArrayList<>();
         for (ImportResult.Column column : columns(source, table.name())) {

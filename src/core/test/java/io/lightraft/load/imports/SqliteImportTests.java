@@ -9,6 +9,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SqliteImportTests extends ImportTestBase {
 
@@ -53,6 +55,25 @@ class SqliteImportTests extends ImportTestBase {
         assertThat(rows("SELECT * FROM t_config WHERE k <> 'version'"))
                 .isEqualTo("'automerge',8 / 'rank','bm25(9.0, 1.0)'");
         assertThat(result.notes()).singleElement().asString().contains("PRAGMA user_version = 4");
+    }
+
+    @Test
+    void commentsDoNotChangeHowAFullTextTableIsCopied() throws Exception {
+        imported(database("""
+                CREATE VIRTUAL TABLE t USING /* not using dbstat */ fts5(/* no content='' */ a);
+                INSERT INTO t(rowid, a) VALUES(7, 'word')"""));
+
+        assertThat(rows("SELECT rowid, a FROM t('word')")).isEqualTo("7,'word'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fts5(a, content=[])", "'FTS5'(a, cont = '')", "fts5(a, content=)", "fts4(content='', a)"})
+    void aContentlessTableIsNeverCopiedAsNulls(String module) throws Exception {
+        byte[] file = database("CREATE VIRTUAL TABLE t USING " + module + "; INSERT INTO t(rowid, a) VALUES(1, 'x')");
+        assertRefused(file, "no content");
+
+        sql.run("CREATE TABLE t(a)");
+        assertThatThrownBy(() -> imported(file, "table=t")).hasMessageContaining("no content");
     }
 
     @Test
