@@ -77,7 +77,7 @@ final class ColumnTypes {
                 .notingIf(
                         column.kind == TargetKind.INTEGER && reading.fraction != null,
                         "it is for integers, but " + reading.fraction + ", which was stored with its fraction")
-                .notingIf(large != null && affinity() == Affinity.REAL, "SQLite may round it: " + large);
+                .notingIf(large != null && column.affinity == Affinity.REAL, "SQLite may round it: " + large);
     }
 
     private ColumnDecision ofTruthValues() {
@@ -274,7 +274,7 @@ final class ColumnTypes {
         boolean isMostlyNumbers = 2 * reading.numbers >= profile.values;
         if (first == null) {
             return text;
-        } else if (unusual != null && affinity() != Affinity.BLOB) {
+        } else if (unusual != null && column.affinity != Affinity.BLOB) {
             return text.noting("SQLite turns text into a number in a column of its type, if it can: " + unusual);
         } else if (reading.other != null && isMostlyNumbers) {
             return text.noting("it is text, although most of its values are numbers: " + reading.other
@@ -300,9 +300,5 @@ final class ColumnTypes {
             return "";
         }
         return ". If that means NULL, use --null '" + other.text() + "'";
-    }
-
-    private Affinity affinity() {
-        return column.target == null ? Affinity.BLOB : Affinity.of(column.target.type(), true);
     }
 }

@@ -3,6 +3,7 @@ package io.lightraft.load.imports;
 import io.lightraft.load.imports.RowSource.Quoted;
 import io.lightraft.load.imports.RowSource.Syntax;
 import io.lightraft.load.imports.RowSource.Typed;
+import io.lightraft.sql.schema.Affinity;
 import io.lightraft.sql.schema.TableColumn;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +18,18 @@ final class FileColumn {
     /** Null if the table is new, or has no such column. */
     final @Nullable TableColumn target;
 
+    /** That of the target; BLOB, which converts nothing, if there is none. */
+    final Affinity affinity;
+
     final TargetKind kind;
     private final Syntax syntax;
     private ColumnProfile profile;
     private ColumnDecision decision = ColumnDecision.TEXT;
 
-    FileColumn(String name, @Nullable TableColumn target, TargetKind kind, Syntax syntax) {
+    FileColumn(String name, @Nullable TableColumn target, Affinity affinity, TargetKind kind, Syntax syntax) {
         this.name = name;
         this.target = target;
+        this.affinity = affinity;
         this.kind = kind;
         this.syntax = syntax;
         profile = new ColumnProfile(kind);

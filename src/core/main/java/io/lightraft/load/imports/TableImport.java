@@ -213,7 +213,8 @@ final class TableImport {
             String name = existing == null ? unusedName(given, i) : given;
             boolean isLeftOut = existing != null && target == null;
             TargetKind kind = isLeftOut || options.keepsText(name) ? TargetKind.AS_WRITTEN : TargetKind.of(target);
-            columns.add(new FileColumn(name, target, kind, source.syntax()));
+            Affinity affinity = existing == null || target == null ? Affinity.BLOB : existing.affinity(target);
+            columns.add(new FileColumn(name, target, affinity, kind, source.syntax()));
         }
     }
 
@@ -275,7 +276,7 @@ final class TableImport {
     private static void checkValues(FileColumn column, String given) {
         TableColumn target = column.target;
         Sample oversized = column.profile().first(Trait.OVERSIZED);
-        if (target != null && oversized != null && convertsToInteger(target)) {
+        if (target != null && oversized != null && convertsToInteger(column.affinity)) {
             throw new ImportException(
                     "column " + shown(given) + " is " + target.type().toUpperCase(Locale.ROOT)
                             + ", and would round an integer beyond 64 bits: " + oversized
@@ -299,8 +300,7 @@ final class TableImport {
     }
 
     /** Whether SQLite stores text like 12 as an integer in a column. It does for unknown types such as STRING, too. */
-    private static boolean convertsToInteger(TableColumn column) {
-        Affinity affinity = Affinity.of(column.type(), true);
+    private static boolean convertsToInteger(Affinity affinity) {
         return affinity == Affinity.INTEGER || affinity == Affinity.NUMERIC;
     }
 

@@ -4,6 +4,7 @@ import static io.lightraft.sql.text.Token.quoted;
 
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.command.ImportStep;
+import io.lightraft.sql.schema.Affinity;
 import io.lightraft.sql.schema.ClusterSchema;
 import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.schema.SchemaObject;
@@ -19,8 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A table or view of the live database that an import fills. */
-record TargetTable(SchemaObject definition, List<TableColumn> columns, List<ForeignKey> foreignKeys) {
+/**
+ * A table or view of the live database that an import fills.
+ *
+ * @param convertsAny whether a column of type ANY has numeric affinity, as in a stored table that is not STRICT
+ */
+record TargetTable(
+        SchemaObject definition, List<TableColumn> columns, List<ForeignKey> foreignKeys, boolean convertsAny) {
 
     /** Returns null if there is no such table. */
     static @Nullable TargetTable read(SqlSession sql, String name) throws IOException {
@@ -39,7 +45,11 @@ record TargetTable(SchemaObject definition, List<TableColumn> columns, List<Fore
         for (ForeignKey key : schema.foreignKeys(name)) {
             keys.add(key.parentColumns().isEmpty() ? toPrimaryKey(key, schema.columns(key.parent())) : key);
         }
-        return columns.isEmpty() ? Optional.empty() : Optional.of(new TargetTable(definition, columns, keys));
+        boolean convertsAny =
+                definition.isStoredTable() && !schema.table(definition).isStrict();
+        return columns.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new TargetTable(definition, columns, keys, convertsAny));
     }
 
     private static ForeignKey toPrimaryKey(ForeignKey key, List<TableColumn> ofParent) {
@@ -58,6 +68,10 @@ record TargetTable(SchemaObject definition, List<TableColumn> columns, List<Fore
 
     boolean replacesOnConflict() {
         return definition.resolvesConflictsBy("REPLACE");
+    }
+
+    Affinity affinity(TableColumn column) {
+        return Affinity.of(column.type(), /* strict= */ !convertsAny);
     }
 
     static ImportResult.Column reported(TableColumn column) {

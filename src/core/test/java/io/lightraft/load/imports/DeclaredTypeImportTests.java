@@ -41,6 +41,18 @@ class DeclaredTypeImportTests extends ImportTestBase {
     }
 
     @Test
+    void theTypeAnyKeepsTextOnlyInAStrictTable() throws IOException {
+        String oversized = "v\n123456789012345678901\n";
+        sql.run("CREATE TABLE t(v ANY)");
+        assertRefused(oversized, "would round an integer beyond 64 bits");
+        assertThat(imported("v\n007\n").notes()).singleElement().asString().contains("turns text into a number");
+
+        sql.run("DROP TABLE t; CREATE TABLE t(v ANY) STRICT");
+        imported(oversized);
+        assertThat(rows()).isEqualTo("'123456789012345678901'");
+    }
+
+    @Test
     void noColumnSettlesTheDecimalMarkOfAnother() throws IOException {
         sql.run("CREATE TABLE t(sizes TEXT, kg REAL, n INTEGER)");
         assertRefused("kg;n\n0,5;1.250\n", "column \"n\"", "--decimal");
