@@ -2,6 +2,7 @@ package io.lightraft.load;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,6 +32,11 @@ public enum ShellCommand {
     private static final Pattern OUTPUT_TO_NO_FILE = Pattern.compile(
             "(?i)\\.o(u|ut|utp|utpu|utput)?(\\s+['\"]?(stdout|stderr|off|nul|/dev/null)['\"]?)?[\\s;]*");
 
+    /** What sqlite3 runs for the prefixes that also begin a harmless command. */
+    private static final Map<String, String> ABBREVIATIONS = Map.of(
+            ".c", ".clone", ".d", ".dump", ".ex", ".exit", ".i", ".import", ".l", ".load", ".lo", ".load", ".sh",
+            ".shell");
+
     private final Set<String> names;
 
     ShellCommand(String names) {
@@ -52,8 +58,9 @@ public enum ShellCommand {
             return IGNORED;
         }
         String lower = name(line).toLowerCase(Locale.ROOT);
+        String command = ABBREVIATIONS.getOrDefault(lower, lower);
         for (ShellCommand meaning : values()) {
-            if (meaning.names.contains(lower)) {
+            if (meaning.names.contains(command)) {
                 return meaning;
             }
         }

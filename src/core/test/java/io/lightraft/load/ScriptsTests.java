@@ -105,6 +105,8 @@ class ScriptsTests {
                 ".param set :x 1",
                 ".open other.db",
                 ".shell rm x",
+                ".sh rm x",
+                ".i rows.csv t",
                 ".what"
             })
     void whatDoesSomethingIsNamed(String command) {
@@ -123,6 +125,11 @@ class ScriptsTests {
                 .isInstanceOf(SqlFailure.class)
                 .hasMessageContaining(command.split(" ")[0] + " in line 2");
         assertThat(load(script.getBytes(UTF_8))).singleElement().asString().contains("in line 2 was skipped");
+    }
+
+    @Test
+    void anAbbreviatedExitEndsTheScript() throws Exception {
+        assertLoads("CREATE TABLE t(a); INSERT INTO t VALUES(1);\n.ex\nDELETE FROM t;".getBytes(UTF_8), 1L);
     }
 
     @Test
