@@ -31,7 +31,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.sqlite.SQLiteConnection;
 
@@ -44,8 +43,6 @@ final class ScriptedDatabase {
     private static final String INSERT = "INSERT INTO ";
     private static final int MAX_CHARS_TOGETHER = 64 << 10;
 
-    private static final Pattern CREATES_VIEW_OR_TRIGGER =
-            Pattern.compile("CREATE\\s+(TEMP\\s+|TEMPORARY\\s+)?(VIEW|TRIGGER)\\b", Pattern.CASE_INSENSITIVE);
 
     private record Insert(String sql, int line) {}
 
@@ -151,17 +148,22 @@ final class ScriptedDatabase {
 
     /** Refuses a statement that is too large to prepare, because SQLite can't be interrupted while it prepares one. */
     private void checkSize(SqlText text, int line) {
-        String table = text.head().table();
-        boolean isViewOrTrigger = hasAt(text.sql(), 0, "CREATE")
-                && CREATES_VIEW_OR_TRIGGER.matcher(text.sql()).lookingAt();
+        SqlHead head = text.head();
+        boolean isViewOrTrigger = creates(head, "VIEW") || creates(head, "TRIGGER");
         boolean isSmall =
                 sizes.largest() < QuerySize.MAX_SMALL_SIZE && QuerySize.atMost(text.sql()) < QuerySize.MAX_SIZE;
         if (!isViewOrTrigger && !isSmall && QuerySize.of(text.sql(), sizes) >= QuerySize.MAX_SIZE) {
             throw Script.failure(SqlErrors.REFUSED, QuerySize.TOO_LARGE, line);
         }
-        if (table != null && text.head().verb().equals("CREATE")) {
-            sizes.add(table, text.sql());
+        String name = head.table();
+        boolean isRelation = creates(head, "VIEW") || creates(head, "TABLE"); // a trigger may have a view's name
+        if (name != null && isRelation) {
+            sizes.add(name, text.sql());
         }
+    }
+
+    private static boolean creates(SqlHead head, String type) {
+        return head.verb().equals("CREATE") && head.word().equals(type);
     }
 
     /**
@@ -257,14 +259,14 @@ final class ScriptedDatabase {
     private void workAroundMissingCode(String sql, SQLException failure) throws SQLException {
         SqlHead head = SqlHead.of(sql);
         String name = String.valueOf(head.table());
-        boolean creates = head.verb().equals("CREATE");
+        boolean isCreate = head.verb().equals("CREATE");
         boolean isInsert = head.verb().equals("INSERT");
-        if (creates && head.word().equals("INDEX")) {
+        if (creates(head, "INDEX")) {
             script.note("the index " + Token.quoted(name) + " was left out: " + SqlErrors.message(failure));
             return;
         }
         boolean selects = SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("SELECT"));
-        if (selects || !(creates || isInsert)) {
+        if (selects || !(isCreate || isInsert)) {
             throw failure;
         }
         // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.

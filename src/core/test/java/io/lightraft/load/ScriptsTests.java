@@ -244,6 +244,20 @@ class ScriptsTests {
     }
 
     @Test
+    @Timeout(60)
+    void neitherACommentNorATriggerHidesTheSizeOfAView() {
+        StringBuilder script = new StringBuilder("CREATE TABLE v0(x);\n");
+        for (int i = 1; i <= 40; i++) {
+            script.append("CREATE /* doubled */ VIEW v" + i + " AS SELECT x + x AS x FROM v" + (i - 1) + ";\n");
+        }
+        script.append("CREATE TRIGGER v40 AFTER DELETE ON v0 BEGIN SELECT 1; END;\nINSERT INTO v0 SELECT x FROM v40;");
+
+        assertThatThrownBy(() -> load(script.toString().getBytes(UTF_8)))
+                .hasMessageContaining("the statement is too complex")
+                .hasMessageEndingWith("(line 43). Nothing was changed.");
+    }
+
+    @Test
     void aTextWithoutAStatementTakesNobodysPlace() {
         assertThatThrownBy(() -> load("-- CREATE TABLE t(a);\n.mode csv\n".getBytes(UTF_8)))
                 .hasMessageStartingWith("the script contains no statement");
