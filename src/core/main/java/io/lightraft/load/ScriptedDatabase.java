@@ -43,7 +43,6 @@ final class ScriptedDatabase {
     private static final String INSERT = "INSERT INTO ";
     private static final int MAX_CHARS_TOGETHER = 64 << 10;
 
-
     private record Insert(String sql, int line) {}
 
     private final SQLiteConnection connection;
@@ -108,11 +107,14 @@ final class ScriptedDatabase {
     }
 
     /** BEGIN fails if the script has left a transaction open. */
-    private void checkCommitted() {
+    private void checkCommitted() throws SQLException {
         try {
             SqliteConnections.execute(connection, "BEGIN");
             SqliteConnections.execute(connection, "COMMIT");
         } catch (SQLException e) {
+            if (!SqlErrors.isPrimary(e, SqlErrors.ERROR)) { // such as a cancellation
+                throw e;
+            }
             throw script.unfinished();
         }
     }
@@ -307,8 +309,8 @@ final class ScriptedDatabase {
         SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = 1");
         try (StandIns standIns = new StandIns(connection, behavior)) {
             standIns.run(() -> SqliteConnections.execute(connection, sql));
-        } finally {
-            SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignoredChecks);
         }
+        // A failure ends the script and closes the connection, so nothing needs restoring then.
+        SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignoredChecks);
     }
 }

@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Imports one uploaded file: all of it, or nothing. Confined to the request, except for {@link #cancel}. */
 public final class Importer {
@@ -46,6 +48,8 @@ public final class Importer {
 
     private static final Pattern JSON_START =
             Pattern.compile(SPACE_AND_COMMENTS + "(" + OBJECT_START + "|" + ARRAY_START + ")");
+
+    private static final Logger log = LoggerFactory.getLogger(Importer.class);
 
     private final Loads node;
     private final ImportOptions options;
@@ -90,7 +94,16 @@ public final class Importer {
             throw new ReplicaException.Rejected(
                     String.valueOf(e.getMessage()).replaceFirst("\\.$", "") + ". Nothing was imported.");
         } finally {
+            delete(packed);
+        }
+    }
+
+    /** A failure is only logged: it must not hide whether the rows were imported. */
+    private static void delete(Path packed) {
+        try {
             Files.deleteIfExists(packed);
+        } catch (IOException e) {
+            log.warn("Failed to delete the temporary file {}", packed, e);
         }
     }
 
@@ -116,7 +129,7 @@ public final class Importer {
 
     private void commit(Path packed, long bytes, Settings settings, Rules rules) throws IOException {
         Settings deferred = settings.with(Setting.DEFER_FOREIGN_KEYS, true); // a row may refer to a later one
-        try (InputStream outgoing = new Outgoing(packed)) {
+        try (InputStream outgoing = new Outgoing(packed, Files.size(packed))) {
             Command.Import command = new Command.Import(deferred, bytes, plan.steps(), () -> outgoing);
             List<StatementResult> results = node.database().commands().importRows(command, reading.timeout());
             plan.checkResults(results);
@@ -189,9 +202,9 @@ public final class Importer {
         private final long length;
         private long sent;
 
-        Outgoing(Path file) throws IOException {
+        Outgoing(Path file, long length) throws IOException {
             super(Files.newInputStream(file));
-            length = Files.size(file);
+            this.length = length;
         }
 
         @Override

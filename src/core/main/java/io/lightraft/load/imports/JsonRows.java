@@ -17,6 +17,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
@@ -119,6 +120,8 @@ final class JsonRows implements RowSource {
             } catch (StreamConstraintsException e) {
                 long line = (long) in.currentTokenLocation().getLineNr() + skippedLines;
                 throw new ImportException(line, limit.exceeded() + ", or is nested too deeply");
+            } catch (JacksonIOException e) {
+                throw e.getCause();
             } catch (JacksonException e) {
                 throw invalidJson((long) in.currentLocation().getLineNr() + skippedLines, e);
             }
