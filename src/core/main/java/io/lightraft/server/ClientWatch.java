@@ -7,8 +7,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -136,7 +138,10 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
         try {
             // On one of Tomcat's own threads this check would wait a moment for the next request.
             return poller.submit(() -> isGone(connection)).get();
-        } catch (ExecutionException | RejectedExecutionException e) {
+        } catch (CancellationException | RejectedExecutionException e) {
+            return false; // the watch is closed
+        } catch (ExecutionException e) {
+            log.warn("Failed to watch a client for disconnects", e.getCause());
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -197,6 +202,10 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
 
     @Override
     public void close() {
-        poller.shutdownNow();
+        for (Runnable queued : poller.shutdownNow()) {
+            if (queued instanceof Future<?> check) {
+                check.cancel(false); // or a request would wait for it forever
+            }
+        }
     }
 }
