@@ -75,9 +75,10 @@ final class OperationRoutes {
         JsonNode body = request.json();
         JsonNode index = body.path("index");
         JsonNode missing = body.path("missing");
+        boolean isIndex = index.isIntegralNumber() && index.canConvertToLong();
         boolean isList = missing.isMissingNode() || missing.isArray();
         boolean hasOtherKeys = !SKIP_KEYS.containsAll(body.propertyNames());
-        if (!index.isIntegralNumber() || !isList || hasOtherKeys) {
+        if (!isIndex || !isList || hasOtherKeys) {
             throw Problem.badRequest(
                     "the body must be {\"index\":N,\"missing\":[nodeId, …]}, with the index of the entry"
                             + " and the nodes that are permanently lost.");
