@@ -236,7 +236,11 @@ final class ColumnTypes {
         return decision.notingIf(reading.grouped != null, "numbers were read like 1,234.5");
     }
 
-    /** Returns null if neither the user nor the column's own values settle it. */
+    /**
+     * Returns null if neither the user nor the column's own values settle it. The option wins, unless a numeric column
+     * proves only the other mark. If nothing tells what 1.250 means, the point is assumed in JSON and between commas,
+     * unless another column has decimal commas, or this one is for integers or has 1,250 as well.
+     */
     private @Nullable NumberStyle decimalMark() {
         if (requestedStyle != null) {
             boolean isDisproved =

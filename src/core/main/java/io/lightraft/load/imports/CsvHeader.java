@@ -10,7 +10,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether the first record of a table names its columns. A wrong yes would lose a row. */
+/**
+ * Decides whether the first record of a table names its columns. A wrong yes would lose a row.
+ *
+ * <p>For an existing table, a header must name one of its columns. For a new table the first record is the header,
+ * and the {@link CellKind}s of the sample say how far to trust that: a word above a column of dates proves it, and a
+ * date above dates speaks against it. Without proof the user gets a note; with evidence against it, a question.
+ */
 final class CsvHeader {
 
     private static final int MAX_RECORDS_ABOVE = 100;
@@ -86,10 +92,7 @@ final class CsvHeader {
         String problem = "the header row matches no column of table " + shown(existing.name()) + " ("
                 + String.join(", ", existing.insertableNames()) + "). ";
         for (CsvRecord record : table) {
-            long known = record.values.stream()
-                    .filter(name -> existing.find(name.strip()) != null)
-                    .count();
-            if (2 * known > record.filled()) {
+            if (namesMostlyColumns(record, existing)) {
                 return new ImportException(
                         first.line, problem + "Line " + record.line + " does: use --skip " + (record.line - 1));
             }
@@ -100,6 +103,13 @@ final class CsvHeader {
                 problem
                         + "If it is data, use --no-header. To fill the columns in order whatever their names, use --skip "
                         + (lower == null ? first : lower).line + " --no-header. For a new table, use --table NAME");
+    }
+
+    private static boolean namesMostlyColumns(CsvRecord record, TargetTable existing) {
+        long known = record.values.stream()
+                .filter(name -> existing.find(name.strip()) != null)
+                .count();
+        return 2 * known > record.filled();
     }
 
     /** Whether a record names a column of the existing table, or has only names for a new one. */
@@ -118,7 +128,10 @@ final class CsvHeader {
         return index > 0 && YEAR.matcher(record.values.get(index)).matches();
     }
 
-    /** Returns a later record that makes a better header than the first, or null. */
+    /**
+     * Returns a later record that makes a better header than the first, or null. It must consist of names, and fit the
+     * rows below it. It is better if it has more names, or as many and begins a table of its own after a blank line.
+     */
     static @Nullable CsvRecord furtherDown(List<CsvRecord> table) {
         CsvRecord first = table.get(0);
         CsvRecord best = null;
@@ -126,7 +139,8 @@ final class CsvHeader {
         for (int i = 1; i < Math.min(table.size(), MAX_RECORDS_ABOVE); i++) {
             CsvRecord record = table.get(i);
             List<CsvRecord> fromHere = table.subList(i, table.size());
-            if (record.filled() < names || !mayBeHeader(record, null) || !leadsRows(fromHere)) {
+            boolean isCandidate = record.filled() >= names && mayBeHeader(record, null) && leadsRows(fromHere);
+            if (!isCandidate) {
                 continue;
             }
             boolean isSetApart = best == null
@@ -162,6 +176,11 @@ final class CsvHeader {
         return false;
     }
 
+    /**
+     * Whether the first record looks like a row. One amount, date or identifier settles that, if its column holds the
+     * same kind or is blank. The weaker signs count only if no column proves a header: a small number, any value above
+     * text, a blank above values, or text that recurs below.
+     */
     private static boolean resemblesData(List<CsvRecord> table) {
         CsvRecord first = table.get(0);
         boolean mayBeData = false;

@@ -99,7 +99,11 @@ final class CsvLayoutDetector {
                 && !Pattern.compile(mark + "[^ ]").matcher(line).find();
     }
 
-    /** Counts the records above the header: comments, titles of one cell, and narrow ones that a blank line sets apart. */
+    /**
+     * Counts the records above the header: comments, titles of one cell, and narrow ones that a blank line sets apart.
+     * Narrow records without a blank line after them may be short rows of the table, and don't count. The record that
+     * follows must be as wide as the table, with at most one name missing, as for an index column.
+     */
     private static int titleRecords(List<CsvRecord> records) {
         int size = CsvSample.usualSize(records);
         int width = records.stream()
