@@ -31,7 +31,10 @@ final class ChangeStream {
     /** The last change sent, while the consumer is not known to have consumed it. */
     private @Nullable Position unconsumed;
 
+    /** The consumer's position when {@link #stall} began. */
     private @Nullable Position stored;
+
+    /** When the stream ends, unless the consumer has stored another position by then. */
     private Deadline stall = Deadline.in(Duration.ZERO);
 
     /** @param wait the time between heartbeats; zero ends the stream once it has caught up */
@@ -115,13 +118,13 @@ final class ChangeStream {
     }
 
     /** Ends the stream of a frozen consumer. Its socket still takes data, so it would keep its claim forever. */
-    private void checkConsumer(boolean busy) {
-        Position sent = unconsumed;
-        if (query.consumer() == null || busy && !stall.hasPassed()) {
+    private void checkConsumer(boolean hasSent) {
+        boolean isDue = !hasSent || stall.hasPassed();
+        if (query.consumer() == null || !isDue) {
             return;
         }
         Position now = reader.refreshStored();
-        if (sent == null || now != null && now.number() >= sent.number()) {
+        if (hasConsumedAll(now)) {
             unconsumed = null;
         } else if (!Objects.equals(now, stored)) {
             stored = now;
@@ -130,5 +133,13 @@ final class ChangeStream {
             throw new ReplicaException.Busy("the consumer " + query.consumer() + " has stored no position for "
                     + stallTime.toSeconds() + " s. Connect again, and run PRAGMA consumed after handling changes.");
         }
+    }
+
+    private boolean hasConsumedAll(@Nullable Position consumed) {
+        Position sent = unconsumed;
+        if (sent == null) {
+            return true;
+        }
+        return consumed != null && consumed.number() >= sent.number();
     }
 }
