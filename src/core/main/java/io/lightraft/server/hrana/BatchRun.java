@@ -180,8 +180,7 @@ final class BatchRun implements Condition.Progress {
         private void done(long rowsAffected) throws IOException {
             stream.succeeded(parsed().control());
             SqlHead head = parsed().text().head();
-            boolean inserts = head.verb().equals("INSERT") || head.verb().equals("REPLACE");
-            Long insertedRowid = inserts ? session.lastInsertRowid() : null;
+            Long insertedRowid = head.inserts() ? session.lastInsertRowid() : null;
             sink.done(head.countsRows() ? rowsAffected : 0, insertedRowid);
             succeeded.set(index);
             answered = true;
