@@ -113,7 +113,8 @@ final class StreamHandler implements HttpRequestHandler {
         try {
             clients.checkCapacity();
         } catch (ReplicaException.Busy e) {
-            if (baton != null && !stream.isExpired()) {
+            // A portable baton makes a new stream each time, so nobody would take a stream that is kept under it.
+            if (baton != null && !PortableBaton.isPortable(baton) && !stream.isExpired()) {
                 streams.keep(ClientStreams.withoutSuffix(baton), stream);
             }
             throw e;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrowdedNodeTests {
 
     private static final int WAITING = 3;
+    private static final String PORTABLE_BATON = "session:0,0,true";
     private static final String WRITE =
             "[\"SAVEPOINT a\", \"CREATE TABLE IF NOT EXISTS t(a)\", \"INSERT INTO t VALUES(1)\", \"RELEASE a\"]";
 
@@ -81,6 +82,11 @@ class CrowdedNodeTests {
             assertThat(http.post("/v2/pipeline", "{}").body()).contains("SQLITE_BUSY", "Nothing was done");
             assertThat(http.post("/v2/pipeline", run(reader, "SELECT 1")).body())
                     .contains("SQLITE_BUSY");
+            int streams = hrana.openStreams();
+            assertThat(http.post("/v2/pipeline", run(PORTABLE_BATON, "SELECT 1"))
+                            .body())
+                    .contains("SQLITE_BUSY");
+            assertThat(hrana.openStreams()).isEqualTo(streams);
             // A COMMIT must get through, since all the others may be waiting for it.
             assertThat(http.post("/v2/pipeline", run(writer, "COMMIT")).body()).contains("\"type\":\"ok\"");
             assertThat(http.get("/readyz?noleader").status()).isEqualTo(200);
