@@ -6,6 +6,7 @@ import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.TextCache;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The {@link QueryCost} of statements, with what the views and tables of one schema add to it. Thread-safe. */
 final class SchemaCosts {
@@ -15,8 +16,8 @@ final class SchemaCosts {
     private final SchemaCatalog catalog;
     private final TextCache<QueryCost> statements = new TextCache<>();
 
-    /** The cost of reading each view or table that was needed so far, by lower-case name. Guarded by this. */
-    private final Map<String, QueryCost> relations = new HashMap<>();
+    /** The cost of reading each view or table that was needed so far, by lower-case name. */
+    private final Map<String, QueryCost> relations = new ConcurrentHashMap<>();
 
     SchemaCosts(SchemaCatalog catalog) {
         this.catalog = catalog;
@@ -28,19 +29,26 @@ final class SchemaCosts {
     }
 
     private QueryCost ofName(String name) {
-        SchemaObject relation = catalog.find(name);
-        return relation == null || relation.type() == SchemaObject.Type.INDEX
+        return catalog.find(name) == null
                 ? QueryCost.NONE
-                : ofRelation(name, relation);
+                : relations.computeIfAbsent(name, unused -> measure(name, new HashMap<>()));
     }
 
-    private synchronized QueryCost ofRelation(String name, SchemaObject relation) {
-        QueryCost cost = relations.putIfAbsent(name, QueryCost.NONE); // first, because a view's definition names it
+    /**
+     * @param visited the costs found on the way. They are not cached: where views name each other, be it as a column,
+     *     the inner one lacks the cost of the outer one
+     */
+    private QueryCost measure(String name, Map<String, QueryCost> visited) {
+        SchemaObject relation = catalog.find(name);
+        if (relation == null || relation.type() == SchemaObject.Type.INDEX) {
+            return QueryCost.NONE;
+        }
+        QueryCost cost = visited.putIfAbsent(name, QueryCost.NONE); // first, because a view's definition names it
         if (cost == null) {
             cost = relation.type() == SchemaObject.Type.VIEW
-                    ? QueryCost.of(relation.sql(), this::ofName)
+                    ? QueryCost.of(relation.sql(), used -> measure(used, visited))
                     : ofTable(relation);
-            relations.put(name, cost);
+            visited.put(name, cost);
         }
         return cost;
     }

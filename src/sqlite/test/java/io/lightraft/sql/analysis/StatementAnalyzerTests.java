@@ -131,6 +131,17 @@ class StatementAnalyzerTests {
     }
 
     @Test
+    void findsASlowCallThroughAViewThatIsNamedLikeAColumn() throws SQLException {
+        write("CREATE VIEW documents AS SELECT json_patch(a, a) AS merged FROM other");
+        write("CREATE VIEW merged AS SELECT * FROM documents");
+        analyzer.beginGeneration(GENERATION, writer.number("PRAGMA schema_version"));
+        AnalyzedSchema schema = analyzer.schema();
+
+        assertThat(schema.cost("SELECT * FROM documents").slowCall()).isTrue();
+        assertThat(schema.cost("SELECT * FROM merged").slowCall()).isTrue();
+    }
+
+    @Test
     void answersAKnownStatementWithoutTheFile() {
         StatementAnalysis first = analyze(Settings.NONE, "SELECT * FROM patched");
         analyzer.suspend();
