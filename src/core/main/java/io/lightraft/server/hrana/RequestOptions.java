@@ -8,6 +8,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,14 +35,24 @@ record RequestOptions(ReadOptions reading, boolean driver) {
         Duration limit = timeout == null ? ReadOptions.DEFAULT.timeout() : DurationText.parseOrSeconds(timeout);
         ReadLevel readLevel = level == null ? ReadLevel.LINEARIZABLE : parseLevel(level);
         if (limit == null || readLevel == null) {
-            throw new HranaException(
-                    "invalid ?timeout=" + timeout + "&level=" + level
-                            + ". timeout must be a duration such as 2500ms or 2s, and level one of none, weak, auto,"
-                            + " linearizable, strong.",
-                    "ARGS_INVALID");
+            throw invalid(timeout, level);
         }
         boolean driver = "jdbc".equals(request.getHeader(CLIENT_HEADER));
         return new RequestOptions(new ReadOptions(readLevel, freshness, limit, timeout != null), driver);
+    }
+
+    private static HranaException invalid(@Nullable String timeout, @Nullable String level) {
+        StringJoiner given = new StringJoiner("&");
+        if (timeout != null) {
+            given.add("timeout=" + timeout);
+        }
+        if (level != null) {
+            given.add("level=" + level);
+        }
+        return new HranaException(
+                "invalid ?" + given + ". timeout must be a duration such as 2500ms or 2s, and level one of none, weak,"
+                        + " auto, linearizable, strong.",
+                "ARGS_INVALID");
     }
 
     static RequestOptions ofDriver(ReadOptions reading) {

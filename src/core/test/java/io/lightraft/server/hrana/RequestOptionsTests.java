@@ -42,6 +42,17 @@ class RequestOptionsTests {
                 .hasMessageContaining("?timeout=" + timeout + "&level=" + level);
     }
 
+    @ParameterizedTest
+    @CsvSource({"timeout,soon", "level,fresh"})
+    void anErrorQuotesOnlyTheParametersThatWereSent(String name, String value) {
+        MockHttpServletRequest request = new MockHttpServletRequest();
+        request.setQueryString(name + "=" + value);
+        request.setParameter(name, value);
+
+        assertThatThrownBy(() -> RequestOptions.of(request))
+                .hasMessageStartingWith("invalid ?" + name + "=" + value + ". ");
+    }
+
     /** Other clients get SQLITE_BUSY, which they rightly take to mean that nothing was done. */
     @Test
     void onlyOurOwnDriverHearsThatThereIsNoLeader() {
