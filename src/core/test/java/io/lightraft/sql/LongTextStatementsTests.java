@@ -105,6 +105,15 @@ class LongTextStatementsTests {
         assertThat(run("INSERT INTO f(f) VALUES('integrity-check')")).startsWith("changed");
     }
 
+    /** The first row's LIKE causes a retry, and only the second row has long texts. */
+    @Test
+    void aQueryTakesLongTextsAfterALongPattern() throws IOException {
+        String query = "SELECT body LIKE ? AS a, length(trim(body, replace(needle, 'a', 'c') || 'a')) AS b FROM doc";
+
+        assertThat(run(query, "s".repeat(600)))
+                .isEqualTo("columns [a, b] / row [0, 5] / row [0, 0] / row [0, 5] / end");
+    }
+
     @Test
     void aPatchedDocumentStaysJson() throws IOException {
         String patched = "json_array(json_patch(json_object('a', body), '{}'))";
