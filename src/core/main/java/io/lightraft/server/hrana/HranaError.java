@@ -34,16 +34,8 @@ public record HranaError(
         return of(SqlErrors.OUTCOME_UNKNOWN, message);
     }
 
-    static HranaError blocked(String message) {
-        return of(SqlErrors.REFUSED, message);
-    }
-
     static HranaError tooLong(BodyReader.BodyTooLongException failure) {
         return new HranaError(String.valueOf(failure.getMessage()), "REQUEST_TOO_LONG");
-    }
-
-    static HranaError ofArguments(String message) {
-        return of(SqlErrors.RANGE, message);
     }
 
     /** Converts an error code of the engine, with its message. */
@@ -53,7 +45,7 @@ public record HranaError(
         return new HranaError(message, general, specific.equals(general) ? null : specific);
     }
 
-    /** Converts an exception of the engine. */
+    /** Converts an exception of the engine. An unexpected one is logged, and the client is referred to the log. */
     static HranaError of(RuntimeException failure) {
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof HranaException known) {

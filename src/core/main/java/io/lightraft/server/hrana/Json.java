@@ -37,21 +37,12 @@ final class Json {
      * @throws HranaException if the body is invalid
      */
     static HranaRequestBody readRequest(byte[] body) {
-        return read(body, HranaRequestBody.class);
-    }
-
-    /**
-     * Parses a request body.
-     *
-     * @throws HranaException if the body is not JSON of that type
-     */
-    static <T> T read(byte[] body, Class<T> type) {
         try {
-            T read = MAPPER.readValue(body, type);
-            if (read != null) {
-                return read;
+            HranaRequestBody request = MAPPER.readValue(body, HranaRequestBody.class);
+            if (request == null) {
+                throw invalid("the body is JSON null instead of an object");
             }
-            throw invalid("the body is JSON null instead of an object");
+            return request;
         } catch (JacksonException e) {
             throw invalid(reason(e));
         }
