@@ -12,6 +12,7 @@ import io.lightraft.server.hrana.request.StreamRequest.RunBatch;
 import io.lightraft.server.hrana.request.StreamRequest.Sequence;
 import io.lightraft.server.hrana.request.StreamRequest.StoreSql;
 import io.lightraft.sql.api.Description;
+import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Column;
@@ -71,19 +72,9 @@ final class PipelineReply implements ReplyWriter {
     private void runWithoutRows(StreamRequest request) throws IOException {
         try {
             if (request instanceof Sequence sequence) {
-                long before = stream.session.totalRowsAffected();
                 runSequence(stream.text(sequence.sql(), sequence.sqlId()));
-                Json.beginResponse(json, "sequence");
-                if (stream.options().driver()) {
-                    json.writeNumberProperty("affected_row_count", stream.session.totalRowsAffected() - before);
-                }
-                Json.endResponse(json);
             } else if (request instanceof Describe describe) {
-                ParsedStatement parsed = ClientStream.single(stream.text(describe.sql(), describe.sqlId()));
-                write(
-                        parsed,
-                        stream.engine.describe(
-                                stream.session, parsed, stream.options().reading()));
+                describe(stream.text(describe.sql(), describe.sqlId()));
             } else if (request instanceof StoreSql store) {
                 stream.store(store.sqlId(), store.sql());
                 writeDone("store_sql");
@@ -107,15 +98,24 @@ final class PipelineReply implements ReplyWriter {
     }
 
     private void runSequence(String sql) throws IOException {
+        long before = stream.session.totalRowsAffected();
         List<SqlFailure> failures = new ArrayList<>();
         ResultSink onlyFailures = (code, message) -> failures.add(new SqlFailure(code, message));
         stream.engine.run(stream.session, Statement.of(sql), stream.options().reading(), onlyFailures);
         if (!failures.isEmpty()) {
             throw failures.get(0);
         }
+        Json.beginResponse(json, "sequence");
+        if (stream.options().driver()) {
+            json.writeNumberProperty("affected_row_count", stream.session.totalRowsAffected() - before);
+        }
+        Json.endResponse(json);
     }
 
-    private void write(ParsedStatement parsed, Description description) {
+    private void describe(String sql) throws IOException {
+        ParsedStatement parsed = ClientStream.single(sql);
+        ReadOptions reading = stream.options().reading();
+        Description description = stream.engine.describe(stream.session, parsed, reading);
         Json.beginResponse(json, "describe");
         json.writeObjectPropertyStart("result");
         json.writeArrayPropertyStart("params");
@@ -125,17 +125,21 @@ final class PipelineReply implements ReplyWriter {
             json.writeEndObject();
         }
         json.writeEndArray();
-        Json.writeColumns(
-                json,
-                stream.options().driver()
-                        ? description.columns()
-                        : description.columns().stream()
-                                .map(column -> new Column(column.name(), column.declaredType()))
-                                .toList());
+        Json.writeColumns(json, columnsForClient(description.columns()));
         json.writeBooleanProperty("is_explain", parsed.text().head().verb().equals("EXPLAIN"));
         json.writeBooleanProperty("is_readonly", description.readOnly());
         json.writeEndObject();
         Json.endResponse(json);
+    }
+
+    /** Only Lightraft's driver is told the tables of a description's columns. */
+    private List<Column> columnsForClient(List<Column> columns) {
+        if (stream.options().driver()) {
+            return columns;
+        }
+        return columns.stream()
+                .map(column -> new Column(column.name(), column.declaredType()))
+                .toList();
     }
 
     private void writeDone(String type) {
