@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.coyote.BadRequestException;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,16 +40,6 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     private static final int MAX_HEADER_CHARS = 4_000;
     private static final ObjectWriter JSON = JsonMapper.shared().writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
-    /**
-     * @param result the failure, or the result of the last statement of SQL text; null for a SQLite file
-     * @param report the lines that follow the result
-     */
-    private record Outcome(@Nullable StatementResult result, List<String> report) {
-        static Outcome failed(int code, String message) {
-            return new Outcome(new StatementResult.Failed(code, message), List.of());
-        }
-    }
-
     private final Loads loads;
     private final ClientWatch clients;
 
@@ -62,18 +51,16 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
     @Override
     public void handle(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         ReadOptions options = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout(), query.hasTimeout());
-        Outcome outcome = load(request, query.has("replace"), options, response);
-        Replies.results(response, query.format(), ResultWriter.Kind.READ, sink -> {
-            writeResult(outcome.result(), sink);
-            writeReport(outcome.report(), sink);
-        });
+        Replies.Work answer = load(request, query.has("replace"), options, response);
+        Replies.results(response, query.format(), ResultWriter.Kind.READ, answer);
     }
 
     /**
-     * Loads the body. An unknown outcome is reported in the result, not by a status: after an error status some clients
-     * would repeat the request.
+     * Loads the body, and returns what writes the answer. An unknown outcome is reported in the result, not by a status:
+     * after an error status some clients would repeat the request.
      */
-    private Outcome load(HttpServletRequest request, boolean replace, ReadOptions options, HttpServletResponse response)
+    private Replies.Work load(
+            HttpServletRequest request, boolean replace, ReadOptions options, HttpServletResponse response)
             throws BadRequestException {
         clients.checkCapacity();
         Session session = new Session();
@@ -81,17 +68,23 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
         try (ReceivedDatabase received = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
             Runnable answered = clients.watch(request, session::cancel);
             try {
-                StatementResult result = received.load(session, replace, options);
+                StatementResult.Changed last = received.load(session, replace, options);
                 if (!received.notes().isEmpty()) {
                     response.setHeader(NOTES, inHeader(received.notes()));
                 }
-                return new Outcome(result, received.report());
+                List<String> report = received.report();
+                return sink -> {
+                    if (last != null) { // a SQLite file has no statements
+                        sink.changed(last.rowsAffected(), last.lastInsertRowid());
+                    }
+                    writeReport(report, sink);
+                };
             } catch (SqlFailure e) {
-                return Outcome.failed(e.code(), Replies.message(e));
+                return sink -> sink.failed(e.code(), Replies.message(e));
             } catch (ReplicaException.OutcomeUnknown e) {
-                return Outcome.failed(SqlErrors.OUTCOME_UNKNOWN, Replies.message(e));
+                return sink -> sink.failed(SqlErrors.OUTCOME_UNKNOWN, Replies.message(e));
             } catch (OutOfMemoryError e) {
-                return Outcome.failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + e.getMessage());
+                return sink -> sink.failed(SqlErrors.OUTCOME_UNKNOWN, "outcome unknown: " + e.getMessage());
             } finally {
                 answered.run();
             }
@@ -126,16 +119,6 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
                 sink.row(new Object[] {line});
             }
             sink.endOfRows();
-        }
-    }
-
-    private static void writeResult(@Nullable StatementResult result, ResultSink sink) throws IOException {
-        if (result instanceof StatementResult.Failed failed) {
-            sink.failed(failed.code(), failed.message());
-        } else if (result instanceof StatementResult.Changed changed) {
-            sink.changed(changed.rowsAffected(), changed.lastInsertRowid());
-        } else if (result != null) {
-            throw new IllegalStateException("unexpected result type of a load: " + result.getClass());
         }
     }
 }
