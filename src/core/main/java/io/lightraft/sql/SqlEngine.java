@@ -2,7 +2,6 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.Description;
-import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
@@ -13,7 +12,6 @@ import io.lightraft.sql.plan.ParsedRequest;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -46,26 +44,14 @@ public interface SqlEngine {
     default void runAll(
             Session session, List<Statement> statements, ReadOptions options, boolean stopAtFailure, ResultSink sink)
             throws IOException {
-        List<Integer> failures = new ArrayList<>();
-        ResultSink watched = new ForwardingSink() {
-            @Override
-            protected ResultSink target() {
-                return sink;
-            }
-
-            @Override
-            public void failed(int code, String message) throws IOException {
-                failures.add(code);
-                super.failed(code, message);
-            }
-        };
         for (Statement statement : statements) {
             boolean wasOpen = session.isInTransaction();
-            failures.clear();
-            run(session, statement, options, watched);
+            AnswerCounter answers = new AnswerCounter(sink);
+            run(session, statement, options, answers);
+            boolean failed = answers.outcome() != RequestLog.Outcome.DONE;
             boolean endedTransaction = wasOpen && !session.isInTransaction();
-            boolean stops = stopAtFailure || endedTransaction;
-            if (failures.stream().anyMatch(code -> stops || SqlErrors.isOfLightraft(code))) {
+            boolean failureStops = stopAtFailure || endedTransaction || answers.hasOwnFailure();
+            if (failed && failureStops) {
                 return;
             }
         }
