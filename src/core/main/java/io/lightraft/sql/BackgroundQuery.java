@@ -32,6 +32,8 @@ final class BackgroundQuery {
 
     private final LinkedTransferQueue<Rows> queue = new LinkedTransferQueue<>();
     private volatile boolean unwanted;
+
+    /** Confined to the calling thread, which sets it by running the queue's last element. */
     private boolean finished;
 
     /** Whether {@link #run} has seen the query end, so that its connection is free again. */
@@ -100,7 +102,8 @@ final class BackgroundQuery {
                     }
                 }
             } catch (InterruptedException e) {
-                throw new InterruptedIOException();
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while waiting for the client");
             }
         }
 
