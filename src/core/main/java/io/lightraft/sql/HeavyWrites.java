@@ -63,7 +63,7 @@ final class HeavyWrites {
             if (last == null || keepsEarlierStatements) {
                 return commit(call, transaction, write.key(), trial.results());
             }
-            transaction.close();
+            transaction.close(); // releases the write lock now, as the failure may need an entry of its own
             return failed(call, write, trial.results(), last, concurrent);
         } finally {
             session.setCanceller(null);

@@ -53,6 +53,10 @@ final class NodeDependentViews {
         return dependencies;
     }
 
+    /**
+     * Folds case like {@link QuerySize}, which finds the names. Unlike SQLite, it takes É and é for one name, so an
+     * ordinary view may be refused along with such a namesake.
+     */
     private static String key(SchemaObject view) {
         return view.name().toLowerCase(Locale.ROOT);
     }
