@@ -7,7 +7,6 @@ import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlText;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /** The {@link QuerySize} of statements, with what one schema's views, columns and triggers add to it. Thread-safe. */
@@ -26,7 +25,7 @@ public final class StatementSizes {
         Map<String, String> triggerTexts = new HashMap<>();
         for (SchemaObject object : catalog.objects()) {
             if (object.type() == SchemaObject.Type.TRIGGER) {
-                triggerTexts.merge(lower(object.table()), object.sql(), (one, next) -> one + ";" + next);
+                triggerTexts.merge(AsciiCase.lower(object.table()), object.sql(), (one, next) -> one + ";" + next);
             } else if (mayExpand(object)) {
                 definitions.put(object.name(), object.sql());
             }
@@ -35,10 +34,10 @@ public final class StatementSizes {
         triggerTexts.forEach((table, sql) -> triggers.put(table, QuerySize.of(sql, relations)));
     }
 
-    /** Whether an object is a view, or a table that may have generated columns. */
+    /** Whether an object is a view, or a table that may have generated columns. Both need the keyword AS. */
     private static boolean mayExpand(SchemaObject object) {
-        return object.type() == SchemaObject.Type.VIEW
-                || (object.type() == SchemaObject.Type.TABLE && AsciiCase.contains(object.sql(), " as "));
+        // This only saves parsing the others: RelationSizes finds the columns by their tokens.
+        return object.isTableOrView() && AsciiCase.contains(object.sql(), "as");
     }
 
     public RelationSizes relations() {
@@ -53,12 +52,9 @@ public final class StatementSizes {
     /** Like {@link #of(SqlText)}, where there are more views and tables than the schema has. */
     public double of(SqlText text, RelationSizes visible) {
         String table = text.head().table();
-        double ofTriggers = table == null || triggers.isEmpty() ? 0 : triggers.getOrDefault(lower(table), 0.0);
+        double ofTriggers =
+                table == null || triggers.isEmpty() ? 0 : triggers.getOrDefault(AsciiCase.lower(table), 0.0);
         boolean small = visible.largest() < QuerySize.MAX_SMALL_SIZE && text.sizeBound() < MIN_HEAVY_SIZE;
         return ofTriggers + (small ? 0 : QuerySize.of(text.sql(), visible));
-    }
-
-    private static String lower(String name) {
-        return name.toLowerCase(Locale.ROOT);
     }
 }
