@@ -18,6 +18,8 @@ import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.IntStream;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -233,8 +236,17 @@ final class OpenDatabase {
         writer.use(limits); // the limits depend on the longest definition
         schemaVersion = writer.number("PRAGMA main.schema_version");
         List<SchemaObject> objects = SchemaReader.of(writer.connection()).objects();
-        deferredKeys = objects.stream().anyMatch(object -> AsciiCase.contains(object.sql(), "deferred"));
+        deferredKeys = objects.stream().anyMatch(OpenDatabase::definesDeferredKey);
         virtualTables = objects.stream().anyMatch(SchemaObject::isVirtualTable);
+    }
+
+    private static boolean definesDeferredKey(SchemaObject object) {
+        if (!AsciiCase.contains(object.sql(), "deferred")) {
+            return false;
+        }
+        List<Token> tokens = SqlLexer.tokens(object.sql());
+        return IntStream.range(1, tokens.size())
+                .anyMatch(i -> tokens.get(i - 1).isWord("INITIALLY") && tokens.get(i).isWord("DEFERRED"));
     }
 
     void onRowWritten(ObjLongConsumer<String> listener) {

@@ -798,6 +798,14 @@ class SqliteStateMachineTests {
     }
 
     @Test
+    void onlyADeferredKeyPreventsGroupCommit() {
+        run("CREATE TABLE jobs(id INTEGER PRIMARY KEY, deferred_until, state DEFAULT 'initially deferred')");
+        assertThat(machine.allowsGroupCommit()).isTrue();
+        run("CREATE TABLE steps(job REFERENCES jobs deferrable initially/**/deferred)");
+        assertThat(machine.allowsGroupCommit()).isFalse();
+    }
+
+    @Test
     void refusesAFileThatIsNotItsOwn() throws SQLException {
         Path foreign = directory.resolve("foreign.sqlite");
         try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + foreign)) {
