@@ -433,7 +433,8 @@ public final class CommandExecutor implements AutoCloseable {
     /** Releases this executor's resources, but leaves the writer open. */
     @Override
     public void close() throws SQLException {
-        feed.close();
-        runner.close();
+        try (runner) {
+            feed.close();
+        }
     }
 }

@@ -41,7 +41,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 /**
  * The database file as the apply worker has it open: the writing connection, the command executor, and the state read
  * from the file. All of these are recreated when the file is replaced. Confined to the apply worker, except for the
- * path, the limits, the lineage, the rules version, the list of the file's other users, and making copies.
+ * path, the getters of the volatile fields, the listener and the list of the file's other users, and making copies.
  */
 final class OpenDatabase {
 
@@ -246,7 +246,8 @@ final class OpenDatabase {
         }
         List<Token> tokens = SqlLexer.tokens(object.sql());
         return IntStream.range(1, tokens.size())
-                .anyMatch(i -> tokens.get(i - 1).isWord("INITIALLY") && tokens.get(i).isWord("DEFERRED"));
+                .anyMatch(i ->
+                        tokens.get(i - 1).isWord("INITIALLY") && tokens.get(i).isWord("DEFERRED"));
     }
 
     void onRowWritten(ObjLongConsumer<String> listener) {
@@ -302,12 +303,23 @@ final class OpenDatabase {
      * full for that.
      */
     void close() throws SQLException {
-        WriteAheadLog.truncate(writer);
+        try {
+            WriteAheadLog.truncate(writer);
+        } catch (SQLException | RuntimeException e) {
+            try {
+                closeConnection();
+            } catch (SQLException closing) {
+                e.addSuppressed(closing);
+            }
+            throw e;
+        }
         closeConnection();
     }
 
     private void closeConnection() throws SQLException {
-        executor.close();
-        writer.close();
+        WriteConnection closing = writer;
+        try (closing) {
+            executor.close();
+        }
     }
 }

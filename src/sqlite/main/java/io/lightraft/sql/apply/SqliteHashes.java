@@ -112,11 +112,20 @@ public final class SqliteHashes implements StateHashes, FileUser {
             return;
         }
         SQLiteConnection snapshot = SqliteConnections.openReader(database.file(), database.limits());
-        // Otherwise suspend() would have to wait for slow functions.
-        ContentHash.prepare(snapshot, database.limits(), new Rules(database.rulesVersion()));
-        SqliteConnections.execute(snapshot, "BEGIN");
-        SqliteConnections.execute(snapshot, "SELECT applied_index FROM _lightraft_state"); // opens the snapshot
-        snapshots.add(snapshot);
+        try {
+            // Otherwise suspend() would have to wait for slow functions.
+            ContentHash.prepare(snapshot, database.limits(), new Rules(database.rulesVersion()));
+            SqliteConnections.execute(snapshot, "BEGIN");
+            SqliteConnections.execute(snapshot, "SELECT applied_index FROM _lightraft_state"); // opens the snapshot
+            startHashing(snapshot, index);
+        } catch (SQLException | RuntimeException | OutOfMemoryError e) {
+            SqliteConnections.closeAfter(e, snapshot);
+            throw e;
+        }
+        snapshots.add(snapshot); // the thread needs this object's lock to remove it
+    }
+
+    private void startHashing(SQLiteConnection snapshot, long index) {
         String node = MDC.get("node");
         Thread thread = DaemonThreads.create("content-hash-" + database.file().getFileName(), () -> {
             MDC.put("node", node);

@@ -89,9 +89,14 @@ public final class SqliteConnections {
     }
 
     private static SQLiteConnection asReader(SQLiteConnection connection, ClusterLimits limits) throws SQLException {
-        setReaderLengthLimit(connection, limits);
-        NodeFunctions.replaceOnReader(connection);
-        return connection;
+        try {
+            setReaderLengthLimit(connection, limits);
+            NodeFunctions.replaceOnReader(connection);
+            return connection;
+        } catch (SQLException | RuntimeException e) {
+            closeAfter(e, connection);
+            throw e;
+        }
     }
 
     /** Opens the file read-only. Unlike a reader, this connection may write to another file. */
@@ -127,8 +132,8 @@ public final class SqliteConnections {
             VectorFunctions.define(connection);
             AddedFunctions.define(connection);
             return connection;
-        } catch (SQLException e) {
-            connection.close();
+        } catch (SQLException | RuntimeException e) {
+            closeAfter(e, connection);
             throw e;
         }
     }
@@ -143,8 +148,8 @@ public final class SqliteConnections {
             connection.setLimit(SQLiteLimits.SQLITE_LIMIT_SQL_LENGTH, Integer.MAX_VALUE);
             NodeFunctions.replace(connection);
             return connection;
-        } catch (SQLException e) {
-            connection.close();
+        } catch (SQLException | RuntimeException e) {
+            closeAfter(e, connection);
             throw e;
         }
     }
@@ -170,8 +175,17 @@ public final class SqliteConnections {
             execute(connection, "ROLLBACK");
             return connection;
         } catch (SQLException | RuntimeException e) {
-            connection.close();
+            closeAfter(e, connection);
             throw e;
+        }
+    }
+
+    /** Closes a connection whose setup has failed. If closing fails too, that doesn't hide the first failure. */
+    public static void closeAfter(Throwable failure, SQLiteConnection connection) {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            failure.addSuppressed(e);
         }
     }
 

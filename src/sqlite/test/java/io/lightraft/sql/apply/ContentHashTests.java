@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.node.api.state.CommittedEntry;
@@ -160,6 +161,16 @@ class ContentHashTests {
             Log.apply(machine, log.entry(new Command.HashContent()));
             await().untilAsserted(() -> assertThat(told.get(6L)).isEqualTo(hash("db")));
         }
+    }
+
+    @Test
+    void aHashThatCannotStartLeavesNoReaderOpen() throws Exception {
+        try (SqliteStateMachine machine = open("db")) {
+            machine.database().writer().execute("DROP TABLE _lightraft_state");
+            SqliteHashes hashes = (SqliteHashes) machine.hashes();
+            assertThatThrownBy(hashes::hashContent).hasMessageContaining("no such table");
+        }
+        assertThat(Path.of(file("db") + "-wal")).doesNotExist();
     }
 
     /** With SQLite's own functions, each of these calls takes half a minute and can't be interrupted. */

@@ -806,6 +806,15 @@ class SqliteStateMachineTests {
     }
 
     @Test
+    void closesTheFileEvenIfTheLastCheckpointFails() throws SQLException {
+        WriteConnection writer = machine.database().writer();
+        writer.begin(); // SQLite refuses a checkpoint within a transaction
+        assertThatThrownBy(machine::close).isInstanceOf(NodeFault.class).hasMessageContaining("locked");
+        assertThat(writer.connection().isClosed()).isTrue();
+        open();
+    }
+
+    @Test
     void refusesAFileThatIsNotItsOwn() throws SQLException {
         Path foreign = directory.resolve("foreign.sqlite");
         try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + foreign)) {
