@@ -103,6 +103,8 @@ public final class DatabaseCopies {
             return pages * pageBytes;
         } catch (SQLException e) {
             throw new IOException("can't rewrite " + file + ": " + SqlErrors.message(e), e);
+        } catch (DataAccessException e) {
+            throw new IOException("can't rewrite " + file + ": " + NodeFault.reason(e), e);
         }
     }
 

@@ -815,6 +815,14 @@ class SqliteStateMachineTests {
     }
 
     @Test
+    void aRewriteThatCannotReadTheFileFailsWithAnIoException() throws IOException {
+        Path garbage = Files.writeString(directory.resolve("garbage"), "not a database ".repeat(100));
+        assertThatThrownBy(() -> DatabaseCopies.rewrite(garbage, directory.resolve("copy")))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("file is not a database");
+    }
+
+    @Test
     void refusesAFileThatIsNotItsOwn() throws SQLException {
         Path foreign = directory.resolve("foreign.sqlite");
         try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + foreign)) {
