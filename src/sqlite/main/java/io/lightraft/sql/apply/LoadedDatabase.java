@@ -14,6 +14,7 @@ import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,16 +87,15 @@ public final class LoadedDatabase {
      * @param command the id of the command whose parts are no longer needed
      * @throws SQLException on a failure of this node
      */
+    @SuppressWarnings("try")
     Outcome replacePresent(AppliedState state, @Nullable UUID command) throws SQLException {
         if (!load.replace() && hasTables(database.writer())) {
             return HAS_TABLES;
         }
         try {
             DatabaseCopies.delete(file); // left over from an attempt that crashed
-            try {
+            try (Closeable cleanup = () -> DatabaseCopies.delete(file)) {
                 return unpack() ? install(state, command) : DAMAGED;
-            } finally {
-                DatabaseCopies.delete(file);
             }
         } catch (IOException e) {
             throw failure(e, load.bytes(), file);
@@ -110,11 +110,13 @@ public final class LoadedDatabase {
     private boolean unpack() throws IOException {
         MessageDigest digest = Sha256.begin();
         InputStream packed = load.packedFile().get();
-        try (InputStream in =
-                new DigestInputStream(new InflaterInputStream(packed, new Inflater(), BUFFER_BYTES), digest)) {
+        Inflater inflater = new Inflater();
+        try (InputStream in = new DigestInputStream(new InflaterInputStream(packed, inflater, BUFFER_BYTES), digest)) {
             Files.copy(in, file);
         } catch (ZipException | EOFException e) {
             return false;
+        } finally {
+            inflater.end();
         }
         return MessageDigest.isEqual(digest.digest(), load.sha256());
     }
@@ -184,11 +186,14 @@ public final class LoadedDatabase {
 
     /** Converts an I/O failure. A full disk becomes SQLITE_FULL, so that the node waits for space as for any entry. */
     static SQLException failure(IOException cause, long bytes, Path file) {
+        SQLException failure;
         try {
             DatabaseCopies.checkDiskSpace(bytes, Disks.directoryOf(file));
-            return new SQLiteException(String.valueOf(cause.getMessage()), SQLiteErrorCode.SQLITE_IOERR);
+            failure = new SQLiteException(String.valueOf(cause.getMessage()), SQLiteErrorCode.SQLITE_IOERR);
         } catch (IOException full) {
-            return new SQLiteException(String.valueOf(full.getMessage()), SQLiteErrorCode.SQLITE_FULL);
+            failure = new SQLiteException(String.valueOf(full.getMessage()), SQLiteErrorCode.SQLITE_FULL);
         }
+        failure.addSuppressed(cause); // not as its cause: ApplyFailures goes by the code of the root cause
+        return failure;
     }
 }

@@ -201,31 +201,37 @@ final class TableRebuild {
 
     /** Runs the work in a savepoint, which is rolled back if it fails or throws. */
     private StatementResult undoIfFailed(EditAndDrop work) throws SQLException {
-        boolean done = false;
-        counts.runSavepointStatement("SAVEPOINT " + SAVEPOINT);
-        try {
+        try (Savepoint savepoint = new Savepoint()) {
             StatementResult result = work.run();
-            done = !(result instanceof StatementResult.Failed);
+            savepoint.keepsChanges = !(result instanceof StatementResult.Failed);
             return result;
-        } finally {
-            endSavepoint(done);
         }
     }
 
-    private void endSavepoint(boolean done) throws SQLException {
-        try {
-            if (!done) {
-                counts.runSavepointStatement("ROLLBACK TO " + SAVEPOINT);
-            }
-            counts.runSavepointStatement("RELEASE " + SAVEPOINT);
-        } catch (SQLException e) {
-            // A failure may have rolled back the whole transaction, which the caller will notice too.
-            if (!SqlErrors.isMissingSavepoint(e)) {
-                throw e;
-            }
-        } finally {
-            if (!done) {
-                editor.reload();
+    /** A savepoint around edits of the schema. Closing it undoes them, unless it was told to keep them. */
+    private final class Savepoint implements AutoCloseable {
+        boolean keepsChanges;
+
+        Savepoint() throws SQLException {
+            counts.runSavepointStatement("SAVEPOINT " + SAVEPOINT);
+        }
+
+        @Override
+        public void close() throws SQLException {
+            try {
+                if (!keepsChanges) {
+                    counts.runSavepointStatement("ROLLBACK TO " + SAVEPOINT);
+                }
+                counts.runSavepointStatement("RELEASE " + SAVEPOINT);
+            } catch (SQLException e) {
+                // A failure may have rolled back the whole transaction, which the caller will notice too.
+                if (!SqlErrors.isMissingSavepoint(e)) {
+                    throw e;
+                }
+            } finally {
+                if (!keepsChanges) {
+                    editor.reload();
+                }
             }
         }
     }
