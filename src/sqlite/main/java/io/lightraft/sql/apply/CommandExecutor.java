@@ -44,8 +44,6 @@ public final class CommandExecutor implements AutoCloseable {
 
     static final Set<String> SAVEPOINT_VERBS = Set.of("SAVEPOINT", "RELEASE", "ROLLBACK");
 
-    private static final int PRIMARY_CODE_MASK = 0xFF;
-
     /** After these errors SQLite may have rolled back, even for a read. The next write would then commit by itself. */
     private static final Set<Integer> END_TRANSACTION = Set.of(SqlErrors.NO_MEMORY, SqlErrors.IO_ERROR, SqlErrors.FULL);
 
@@ -204,7 +202,7 @@ public final class CommandExecutor implements AutoCloseable {
     public StatementResult read(RecordedStatement recorded) throws TransactionLost, SQLException {
         StatementResult result = runner.read(recorded);
         if (result instanceof StatementResult.Failed failed
-                && END_TRANSACTION.contains(failed.code() & PRIMARY_CODE_MASK)) {
+                && END_TRANSACTION.contains(SqlErrors.primary(failed.code()))) {
             throw new TransactionLost(failed);
         }
         return result;

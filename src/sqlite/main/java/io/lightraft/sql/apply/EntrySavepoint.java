@@ -16,9 +16,6 @@ final class EntrySavepoint {
     static final String ROLLBACK_TO = "ROLLBACK TO _lightraft_entry";
     static final String RELEASE = "RELEASE _lightraft_entry";
 
-    /** SQLite has no code of its own for this error. */
-    private static final String SAVEPOINT_IS_GONE = "no such savepoint";
-
     private final SessionCounts counts;
     private final Rules rules;
 
@@ -68,7 +65,7 @@ final class EntrySavepoint {
         try {
             counts.runSavepointStatement(savepoint);
         } catch (SQLException e) {
-            if (SqlErrors.message(e).startsWith(SAVEPOINT_IS_GONE)) {
+            if (SqlErrors.isMissingSavepoint(e)) {
                 throw new TransactionLost(number, failure);
             }
             throw e;

@@ -108,14 +108,19 @@ public final class SqlErrors {
         return e instanceof SQLiteException sqlite ? sqlite.getResultCode().code : OF_DRIVER;
     }
 
+    /** Returns the primary code of an extended one. Negative codes are not SQLite's, and are returned as they are. */
+    public static int primary(int code) {
+        return code < 0 ? code : code & PRIMARY_BITS;
+    }
+
     /** Whether an extended result code is that of a violated constraint, or of RAISE in a trigger. */
     public static boolean isConstraint(int code) {
-        return code > 0 && (code & PRIMARY_BITS) == CONSTRAINT;
+        return primary(code) == CONSTRAINT;
     }
 
     public static boolean isPrimary(SQLException e, int primaryCode) {
         int code = code(e);
-        return code >= 0 && (code & PRIMARY_BITS) == primaryCode;
+        return code >= 0 && primary(code) == primaryCode;
     }
 
     /** Returns SQLite's own message, without the text that the driver puts around it. */
@@ -133,8 +138,7 @@ public final class SqlErrors {
     /** Whether every node gets this error from the same statement on the same data. */
     public static boolean isDeterministic(SQLException e) {
         int code = code(e);
-        boolean isResultByPrimaryCode =
-                code >= 0 && RESULTS.contains(code & PRIMARY_BITS) && !NEVER_RESULTS.contains(code);
+        boolean isResultByPrimaryCode = RESULTS.contains(primary(code)) && !NEVER_RESULTS.contains(code);
         return EXACT_RESULTS.contains(code) || isResultByPrimaryCode;
     }
 
