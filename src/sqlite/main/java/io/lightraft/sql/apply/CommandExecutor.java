@@ -75,7 +75,7 @@ public final class CommandExecutor implements AutoCloseable {
         rules = new Rules(InternalTables.version(writer.jdbc()));
         runner = new StatementRunner(writer, counts, rules);
         savepoint = new EntrySavepoint(counts, rules);
-        known = new KnownFailures(writer, runner);
+        known = new KnownFailures(writer);
         rebuild = new TableRebuild(writer, counts);
         feed = new ChangeRecorder(writer, rules, runner.budget(), applies);
     }
@@ -372,7 +372,10 @@ public final class CommandExecutor implements AutoCloseable {
         ranSetting |= isSetting;
         changedSchema |= head.changesSchema() || (isPragma && !isSetting);
         counts.keepChanges();
-        Optional<StatementResult.Failed> expected = known.of(call.statement, call.number);
+        Optional<StatementResult.Failed> expected = known.check(call.statement, call.number);
+        if (expected.isEmpty() && known.needsLongTexts(call.number)) {
+            runner.takeLongTexts();
+        }
         StatementResult result = expected.isPresent() ? expected.get() : runWithFeed(call, head);
         if (runner.needsRecount()) {
             throw new Inconclusive(call.number, StatementRunner.TOO_HEAVY);

@@ -13,13 +13,11 @@ import java.util.Optional;
 final class KnownFailures {
 
     private final WriteConnection writer;
-    private final StatementRunner runner;
     private final RefusedStatements refused;
     private Map<Integer, StatementResult.Failed> rollbacks = Map.of();
 
-    KnownFailures(WriteConnection writer, StatementRunner runner) {
+    KnownFailures(WriteConnection writer) {
         this.writer = writer;
-        this.runner = runner;
         refused = RefusedStatements.read(writer);
     }
 
@@ -35,23 +33,23 @@ final class KnownFailures {
         return rollbacks.containsKey(number);
     }
 
+    /** Whether a statement only failed on a long text, and can run after {@link StatementRunner#takeLongTexts}. */
+    boolean needsLongTexts(int number) {
+        return !rollbacks.isEmpty() && StatementRunner.LONG_TEXTS.equals(rollbacks.get(number));
+    }
+
     /**
-     * Returns the result of a statement that must not run. If it only failed on a long text, this installs the
-     * functions with which it can run.
+     * Checks a statement that is about to run. Returns the failure to report instead, if any.
      *
-     * @throws SQLException if it failed because the disk is full
+     * @throws SQLException if it failed because the disk is full. That is forgotten, so the next attempt runs it
      */
-    Optional<StatementResult.Failed> of(Statement statement, int number) throws SQLException {
+    Optional<StatementResult.Failed> check(Statement statement, int number) throws SQLException {
         StatementResult.Failed refusal = refused.refusal(statement);
         if (refusal != null) {
             return Optional.of(refusal);
         }
         StatementResult.Failed earlier = rollbacks.get(number);
-        if (earlier == null) {
-            return Optional.empty();
-        }
-        if (earlier.equals(StatementRunner.LONG_TEXTS)) {
-            runner.takeLongTexts();
+        if (earlier == null || needsLongTexts(number)) {
             return Optional.empty();
         }
         if (earlier.code() != SqlErrors.FULL) {
@@ -60,7 +58,7 @@ final class KnownFailures {
         if (Rowids.takesFromSequence(writer.connection(), statement.sql())) {
             return Optional.of(CommandExecutor.SEQUENCE_EXHAUSTED);
         }
-        rollbacks.remove(number); // it will succeed once there is space
+        rollbacks.remove(number);
         throw StatementErrors.diskFull();
     }
 }
