@@ -155,9 +155,9 @@ public final class CommandExecutor implements AutoCloseable {
             Statement statement = command.statements().get(i);
             CachedStatement text = writer.cache().get(statement.sql());
             if (!atomic && i > 0 && feed.hasPending()) { // each statement is a transaction of its own
-                counts.keepChanges();
+                counts.saveChanges();
                 feed.endTransaction();
-                counts.forgetOwn();
+                counts.restoreSaved();
             }
             Call call = new Call(statement, text, moment, i, shortcuts);
             StatementResult result = atomic ? runInAtomicCommand(call) : run(call);
@@ -265,7 +265,7 @@ public final class CommandExecutor implements AutoCloseable {
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
             return run(new Call(statement, text, recorded.moment(), 0, shortcuts));
         }
-        counts.ready();
+        counts.prepareForStatement();
         try (PreparedStatement prepared = text.prepare()) {
             prepared.execute();
             runner.undone();
@@ -306,9 +306,9 @@ public final class CommandExecutor implements AutoCloseable {
     private boolean prepareCounts(Call call) throws SQLException {
         boolean isPlain = call.shortcuts != Shortcuts.NONE && runner.isPlainWrite(call.text);
         if (isPlain) {
-            counts.follow(call.text.head().inserts());
+            counts.prepareForPlainWrite(call.text.head().inserts());
         } else {
-            counts.ready();
+            counts.prepareForStatement();
         }
         return isPlain;
     }
@@ -371,7 +371,7 @@ public final class CommandExecutor implements AutoCloseable {
         boolean isSetting = isPragma && SqlText.parse(call.statement.sql()).setting() != null;
         ranSetting |= isSetting;
         changedSchema |= head.changesSchema() || (isPragma && !isSetting);
-        counts.keepChanges();
+        counts.saveChanges();
         Optional<StatementResult.Failed> expected = known.check(call.statement, call.number);
         if (expected.isEmpty() && known.needsLongTexts(call.number)) {
             runner.takeLongTexts();
@@ -400,7 +400,7 @@ public final class CommandExecutor implements AutoCloseable {
         feed.beforeStatement(sql, head);
         if (feed.handles(head)) {
             StatementResult outcome = feed.run(sql, head, call.moment.clockMillis());
-            counts.forgetOwn();
+            counts.restoreSaved();
             changedSchema |= feed.hasChangedTriggers();
             return outcome instanceof StatementResult.Failed ? outcome : counted();
         }

@@ -19,18 +19,25 @@ final class SessionCounts {
      */
     private static final long MANY = 1_021;
 
+    /** Where the session's rowid comes from once the current statement has succeeded. */
+    private enum RowidSource {
+        /** SQLite's own last_insert_rowid(). */
+        SQLITE,
+        /** The last insert that the update hook has reported. */
+        UPDATE_HOOK,
+        /** It stays as it is, because the statement inserts nothing. */
+        UNCHANGED
+    }
+
     private final WriteConnection writer;
     private final DB database;
     private long rowid;
     /** Whether SQLite's own values are still another session's. */
     private boolean hasStaleValues;
 
-    /** Whether the current statement's rowid comes from {@link #insertedRowid} instead of from SQLite's own value. */
-    private boolean followsRows;
+    private RowidSource rowidSource = RowidSource.SQLITE;
 
-    private boolean isInsert;
-
-    /** The last rowid that the update hook has reported as inserted, since {@link #follow}. */
+    /** The last rowid that the update hook has reported as inserted, since {@link #prepareForPlainWrite}. */
     private long insertedRowid;
 
     /** Whether a statement of this command has succeeded before SQLite had the session's values. */
@@ -58,7 +65,8 @@ final class SessionCounts {
     }
 
     /**
-     * Starts a command with its session's values. Each write must be preceded by {@link #ready} or {@link #follow}.
+     * Starts a command with its session's values. Each write must be preceded by {@link #prepareForStatement} or
+     * {@link #prepareForPlainWrite}.
      *
      * @param affected the row count to report for a statement that changes no rows
      */
@@ -71,17 +79,16 @@ final class SessionCounts {
     }
 
     /** Prepares for a statement that may see the session's values. */
-    void ready() throws SQLException {
-        followsRows = false;
+    void prepareForStatement() throws SQLException {
+        rowidSource = RowidSource.SQLITE;
         if (hasStaleValues) {
             startFrom(rowid);
         }
     }
 
     /** Prepares for a write that can't see the session's values, and inserts rows only itself or not at all. */
-    void follow(boolean inserts) {
-        followsRows = true;
-        isInsert = inserts;
+    void prepareForPlainWrite(boolean inserts) {
+        rowidSource = inserts ? RowidSource.UPDATE_HOOK : RowidSource.UNCHANGED;
         insertedRowid = rowid;
     }
 
@@ -102,7 +109,7 @@ final class SessionCounts {
         return rowsAffected;
     }
 
-    /** Whether changes() is not 0, so that {@link #readyForTriggers} may be needed. */
+    /** Whether changes() is not 0, so that {@link #prepareForTriggers} may be needed. */
     boolean hasChanges() {
         return changesBefore != 0;
     }
@@ -112,7 +119,7 @@ final class SessionCounts {
      * previous statement found no row: {@code INSERT ... WHERE changes() = 0}. So SQLite's own count must be right from
      * the start, or be {@link #MANY}.
      */
-    void readyForTriggers() throws SQLException {
+    void prepareForTriggers() throws SQLException {
         if (database.changes() == 0) {
             set(rowid, Math.min(changesBefore, MANY));
         }
@@ -120,15 +127,15 @@ final class SessionCounts {
     }
 
     /** Saves changes(). Call this before internal statements that reset SQLite's own count to 0. */
-    void keepChanges() throws SQLException {
+    void saveChanges() throws SQLException {
         changesBefore = changes();
         isCountExact = false;
     }
 
     /**
-     * Restores the session's values after internal statements. {@link #keepChanges} must have been called before them.
+     * Restores the session's values after internal statements. {@link #saveChanges} must have been called before them.
      */
-    void forgetOwn() throws SQLException {
+    void restoreSaved() throws SQLException {
         startFrom(rowid);
     }
 
@@ -158,11 +165,11 @@ final class SessionCounts {
             changesBefore = hasStaleValues ? rowsAffected : 0;
         }
         hasDeferred |= hasStaleValues;
-        if (!followsRows) {
-            rowid = writer.number("SELECT last_insert_rowid()");
-        } else if (isInsert) {
-            rowid = insertedRowid;
-        }
+        rowid = switch (rowidSource) {
+            case SQLITE -> writer.number("SELECT last_insert_rowid()");
+            case UPDATE_HOOK -> insertedRowid;
+            case UNCHANGED -> rowid;
+        };
     }
 
     /**
@@ -174,8 +181,10 @@ final class SessionCounts {
     void failed(boolean counted, boolean byConstraint) throws SQLException {
         if (!counted) {
             changesBefore = changes();
+        } else if (hasStaleValues && !byConstraint) {
+            changesBefore = 0; // SQLite's count may still be another session's
         } else {
-            changesBefore = hasStaleValues && !byConstraint ? 0 : database.changes();
+            changesBefore = database.changes();
         }
         isCountExact = false;
     }

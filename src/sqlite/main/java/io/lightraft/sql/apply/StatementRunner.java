@@ -163,7 +163,7 @@ final class StatementRunner implements AutoCloseable {
         CachedStatement text = writer.cache().get(recorded.statement().sql());
         boolean guarded = !StatementFacts.of(text).isPlainQuery(writer.connection());
         if (guarded) {
-            counts.ready();
+            counts.prepareForStatement();
             writer.execute("PRAGMA query_only = 1");
         }
         long returnable = returnableBytes;
@@ -390,7 +390,7 @@ final class StatementRunner implements AutoCloseable {
         Parameters.bind(prepared, statement);
         boolean triggersSeeChanges = head.countsRows() && rules.countsChangesInTriggers();
         if (triggersSeeChanges && counts.hasChanges() && traits.mayCallChanges()) {
-            counts.readyForTriggers();
+            counts.prepareForTriggers();
         }
         budget.count(true);
         ran = true;

@@ -97,7 +97,7 @@ final class TableRebuild {
             return result;
         }
         editor.restoreDefinitions(children);
-        counts.forgetOwn();
+        counts.restoreSaved();
         return result;
     }
 
@@ -144,7 +144,7 @@ final class TableRebuild {
             throws SQLException {
         try {
             rename(dropped, catalog);
-            counts.forgetOwn();
+            counts.restoreSaved();
             String renamed = "DROP TABLE " + dropped.schema + "." + NAME;
             return run.run(new Statement(renamed, drop.positional(), drop.named()));
         } catch (SQLException e) {
@@ -181,7 +181,7 @@ final class TableRebuild {
         }
         return undoIfFailed(() -> {
             editor.turnIntoView(table);
-            counts.forgetOwn();
+            counts.restoreSaved();
             return run.run(Statement.of("DROP VIEW main." + Token.quoted(name)));
         });
     }
