@@ -336,7 +336,7 @@ final class BatchApplier {
             return entries.execute(work, from);
         } finally {
             running.stopInterrupts();
-            running.checkNotCancelled();
+            running.checkNotCancelled(); // overrides any result or failure, which the interrupt may have caused
         }
     }
 

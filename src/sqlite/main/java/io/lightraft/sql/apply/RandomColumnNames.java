@@ -16,6 +16,10 @@ import java.util.regex.Pattern;
  * Replaces the column names that SQLite made up at random, and so differently on each node. It numbers duplicate names,
  * as in a join of tables that all have an id: {@code id}, then {@code id:1} to {@code id:4}, then random numbers up to
  * four billion.
+ *
+ * <p>How such names are recognized is part of the rules. So it stays that a name like {@code port:8080} counts as
+ * random unless the statement contains it, and that names which differ only in the case of any letter share their
+ * numbers.
  */
 final class RandomColumnNames {
 
