@@ -35,7 +35,9 @@ public final class VectorFunctions {
     private static final int MAX_TEXT = VectorFormat.MAX_NUMBERS * 32;
 
     private static final Pattern SPACE = Pattern.compile("[ \t\n\u000B\f\r]+");
-    private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
+
+    /** Possessive, as backtracking would take quadratic time to reject a long run of digits. */
+    private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
 
     /** The precision of C's {@code %g}. */
     private static final MathContext SIX_DIGITS = new MathContext(6, RoundingMode.HALF_UP);

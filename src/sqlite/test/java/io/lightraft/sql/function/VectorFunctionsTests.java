@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteConnection;
@@ -179,6 +180,13 @@ class VectorFunctionsTests {
                 .hasMessageContaining("vector: max size exceeded: 80000016 > 65536");
         assertThatThrownBy(() -> first("vector(hex(zeroblob(2000000)))"))
                 .hasMessageContaining("string or blob too big");
+    }
+
+    @Test
+    @Timeout(30)
+    void rejectALongInvalidNumberQuickly() {
+        assertThatThrownBy(() -> first("vector(?)", "[" + "1".repeat(200_000) + "x]"))
+                .hasMessageContaining("vector: invalid float at position 0");
     }
 
     @Test
