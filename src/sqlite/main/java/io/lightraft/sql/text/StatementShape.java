@@ -35,7 +35,8 @@ public record StatementShape(String sql, boolean whole) {
 
     private static String shorten(String sql) {
         int end = Math.min(sql.length(), MAX_CHARACTERS);
-        return sql.substring(0, Character.isHighSurrogate(sql.charAt(end - 1)) ? end - 1 : end);
+        boolean splitsPair = end > 0 && Character.isHighSurrogate(sql.charAt(end - 1));
+        return sql.substring(0, splitsPair ? end - 1 : end);
     }
 
     /** Builds the shape in one pass over the text. */

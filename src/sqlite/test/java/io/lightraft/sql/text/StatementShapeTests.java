@@ -65,6 +65,12 @@ class StatementShapeTests {
         assertThat(shape.whole()).isFalse();
     }
 
+    @Test
+    void isEmptyIfAllThatIsReadIsAComment() {
+        String sql = "/*" + " ".repeat(300_000) + "*/ SELECT 1";
+        assertThat(StatementShape.of(sql)).isEqualTo(new StatementShape("", false));
+    }
+
     /** The shape is computed after the write, so a stack overflow would make a successful write look failed. */
     @Test
     void aLongListIsOne() {
