@@ -1,6 +1,7 @@
 package io.lightraft.sql.text;
 
 import io.lightraft.sql.text.Token.Kind;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,6 +26,10 @@ public record StatementShape(String sql, boolean whole) {
      * Keywords that are followed by a value. SQLite treats double-quoted text as a value if no column has that name.
      */
     private static final Set<String> BEFORE_VALUES = Set.of("LIKE", "GLOB", "MATCH", "REGEXP", "BETWEEN", "IS");
+
+    /** Keywords that end an ORDER BY or GROUP BY, so that numbers are constants again. */
+    private static final List<String> AFTER_BY =
+            List.of("LIMIT", "HAVING", "UNION", "EXCEPT", "INTERSECT", "RETURNING");
 
     public static StatementShape of(String given) {
         boolean cut = given.length() > MAX_READ;
@@ -129,7 +134,7 @@ public record StatementShape(String sql, boolean whole) {
                 if (listDepth == depth) {
                     listDepth = OUTSIDE;
                 }
-                if (token.isWord("LIMIT") || token.isWord("HAVING")) {
+                if (byDepth != OUTSIDE && AFTER_BY.stream().anyMatch(token::isWord)) {
                     byDepth = OUTSIDE;
                 }
             }

@@ -26,6 +26,9 @@ class StatementShapeTests {
                 "SELECT count(*) AS 'all' FROM 't' ~ SELECT count(*) AS 'all' FROM 't'",
                 "SELECT a, b FROM t GROUP BY 1, 2 ORDER BY 2 DESC, b + 1 LIMIT 5 "
                         + "~ SELECT a, b FROM t GROUP BY 1, 2 ORDER BY 2 DESC, b + ? LIMIT ?",
+                "SELECT a, b FROM t GROUP BY 1 UNION SELECT 7, 8 ~ SELECT a, b FROM t GROUP BY 1 UNION SELECT ?, ?",
+                "INSERT INTO t SELECT a FROM u ORDER BY 1 RETURNING a, 7 "
+                        + "~ INSERT INTO t SELECT a FROM u ORDER BY 1 RETURNING a, ?",
                 "SELECT a FROM t WHERE a IN (1, 2, 3) AND (\"b\" = 1) ~ SELECT a FROM t WHERE a IN (?) AND (\"b\" = ?)",
                 "SELECT a FROM t WHERE a IN (SELECT b FROM u) ~ SELECT a FROM t WHERE a IN (SELECT b FROM u)",
                 "INSERT INTO t(a, b) VALUES (1, 'x'), (2, \"y\") ~ INSERT INTO t(a, b) VALUES (?, ?)",
