@@ -35,7 +35,7 @@ public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
                     FULL_TEXT_FUNCTIONS.stream(), Stream.of("match", "json_patch", "jsonb_patch"))
             .collect(Collectors.toUnmodifiableSet());
 
-    private static final List<String> BEFORE_TABLE = List.of("INTO", "TABLE", "EXISTS", "ON", "REFERENCES", "WITH");
+    private static final List<String> BEFORE_TABLE = List.of("INTO", "TABLE", "EXISTS", "REFERENCES", "WITH");
 
     /** Words that may precede a parenthesis without computing a text or blob. */
     private static final Set<String> NO_VALUE =
@@ -89,14 +89,22 @@ public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
     private static boolean callsSnippet(String sql) {
         List<Token> tokens = SqlLexer.tokens(sql);
         for (int i = 1; i + 1 < tokens.size(); i++) {
-            Token before = tokens.get(i - 1);
-            boolean isCall =
-                    tokens.get(i).isWord("SNIPPET") && tokens.get(i + 1).isOther('(');
-            if (isCall && !before.isOther('.') && BEFORE_TABLE.stream().noneMatch(before::isWord)) {
+            Token name = tokens.get(i);
+            boolean looksLikeCall = name.isName()
+                    && tokens.get(i + 1).isOther('(')
+                    && AsciiCase.lower(name.text()).equals("snippet");
+            if (looksLikeCall && !precedesTable(tokens.get(i - 1), sql)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean precedesTable(Token token, String sql) {
+        if (token.isWord("ON")) {
+            return SqlHead.of(sql).word().equals("INDEX"); // in a join, a condition follows
+        }
+        return token.isOther('.') || BEFORE_TABLE.stream().anyMatch(token::isWord);
     }
 
     /** Whether a table's definition calls a function that may take minutes. */
