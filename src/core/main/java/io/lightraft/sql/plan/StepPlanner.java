@@ -2,15 +2,16 @@ package io.lightraft.sql.plan;
 
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Decides which statements of a client run together, and how. It yields one step at a time, as each step depends on
@@ -116,7 +117,7 @@ public final class StepPlanner {
 
     /** The index after the last statement before {@code limit} that may use a temporary object created in this range. */
     private int endOfTemporaryUse(int at, int limit) {
-        Set<String> temporary = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        Set<String> temporary = new HashSet<>();
         int end = at;
         for (int i = at; i < limit; i++) {
             SqlText text = statements.get(i).text();
@@ -124,9 +125,10 @@ public final class StepPlanner {
                 if (text.head().word().equals("TRIGGER")) {
                     return limit; // a trigger fires without being named
                 }
-                temporary.add(String.valueOf(text.head().table()));
+                temporary.add(AsciiCase.lower(String.valueOf(text.head().table())));
             }
-            if (SqlLexer.tokens(text.sql()).stream().anyMatch(token -> temporary.contains(token.text()))) {
+            if (SqlLexer.tokens(text.sql()).stream()
+                    .anyMatch(token -> temporary.contains(AsciiCase.lower(token.text())))) {
                 end = i + 1;
             }
         }

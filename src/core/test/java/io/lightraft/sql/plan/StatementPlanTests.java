@@ -33,6 +33,8 @@ class StatementPlanTests {
             case "explain" -> "EXPLAIN SELECT 1";
             case "temp" -> "CREATE TEMP TABLE x(a)";
             case "use-temp" -> "INSERT INTO t SELECT a FROM x";
+            case "temp-é" -> "CREATE TEMP TABLE é(a)";
+            case "use-É" -> "INSERT INTO t SELECT a FROM É";
             case "trigger" -> "CREATE TEMP TRIGGER z AFTER INSERT ON t BEGIN SELECT 1; END";
             case "refused" -> "ATTACH 'a' AS b";
             case "suspect" -> "INSERT INTO f_data VALUES(1)";
@@ -180,6 +182,7 @@ class StatementPlanTests {
                     temp insert explain  ; entry 1*, entry 1, alone 1
                     insert setting temp insert use-temp setting insert ; entry 1, alone 1, entry 3*, alone 1, entry 1
                     trigger insert explain ; alone 1, entry 1, alone 1
+                    temp-é setting use-É ; entry 1*, alone 1, entry 1
                     temp explain use-temp ; alone 1, alone 1, entry 1
                     insert select insert ; entry 1, alone 1, entry 1
                     select               ; alone 1
