@@ -89,7 +89,8 @@ public final class DeterministicFunctions implements AutoCloseable {
 
     @Override
     public void close() throws SQLException {
-        dates.close();
-        builtIn.close();
+        try (builtIn) {
+            dates.close();
+        }
     }
 }

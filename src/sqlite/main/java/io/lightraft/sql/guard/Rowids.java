@@ -1,5 +1,6 @@
 package io.lightraft.sql.guard;
 
+import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.schema.SchemaReader;
@@ -33,14 +34,13 @@ public final class Rowids {
         }
     }
 
+    @SuppressWarnings("try")
     private static void lower(Connection connection, String table) throws SQLException {
         String tooLarge = "SELECT rowid FROM main." + table + " WHERE rowid > ? ORDER BY rowid";
         for (long rowid : Queries.list(connection, tooLarge, row -> row.getLong(1), MAX_IN_SYSTEM_TABLES)) {
             SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
-            try {
+            try (Cleanup protect = () -> SqliteConnections.execute(connection, "PRAGMA writable_schema = OFF")) {
                 SqliteConnections.execute(connection, RENUMBER.formatted(table, rowid));
-            } finally {
-                SqliteConnections.execute(connection, "PRAGMA writable_schema = OFF");
             }
         }
     }

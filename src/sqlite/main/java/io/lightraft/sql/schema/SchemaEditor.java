@@ -1,5 +1,6 @@
 package io.lightraft.sql.schema;
 
+import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.text.SqlLexer;
@@ -107,12 +108,11 @@ public final class SchemaEditor {
         SqliteConnections.execute(connection, "PRAGMA writable_schema = RESET"); // also turns it off
     }
 
+    @SuppressWarnings("try")
     private void edit(Edit edit) throws SQLException {
         SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
-        try {
+        try (Cleanup reload = this::reload) {
             edit.run();
-        } finally {
-            reload();
         }
     }
 
