@@ -213,17 +213,17 @@ final class StatementRunner implements AutoCloseable {
     StatementResult execute(Statement statement, CachedStatement text, SqlHead head, Moment moment, int number)
             throws SQLException {
         StatementResult result;
-        String violation;
+        Optional<String> violation;
         try {
             result = checkAndRun(statement, text, head, moment, number);
         } finally {
-            violation = largest == null ? null : largest.after();
+            violation = largest == null ? Optional.empty() : largest.after();
         }
-        if (violation == null) {
+        if (violation.isEmpty()) {
             return result;
         }
         command.mayHavePickedRowid = true;
-        return new StatementResult.Failed(SqlErrors.REFUSED, violation);
+        return new StatementResult.Failed(SqlErrors.REFUSED, violation.get());
     }
 
     private StatementResult checkAndRun(
@@ -279,8 +279,7 @@ final class StatementRunner implements AutoCloseable {
         if (violation.isPresent() || largest == null) {
             return violation;
         }
-        return Optional.ofNullable(largest.before(head, statement))
-                .map(message -> new StatementResult.Failed(SqlErrors.REFUSED, message));
+        return largest.before(head, statement).map(message -> new StatementResult.Failed(SqlErrors.REFUSED, message));
     }
 
     private StatementResult runInstead(Statement substitute, SqlHead head) throws SQLException {
@@ -414,9 +413,10 @@ final class StatementRunner implements AutoCloseable {
             counts.succeeded(head.countsRows());
         }
         StatementResult.Changed changed = new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
-        String violation = largest == null ? OlderRowidCheck.violation(writer, changed, head, statement) : null;
-        if (violation != null) {
-            return new StatementResult.Failed(SqlErrors.REFUSED, violation);
+        Optional<String> violation =
+                largest == null ? OlderRowidCheck.violation(writer, changed, head, statement) : Optional.empty();
+        if (violation.isPresent()) {
+            return new StatementResult.Failed(SqlErrors.REFUSED, violation.get());
         }
         // ALTER TABLE ADD CHECK reports the column of a query that it runs internally.
         boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -63,7 +64,6 @@ public final class LargestRowid {
     private @Nullable Watch watch;
 
     public LargestRowid(WriteConnection writer, CurrentSchema current, Rules rules) {
-
         exhausted = new ExhaustedTables(writer, current);
         unusualTables = current.fact(() -> findUnusualTables(current));
         writer.addUpdateListener((type, schema, table, rowid) -> {
@@ -76,32 +76,30 @@ public final class LargestRowid {
         });
     }
 
-    /** Begins to watch a statement that is about to run. Returns an error message if it must not run, or else null. */
-    @Nullable
-    public String before(SqlHead head, Statement statement) throws SQLException {
+    /** Begins to watch a statement that is about to run. Returns an error message if it must not run. */
+    public Optional<String> before(SqlHead head, Statement statement) throws SQLException {
         boolean dropsTable = head.verb().equals("DROP") && head.word().equals("TABLE"); // fires foreign key actions
         if (!head.countsRows() && !dropsTable) {
-            return null;
+            return Optional.empty();
         }
         Set<String> tables = exhausted.now();
         String table = tables.isEmpty() ? null : exhausted.needingRowid(tables, statement);
         if (table != null) {
-            return alreadyHasLargest(table);
+            return Optional.of(alreadyHasLargest(table));
         }
         watch = new Watch(statement, tables, unusualTables.get());
-        return null;
+        return Optional.empty();
     }
 
     /**
      * Ends the watch. Call this however the statement ended: a random rowid may be the reason for its failure.
      *
-     * @return an error message if the statement must be undone, or else null
+     * @return an error message if the statement must be undone
      */
-    @Nullable
-    public String after() {
+    public Optional<String> after() {
         Watch ended = watch;
         watch = null;
-        return ended == null ? null : ended.violation();
+        return ended == null ? Optional.empty() : ended.violation();
     }
 
     static String cantBeUsedIn(String table) {
@@ -113,6 +111,11 @@ public final class LargestRowid {
         return "table \"" + table + "\" has a row with the rowid " + Long.MAX_VALUE
                 + ": after it SQLite picks rowids at random, differently on each node; give that row another"
                 + " rowid first: UPDATE \"" + table + "\" SET rowid = ... WHERE rowid = " + Long.MAX_VALUE;
+    }
+
+    private static String tooLargeForSystemTable(String table) {
+        return "a rowid above " + Rowids.MAX_IN_SYSTEM_TABLES + " can't be used in table \"" + table
+                + "\": SQLite might then pick rowids at random, differently on each node; use a smaller one";
     }
 
     private static Map<Table, SchemaObject> findUnusualTables(CurrentSchema current) throws SQLException {
@@ -214,18 +217,17 @@ public final class LargestRowid {
             return value instanceof Number number ? LongStream.of(number.longValue()) : LongStream.empty();
         }
 
-        @Nullable
-        String violation() {
+        Optional<String> violation() {
             if (systemTable != null) {
-                return "a rowid above " + Rowids.MAX_IN_SYSTEM_TABLES + " can't be used in table \"" + systemTable
-                        + "\": SQLite might then pick rowids at random, differently on each node; use a smaller one";
+                return Optional.of(tooLargeForSystemTable(systemTable));
             }
             suspects.removeIf(this::hasAutoincrement);
             if (suspects.isEmpty()) {
-                return null;
+                return Optional.empty();
             }
             Table first = suspects.iterator().next();
-            return wasExhausted(first) ? alreadyHasLargest(nameForUsers(first)) : cantBeUsedIn(nameForUsers(first));
+            String name = nameForUsers(first);
+            return Optional.of(wasExhausted(first) ? alreadyHasLargest(name) : cantBeUsedIn(name));
         }
 
         private boolean hasAutoincrement(Table table) {

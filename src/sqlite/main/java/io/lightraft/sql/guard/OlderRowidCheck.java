@@ -9,20 +9,20 @@ import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** What {@link LargestRowid} is before version 4 of the rules: a look at the one table that a statement names. */
 public final class OlderRowidCheck {
 
     private OlderRowidCheck() {}
 
-    /** Checks a statement that has just succeeded. Returns an error message if it must be undone, or else null. */
-    public static @Nullable String violation(
+    /** Checks a statement that has just succeeded. Returns an error message if it must be undone. */
+    public static Optional<String> violation(
             WriteConnection writer, StatementResult.Changed counts, SqlHead head, Statement statement)
             throws SQLException {
         String table = head.table();
         if (table == null || !head.countsRows() || counts.rowsAffected() == 0) {
-            return null;
+            return Optional.empty();
         }
         boolean suspect = counts.lastInsertRowid() == Long.MAX_VALUE
                 || counts.rowsAffected() > 1
@@ -32,7 +32,7 @@ public final class OlderRowidCheck {
         boolean found = suspect
                 && ExhaustedTables.finds(writer, ExhaustedTables.probe(Token.quoted(table), "rowid"))
                 && !mentionsAutoincrement(writer, table);
-        return found ? LargestRowid.cantBeUsedIn(table) : null;
+        return found ? Optional.of(LargestRowid.cantBeUsedIn(table)) : Optional.empty();
     }
 
     /** These rules take the word anywhere in the definition, even in a comment. */
