@@ -12,9 +12,8 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
@@ -67,8 +66,28 @@ public final class IdempotencyStore {
               max_keys INTEGER NOT NULL,
               max_result_bytes INTEGER NOT NULL) STRICT""";
 
-    /** The queries for a key, by the tables that they search. */
-    private static final Map<List<String>, String> EXISTS_QUERIES = new ConcurrentHashMap<>();
+    /** The tables that may hold a key. New keys go into the first; any other dates from older rules. */
+    private record Tables(List<String> names, String existsQuery) {
+
+        static final Tables CLIENTS = named(OF_CLIENTS);
+        static final Tables TRANSACTIONS = named(OF_TRANSACTIONS);
+        static final Tables SHORT_LIVED_OR_CLIENTS = named(ShortLivedKeys.TABLE, OF_CLIENTS);
+        static final Tables SHORT_LIVED_OR_TRANSACTIONS = named(ShortLivedKeys.TABLE, OF_TRANSACTIONS);
+
+        private static Tables named(String... names) {
+            String existsQuery = Stream.of(names)
+                    .map(table -> "SELECT 1 FROM " + table + " WHERE key = ?1")
+                    .collect(Collectors.joining(" UNION ALL "));
+            return new Tables(List.of(names), existsQuery);
+        }
+
+        static Tables of(IdempotencyKey key, boolean hasShortLived) {
+            if (key.isOfTransaction()) {
+                return hasShortLived ? SHORT_LIVED_OR_TRANSACTIONS : TRANSACTIONS;
+            }
+            return hasShortLived && key.text().startsWith(OF_DRIVERS) ? SHORT_LIVED_OR_CLIENTS : CLIENTS;
+        }
+    }
 
     private final WriteConnection writer;
     private final long lifetimeMillis;
@@ -118,18 +137,8 @@ public final class IdempotencyStore {
                   summary TEXT) STRICT, WITHOUT ROWID""".formatted(name));
     }
 
-    private static boolean isShortLived(IdempotencyKey key) {
-        return key.isOfTransaction() || key.text().startsWith(OF_DRIVERS);
-    }
-
     private static boolean hasShortLived(Connection connection) throws SQLException {
         return new Rules(InternalTables.version(SqliteConnections.jdbc(connection))).storesShortLivedKeys();
-    }
-
-    /** Returns the tables that may hold a key. New keys go into the first; any other dates from older rules. */
-    private static List<String> tables(IdempotencyKey key, boolean hasShortLived) {
-        String before = key.isOfTransaction() ? OF_TRANSACTIONS : OF_CLIENTS;
-        return hasShortLived && isShortLived(key) ? List.of(ShortLivedKeys.TABLE, before) : List.of(before);
     }
 
     /** Returns the log's clock after an entry. It never goes back, and never jumps far ahead. */
@@ -149,7 +158,8 @@ public final class IdempotencyStore {
      */
     @Nullable
     public List<StatementResult> find(IdempotencyKey key, long logClockMillis) throws SQLException {
-        if (tables(key, hasShortLived).contains(OF_CLIENTS)) {
+        Tables tables = Tables.of(key, hasShortLived);
+        if (tables.names.contains(OF_CLIENTS)) {
             long expired = logClockMillis - lifetimeMillis;
             writer.execute(
                     "DELETE FROM _lightraft_keys WHERE clock_millis <= ? AND number IN"
@@ -158,37 +168,30 @@ public final class IdempotencyStore {
                     expired);
             writer.execute("DELETE FROM _lightraft_keys WHERE key = ? AND clock_millis <= ?", key.text(), expired);
         }
-        return readIfPresent(writer, key, tables(key, hasShortLived));
+        return readIfPresent(writer, key, tables);
     }
 
     /** Finds the results of a key in a transaction's snapshot, where nothing expires. */
     public static @Nullable List<StatementResult> find(WriteConnection writer, IdempotencyKey key, Rules rules)
             throws SQLException {
-        return readIfPresent(writer, key, tables(key, rules.storesShortLivedKeys()));
+        return readIfPresent(writer, key, Tables.of(key, rules.storesShortLivedKeys()));
     }
 
     private static @Nullable List<StatementResult> readIfPresent(
-            WriteConnection writer, IdempotencyKey key, List<String> tables) throws SQLException {
+            WriteConnection writer, IdempotencyKey key, Tables tables) throws SQLException {
         // Nearly all keys are new, and this query stays prepared.
-        boolean exists =
-                writer.number(EXISTS_QUERIES.computeIfAbsent(tables, IdempotencyStore::existsQuery), key.text()) > 0;
+        boolean exists = writer.number(tables.existsQuery, key.text()) > 0;
         return exists ? read(writer.connection(), key, tables) : null;
-    }
-
-    private static String existsQuery(List<String> tables) {
-        return tables.stream()
-                .map(table -> "SELECT 1 FROM " + table + " WHERE key = ?1")
-                .collect(Collectors.joining(" UNION ALL "));
     }
 
     /** Finds the results of a key in a reader's snapshot, where nothing expires. */
     public static @Nullable List<StatementResult> find(Connection connection, IdempotencyKey key) throws SQLException {
-        return read(connection, key, tables(key, hasShortLived(connection)));
+        return read(connection, key, Tables.of(key, hasShortLived(connection)));
     }
 
-    private static @Nullable List<StatementResult> read(Connection connection, IdempotencyKey key, List<String> tables)
+    private static @Nullable List<StatementResult> read(Connection connection, IdempotencyKey key, Tables tables)
             throws SQLException {
-        for (String table : tables) {
+        for (String table : tables.names) {
             try (PreparedStatement select = connection.prepareStatement(
                     "SELECT request_hash, results, summary FROM " + table + " WHERE key = ?")) {
                 select.setString(1, key.text());
@@ -223,7 +226,7 @@ public final class IdempotencyStore {
      */
     public static boolean remembersSince(Connection connection, IdempotencyKey key, long clockMillis)
             throws SQLException {
-        for (String table : tables(key, hasShortLived(connection))) {
+        for (String table : Tables.of(key, hasShortLived(connection)).names) {
             // The clock never goes back, so no forgotten key is younger than the oldest remaining one. If that has the
             // number 1, none was forgotten.
             String notEvicted = "SELECT ? > clock_millis OR number = 1 FROM " + table + " ORDER BY number LIMIT 1";
@@ -257,7 +260,7 @@ public final class IdempotencyStore {
             throws SQLException {
         byte[] encoded = ResultCodec.encode(results);
         boolean fits = encoded.length <= maxResultBytes;
-        String table = tables(key, hasShortLived).get(0);
+        String table = Tables.of(key, hasShortLived).names.get(0);
         boolean isShortLived = table.equals(ShortLivedKeys.TABLE);
         long number = isShortLived ? shortLived.nextNumber() : writer.number("SELECT max(number) FROM " + table) + 1;
         byte[] keptResults = fits ? encoded : null;
