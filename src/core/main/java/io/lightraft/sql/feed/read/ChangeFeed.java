@@ -61,8 +61,11 @@ public final class ChangeFeed {
 
     private static String holder(FeedClient client, FeedQuery query) {
         String consumer = query.consumer();
+        if (consumer == null) {
+            return ""; // there is nothing to claim
+        }
         String holder = query.holder();
-        return consumer == null ? "" : holder == null ? client.holderOf(consumer) : holder;
+        return holder == null ? client.holderOf(consumer) : holder;
     }
 
     public static ReplicaException stopping() {
