@@ -4,6 +4,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.InsertText;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
@@ -22,7 +23,9 @@ public final class RowidInserts {
     private static final int MAX_KNOWN = 200;
 
     private final WriteConnection writer;
+    /** By name in lower case; empty if there is no such table, or it has no rowids. */
     private final Map<String, Optional<RowidTable>> tables = new HashMap<>();
+    /** By SQL text. */
     private final Map<String, RowidInsert> inserts = new HashMap<>();
 
     public RowidInserts(WriteConnection writer) {
@@ -36,10 +39,6 @@ public final class RowidInserts {
         if (name == null || !head.inserts()) {
             return null;
         }
-        if (inserts.size() + tables.size() > MAX_KNOWN) {
-            inserts.clear();
-            tables.values().removeIf(Optional::isEmpty);
-        }
         RowidInsert insert = inserts.get(statement.sql());
         if (insert == null) {
             RowidTable table = table(name);
@@ -48,18 +47,29 @@ public final class RowidInserts {
             }
             insert = new RowidInsert(table, InsertText.of(statement.sql()));
             if (StatementCache.accepts(statement.sql())) {
-                inserts.put(statement.sql(), insert);
+                remember(statement.sql(), insert);
             }
         }
         return insert.hasOwnRowid(statement) ? null : insert;
     }
 
+    private void remember(String sql, RowidInsert insert) {
+        if (inserts.size() >= MAX_KNOWN) {
+            inserts.clear();
+        }
+        inserts.put(sql, insert);
+    }
+
     @Nullable
     RowidTable table(String name) throws SQLException {
-        Optional<RowidTable> table = tables.get(name);
+        String key = AsciiCase.lower(name);
+        Optional<RowidTable> table = tables.get(key);
         if (table == null) {
+            if (tables.size() >= MAX_KNOWN) {
+                tables.values().removeIf(Optional::isEmpty); // the schema limits the number of the others
+            }
             table = Optional.ofNullable(RowidTable.read(SchemaReader.of(writer.connection()), name));
-            tables.put(name, table);
+            tables.put(key, table);
         }
         return table.orElse(null);
     }
