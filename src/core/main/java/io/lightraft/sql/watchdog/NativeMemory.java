@@ -59,6 +59,9 @@ final class NativeMemory {
     /** Calls {@link #trim} if the process has grown enough for that to matter. */
     synchronized void trimIfGrown() {
         long bytes = bytes();
+        if (bytes == UNKNOWN) {
+            return;
+        }
         lowestBytes = Math.min(lowestBytes, bytes);
         boolean isDue = bytes - trimmedBytes > STEP_BYTES || System.nanoTime() - trimmedNanos > RETRY_NANOS;
         if (isDue && bytes - lowestBytes > MIN_EXCESS_BYTES) {
