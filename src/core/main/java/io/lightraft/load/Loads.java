@@ -26,16 +26,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads whole databases into the cluster, from SQLite files or SQL text. The upload is saved to a file first. This node
  * builds the new database from it, next to the one in use, which is then replaced on all nodes at once. Thread-safe.
  */
 public final class Loads {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Loads.class);
 
     private static final String KEEP_TABLES_ADVICE =
             " To keep them and add the file's tables, run: lightraft import FILE, or load the output of sqlite3's .dump.";
@@ -95,6 +99,15 @@ public final class Loads {
         }
     }
 
+    /** Deletes a file of {@link #directory}. A failure is only logged, so that it can't hide the outcome of a load. */
+    public static void discard(Path file) {
+        try {
+            DatabaseCopies.delete(file);
+        } catch (IOException e) {
+            LOG.warn("Failed to delete the temporary file {}", file, e);
+        }
+    }
+
     private static boolean beginsWith(InputStream in, byte[] beginning) throws IOException {
         in.mark(beginning.length);
         boolean same = Arrays.equals(in.readNBytes(beginning.length), beginning);
@@ -130,11 +143,11 @@ public final class Loads {
          *
          * @param session the session through which the load can be cancelled, as long as nothing has changed
          * @param options how long to wait for a leader, and for other writers
-         * @return the result of the last statement of SQL text; null for a SQLite file
+         * @return the result of the last statement of SQL text; empty for a SQLite file
          * @throws SqlFailure if a statement of the text failed; nothing has changed then
          * @throws ReplicaException.Rejected if the upload can't be loaded; nothing has changed then
          */
-        public StatementResult.@Nullable Changed load(Session session, boolean replace, ReadOptions options)
+        public Optional<StatementResult.Changed> load(Session session, boolean replace, ReadOptions options)
                 throws IOException {
             if (Files.size(file) == 0) {
                 throw new ReplicaException.Rejected(
@@ -148,17 +161,17 @@ public final class Loads {
                 }
                 prepare(file, session, /* isFromScript= */ false);
                 replicate(file, session, replace, options.timeout());
-                return null;
+                return Optional.empty();
             }
             if (mustKeepTables) {
-                return runScript(script -> new ScriptTransaction(database, session, options, report).run(script));
+                return Optional.of(runScript(new ScriptTransaction(database, session, options, report)::run));
             }
             StatementResult.Changed last =
                     runScript(script -> ScriptedDatabase.make(builtDatabase, script, session, machine.limits()));
             DatabaseCopies.delete(file); // its disk space is needed
             prepare(builtDatabase, session, /* isFromScript= */ true);
             replicate(builtDatabase, session, replace, options.timeout());
-            return last;
+            return Optional.of(last);
         }
 
         private StatementResult.Changed runScript(ScriptRunner runner) throws IOException {
@@ -201,9 +214,9 @@ public final class Loads {
         }
 
         @Override
-        public void close() throws IOException {
-            DatabaseCopies.delete(file);
-            DatabaseCopies.delete(builtDatabase);
+        public void close() {
+            discard(file);
+            discard(builtDatabase);
         }
     }
 

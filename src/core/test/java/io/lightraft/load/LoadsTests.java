@@ -89,7 +89,7 @@ class LoadsTests {
 
     private @Nullable Changed load(InputStream content, boolean replace) throws IOException {
         try (ReceivedDatabase received = loads.receive(content, -1)) {
-            return received.load(new Session(), replace, ReadOptions.DEFAULT);
+            return received.load(new Session(), replace, ReadOptions.DEFAULT).orElse(null);
         }
     }
 

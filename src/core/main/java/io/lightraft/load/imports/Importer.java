@@ -26,8 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Imports one uploaded file: all of it, or nothing. Confined to the request, except for {@link #cancel}. */
 public final class Importer {
@@ -48,8 +46,6 @@ public final class Importer {
 
     private static final Pattern JSON_START =
             Pattern.compile(SPACE_AND_COMMENTS + "(" + OBJECT_START + "|" + ARRAY_START + ")");
-
-    private static final Logger log = LoggerFactory.getLogger(Importer.class);
 
     private final Loads node;
     private final ImportOptions options;
@@ -94,16 +90,7 @@ public final class Importer {
             throw new ReplicaException.Rejected(
                     String.valueOf(e.getMessage()).replaceFirst("\\.$", "") + ". Nothing was imported.");
         } finally {
-            delete(packed);
-        }
-    }
-
-    /** A failure is only logged: it must not hide whether the rows were imported. */
-    private static void delete(Path packed) {
-        try {
-            Files.deleteIfExists(packed);
-        } catch (IOException e) {
-            log.warn("Failed to delete the temporary file {}", packed, e);
+            Loads.discard(packed);
         }
     }
 

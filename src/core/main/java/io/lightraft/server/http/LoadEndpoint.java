@@ -20,6 +20,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.coyote.BadRequestException;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.ObjectWriter;
@@ -68,14 +69,14 @@ final class LoadEndpoint implements ApiHandler.Endpoint {
         try (ReceivedDatabase received = loads.receive(request.getInputStream(), request.getContentLengthLong())) {
             Runnable answered = clients.watch(request, session::cancel);
             try {
-                StatementResult.Changed last = received.load(session, replace, options);
+                Optional<StatementResult.Changed> last = received.load(session, replace, options);
                 if (!received.notes().isEmpty()) {
                     response.setHeader(NOTES, inHeader(received.notes()));
                 }
                 List<String> report = received.report();
                 return sink -> {
-                    if (last != null) { // a SQLite file has no statements
-                        sink.changed(last.rowsAffected(), last.lastInsertRowid());
+                    if (last.isPresent()) {
+                        sink.changed(last.get().rowsAffected(), last.get().lastInsertRowid());
                     }
                     writeReport(report, sink);
                 };
