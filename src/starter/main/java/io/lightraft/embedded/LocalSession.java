@@ -89,8 +89,11 @@ final class LocalSession {
     }
 
     private void finish() {
-        stream.end();
-        ended.complete(null);
+        try {
+            stream.end();
+        } finally {
+            ended.complete(null); // or closing the connection would wait forever
+        }
     }
 
     /** Cancels the running request. May be called from any thread. */
