@@ -46,17 +46,29 @@ final class TransferProgress extends FilterInputStream {
         return count;
     }
 
+    /** @param more what a read has returned: a number of bytes, or -1 at the end */
     private void count(int more) {
+        if (soFar == 0) {
+            delayNextReport(); // connecting doesn't count
+        }
         soFar += Math.max(0, more);
         complete = more < 0 || soFar == bytes;
-        boolean ends = shown && complete;
-        if (soFar == Math.max(0, more)) {
-            nextNanoTime = System.nanoTime() + INTERVAL_NANOS; // connecting doesn't count
+        if (!complete && System.nanoTime() - nextNanoTime > 0) {
+            out.print(report());
+            shown = true;
+            delayNextReport();
+        } else if (complete && shown) {
+            out.print(report() + "\n");
+            shown = false;
         }
-        if (ends || !complete && System.nanoTime() - nextNanoTime > 0) {
-            nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
-            shown = !ends;
-            out.print("\r" + (soFar >> 20) + (bytes < 0 ? "" : " of " + (bytes >> 20)) + " MiB" + (ends ? "\n" : ""));
-        }
+    }
+
+    private void delayNextReport() {
+        nextNanoTime = System.nanoTime() + INTERVAL_NANOS;
+    }
+
+    private String report() {
+        String total = bytes < 0 ? "" : " of " + (bytes >> 20);
+        return "\r" + (soFar >> 20) + total + " MiB";
     }
 }
