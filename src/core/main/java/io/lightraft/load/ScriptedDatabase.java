@@ -7,21 +7,14 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.function.DeterministicFunctions;
-import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
-import io.lightraft.sql.schema.TableColumn;
-import io.lightraft.sql.schema.TableDefinition;
-import io.lightraft.sql.schema.UniqueIndex;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.QuerySize;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlHead;
-import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
-import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -47,6 +40,7 @@ final class ScriptedDatabase {
 
     private final SQLiteConnection connection;
     private final Script script;
+    private final MissingCode missingCode;
     /** The sizes of the views and tables that the script has created. */
     private final RelationSizes sizes = new RelationSizes(null, Map.of());
     /** INSERTs waiting to run together, which loads a dump as fast as sqlite3 does. */
@@ -62,6 +56,7 @@ final class ScriptedDatabase {
     private ScriptedDatabase(SQLiteConnection connection, Script script) {
         this.script = script;
         this.connection = connection;
+        missingCode = new MissingCode(connection, script);
     }
 
     /**
@@ -236,81 +231,12 @@ final class ScriptedDatabase {
 
     private void run(String sql, int line) throws SQLException {
         try {
-            execute(sql);
+            missingCode.execute(sql);
         } catch (SQLException e) {
             if (SqlErrors.isDiskFull(e)) {
                 throw e;
             }
             throw Script.failure(SqlErrors.code(e), SqlErrors.message(e), line);
         }
-    }
-
-    /** Runs a statement. Those of a dump may name functions and collations that only its application had. */
-    private void execute(String sql) throws SQLException {
-        try {
-            SqliteConnections.execute(connection, sql);
-        } catch (SQLException e) {
-            if (!StandIns.isMissing(e)) {
-                throw e;
-            }
-            workAroundMissingCode(sql, e);
-        }
-    }
-
-    /** Leaves an index out, or repeats a statement with stand-ins. Rethrows the failure for all other statements. */
-    private void workAroundMissingCode(String sql, SQLException failure) throws SQLException {
-        SqlHead head = SqlHead.of(sql);
-        String name = String.valueOf(head.table());
-        boolean isCreate = head.verb().equals("CREATE");
-        boolean isInsert = head.verb().equals("INSERT");
-        if (creates(head, "INDEX")) {
-            script.note("the index " + Token.quoted(name) + " was left out: " + SqlErrors.message(failure));
-            return;
-        }
-        boolean selects = SqlLexer.tokens(sql).stream().anyMatch(token -> token.isWord("SELECT"));
-        if (selects || !(isCreate || isInsert)) {
-            throw failure;
-        }
-        // SQLite says "unknown function" if the schema calls it, and "no such function" if the statement does.
-        boolean resultIsUnused =
-                isInsert && SqlErrors.message(failure).startsWith("unknown function") && !storesComputedValues(name);
-        executeWithStandIns(sql, resultIsUnused ? StandIns.Behavior.GUESS : StandIns.Behavior.STORE);
-    }
-
-    /** Whether an INSERT into a table may store what a function in the schema returns. A virtual column alone doesn't. */
-    private boolean storesComputedValues(String name) throws SQLException {
-        SchemaReader schema = SchemaReader.of(connection);
-        SchemaObject object = schema.find(name);
-        if (object == null || !object.isStoredTable()) {
-            return true;
-        }
-        TableDefinition table = schema.table(object);
-        boolean hasIndexOrTrigger = schema.objects().stream()
-                .filter(other -> !other.isTableOrView() && !other.sql().isEmpty())
-                .anyMatch(other -> other.table().equalsIgnoreCase(name));
-        boolean hasGeneratedKey = table.uniqueIndexes().stream()
-                .flatMap(index -> index.terms().stream())
-                .map(UniqueIndex.Term::column)
-                .anyMatch(column -> column != null && column.generated());
-        return hasIndexOrTrigger
-                || hasGeneratedKey
-                || table.columns().stream().anyMatch(ScriptedDatabase::isComputedOnInsert);
-    }
-
-    private static boolean isComputedOnInsert(TableColumn column) {
-        String defaultValue = column.declaredDefault();
-        boolean defaultMayCallFunction = defaultValue != null && defaultValue.contains("(");
-        return defaultMayCallFunction || column.kind() == TableColumn.Kind.STORED;
-    }
-
-    private void executeWithStandIns(String sql, StandIns.Behavior behavior) throws SQLException {
-        long ignoredChecks =
-                SqliteConnections.number(SqliteConnections.jdbc(connection), "PRAGMA ignore_check_constraints");
-        SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = 1");
-        try (StandIns standIns = new StandIns(connection, behavior)) {
-            standIns.run(() -> SqliteConnections.execute(connection, sql));
-        }
-        // A failure ends the script and closes the connection, so nothing needs restoring then.
-        SqliteConnections.execute(connection, "PRAGMA ignore_check_constraints = " + ignoredChecks);
     }
 }
