@@ -203,6 +203,9 @@ final class ScriptedDatabase {
     }
 
     private void flushInserts() throws SQLException {
+        if (pending.isEmpty()) {
+            return; // even an empty savepoint would commit, and so end PRAGMA defer_foreign_keys
+        }
         if (!tryInsertsTogether()) {
             for (Insert insert : pending) {
                 run(insert.sql(), insert.line()); // one by one, to find the one that fails
@@ -215,18 +218,18 @@ final class ScriptedDatabase {
     /** Runs the pending INSERTs in one call. If one of them fails, undoes them all and returns false. */
     private boolean tryInsertsTogether() throws SQLException {
         SqliteConnections.execute(connection, "SAVEPOINT inserts");
-        boolean succeeded = true;
         try {
             connection.getDatabase()._exec(pending.stream().map(Insert::sql).collect(Collectors.joining(";")));
+            SqliteConnections.execute(connection, "RELEASE inserts"); // outside a transaction, checks deferred keys
+            return true;
         } catch (SQLException e) {
             if (!SqlErrors.isDeterministic(e)) { // cancelled, or a full disk: SQLite may have rolled back by itself
                 throw e;
             }
-            succeeded = false;
             SqliteConnections.execute(connection, "ROLLBACK TO inserts");
+            SqliteConnections.execute(connection, "RELEASE inserts");
+            return false;
         }
-        SqliteConnections.execute(connection, "RELEASE inserts");
-        return succeeded;
     }
 
     private void run(String sql, int line) throws SQLException {

@@ -128,6 +128,29 @@ class ScriptsTests {
     }
 
     @Test
+    void foreignKeysMayBeDeferredBeforeTheTransactionBegins() throws Exception {
+        assertLoads("""
+                PRAGMA foreign_keys=ON;
+                CREATE TABLE p(id INTEGER PRIMARY KEY);
+                CREATE TABLE t(a REFERENCES p);
+                PRAGMA defer_foreign_keys=ON;
+                BEGIN; INSERT INTO t VALUES(1); INSERT INTO p VALUES(1); COMMIT;""".getBytes(UTF_8), 1L);
+    }
+
+    @Test
+    void aViolatedDeferredKeyIsAnErrorOfTheScript() {
+        byte[] script = """
+                PRAGMA foreign_keys=ON;
+                CREATE TABLE p(id INTEGER PRIMARY KEY);
+                CREATE TABLE t(a REFERENCES p DEFERRABLE INITIALLY DEFERRED);
+                INSERT INTO t VALUES(1);""".getBytes(UTF_8);
+
+        assertThatThrownBy(() -> load(script))
+                .isInstanceOf(SqlFailure.class)
+                .hasMessageContaining("FOREIGN KEY constraint failed");
+    }
+
+    @Test
     void anAbbreviatedExitEndsTheScript() throws Exception {
         assertLoads("CREATE TABLE t(a); INSERT INTO t VALUES(1);\n.ex\nDELETE FROM t;".getBytes(UTF_8), 1L);
     }
