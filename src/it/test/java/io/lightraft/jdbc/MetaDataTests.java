@@ -213,6 +213,21 @@ class MetaDataTests {
     }
 
     @Test
+    void aViewWhoseTableIsGoneHidesNoOtherColumns() throws Exception {
+        String before = show(ours.getMetaData().getColumns(null, null, "%", "%"), List.of());
+        try (Statement statement = ours.createStatement()) {
+            statement.execute("CREATE TABLE gone(a); CREATE VIEW stale AS SELECT a FROM gone; DROP TABLE gone");
+            try {
+                assertThat(show(ours.getMetaData().getColumns(null, null, "%", "%"), List.of()))
+                        .contains("COLUMN_NAME=rootpage")
+                        .isEqualTo(before);
+            } finally {
+                statement.execute("DROP VIEW stale");
+            }
+        }
+    }
+
+    @Test
     void askingBeginsNoTransaction() throws Exception {
         ours.setAutoCommit(false);
         ours.getMetaData().getTables(null, null, null, null).close();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers of {@code DatabaseMetaData} about tables, columns, keys and indexes, found by querying the schema. */
@@ -18,12 +19,24 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     private static final long UNLIMITED = 2_000_000_000;
     private static final long DECIMAL_RADIX = 10;
 
-    /** Returns all columns of the tables, not only those that match, so that their positions can be counted. */
+    /** SQLite's code for SQL that it can't compile. */
+    private static final int SQLITE_ERROR = 1;
+
+    private static final String TABLES_AND_VIEWS = """
+            SELECT name FROM (SELECT name, type FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table')
+            WHERE type IN ('table', 'view') AND name LIKE ? ESCAPE '\\' ORDER BY name
+            """;
+
+    /**
+     * Returns all columns of the tables, not only those that match, so that their positions can be counted. The
+     * parameters are the patterns for tables and columns, and the name of a single table, or NULL.
+     */
     private static final String COLUMNS = """
             SELECT t.name, t.sql, c.name, c.type, c."notnull", c.dflt_value, c.pk, c.hidden, c.name LIKE ?2 ESCAPE '\\'
             FROM (SELECT name, type, sql FROM sqlite_schema UNION ALL SELECT 'sqlite_schema', 'table', NULL) t
             JOIN pragma_table_xinfo(t.name) c
-            WHERE t.type IN ('table', 'view') AND t.name LIKE ?1 ESCAPE '\\' AND c.hidden <> 1 ORDER BY t.name, c.cid
+            WHERE t.type IN ('table', 'view') AND t.name LIKE ?1 ESCAPE '\\' AND t.name = coalesce(?3, t.name)
+              AND c.hidden <> 1 ORDER BY t.name, c.cid
             """;
 
     /** A row of {@link #COLUMNS}. The only hidden columns that it includes are the generated ones. */
@@ -192,7 +205,7 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
         List<@Nullable Object[]> rows = new ArrayList<>();
         String table = "";
         long position = 0;
-        for (@Nullable Object[] row : schema.query(COLUMNS, pattern(tablePattern), pattern(columnPattern))) {
+        for (@Nullable Object[] row : queryColumns(pattern(tablePattern), pattern(columnPattern))) {
             TableColumn column = TableColumn.of(row);
             position = table.equals(column.table()) ? position + 1 : 1;
             table = column.table();
@@ -206,6 +219,31 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
                         + " ORDINAL_POSITION IS_NULLABLE SCOPE_CATALOG SCOPE_SCHEMA SCOPE_TABLE SOURCE_DATA_TYPE"
                         + " IS_AUTOINCREMENT IS_GENERATEDCOLUMN",
                 rows);
+    }
+
+    /** A view whose table was dropped has no columns. SQLite fails on it, so then each table is asked for alone. */
+    private List<@Nullable Object[]> queryColumns(String tablePattern, String columnPattern) throws SQLException {
+        Optional<List<@Nullable Object[]>> together = tryColumns(tablePattern, columnPattern, null);
+        if (together.isPresent()) {
+            return together.get();
+        }
+        List<@Nullable Object[]> columns = new ArrayList<>();
+        for (@Nullable Object[] table : schema.query(TABLES_AND_VIEWS, tablePattern)) {
+            tryColumns(tablePattern, columnPattern, (String) table[0]).ifPresent(columns::addAll);
+        }
+        return columns;
+    }
+
+    private Optional<List<@Nullable Object[]>> tryColumns(
+            String tablePattern, String columnPattern, @Nullable String onlyTable) throws SQLException {
+        try {
+            return Optional.of(schema.query(COLUMNS, tablePattern, columnPattern, onlyTable));
+        } catch (SQLException e) {
+            if (e.getErrorCode() != SQLITE_ERROR) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private static @Nullable Object[] describe(TableColumn column, long position) {
