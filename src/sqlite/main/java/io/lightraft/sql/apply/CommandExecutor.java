@@ -367,24 +367,19 @@ public final class CommandExecutor implements AutoCloseable {
     /** @param undoable whether there is a savepoint to which a failure can be rolled back */
     private StatementResult attempt(Call call, boolean undoable) throws TransactionLost, SQLException {
         SqlHead head = call.text.head();
-        boolean isPragma = head.verb().equals("PRAGMA") && !feed.handles(head);
-        boolean isSetting = isPragma && SqlText.parse(call.statement.sql()).setting() != null;
-        ranSetting |= isSetting;
-        changedSchema |= head.changesSchema() || (isPragma && !isSetting);
+        noteEffects(call.statement, head);
         counts.saveChanges();
         Optional<StatementResult.Failed> expected = known.check(call.statement, call.number);
         if (expected.isEmpty() && known.needsLongTexts(call.number)) {
             runner.takeLongTexts();
         }
         StatementResult result = expected.isPresent() ? expected.get() : runWithFeed(call, head);
-        if (runner.needsRecount()) {
+        if (runner.needsRecount()) { // a cached statement has come near the budget, and counts its steps differently
             throw new Inconclusive(call.number, StatementRunner.TOO_HEAVY);
         }
         if (result instanceof StatementResult.Failed failed) {
             StatementFacts.of(call.text).markFailed();
-            boolean countIsUncertain = counts.hasDeferred() && runner.ran() && !SqlErrors.isConstraint(failed.code());
-            boolean needsExactCount = countIsUncertain && call.shortcuts == Shortcuts.ALL;
-            if (!undoable || needsExactCount) {
+            if (!undoable || lacksExactCount(call, failed)) {
                 throw new Inconclusive(call.number, failed);
             }
             boolean isUnreadable = failed.code() == SqlErrors.CORRUPT && expected.isEmpty();
@@ -393,6 +388,20 @@ public final class CommandExecutor implements AutoCloseable {
             }
         }
         return result;
+    }
+
+    /** Records what a statement may change beyond rows. Any PRAGMA but a setting counts as a change of the schema. */
+    private void noteEffects(Statement statement, SqlHead head) {
+        boolean isPragma = head.verb().equals("PRAGMA") && !feed.handles(head);
+        boolean isSetting = isPragma && SqlText.parse(statement.sql()).setting() != null;
+        ranSetting |= isSetting;
+        changedSchema |= head.changesSchema() || (isPragma && !isSetting);
+    }
+
+    /** Whether the shortcuts have left changes() unknown after this failure. */
+    private boolean lacksExactCount(Call call, StatementResult.Failed failure) {
+        boolean isUncertain = counts.hasDeferred() && runner.ran() && !SqlErrors.isConstraint(failure.code());
+        return isUncertain && call.shortcuts == Shortcuts.ALL;
     }
 
     private StatementResult runWithFeed(Call call, SqlHead head) throws SQLException {
