@@ -12,12 +12,16 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Runs what clients did on plain SQLite, one transaction after the other in the order of the log, and compares every
  * answer. What a transaction saw that only read, or did not commit, must fit one state between its beginning and its end.
  */
 final class SerialOrder {
+
+    /** The rowid in the answer to an insert: beside its count, or from RETURNING. */
+    private static final Pattern ROWID = Pattern.compile("(, rowid |^\\[id] => )\\d+$");
 
     private final PlainSession plain;
     private final List<Observed> writers = new ArrayList<>();
@@ -96,14 +100,34 @@ final class SerialOrder {
         readers.removeIf(reader -> reader.from <= entries && entries <= reader.to && fits(reader));
     }
 
-    /** The rowids that a failed transaction had reserved are not in the log, so it is compared up to its first insert. */
     private boolean fits(Observed reader) {
         plain.reset();
         plain.ask("BEGIN");
-        boolean fits = reader.exchanges.stream()
-                .takeWhile(exchange -> !exchange.statement().sql().matches("(INSERT|REPLACE).*"))
-                .allMatch(exchange -> exchange.answer().equals(plain.ask(exchange.statement())));
+        boolean fits = answersAlike(reader.exchanges);
         plain.ask("ROLLBACK");
         return fits;
+    }
+
+    /**
+     * The rowids that a failed transaction had reserved are not in the log, so plain SQLite chooses its own. The
+     * comparison ends with the first insert that may have got another one.
+     */
+    private boolean answersAlike(List<Exchange> exchanges) {
+        for (Exchange exchange : exchanges) {
+            String expected = plain.ask(exchange.statement());
+            boolean isSame = exchange.answer().equals(expected);
+            boolean isInsert = exchange.statement().sql().matches("(INSERT|REPLACE).*");
+            if (isInsert && !(isSame && ROWID.matcher(expected).find())) {
+                return withoutRowid(exchange.answer()).equals(withoutRowid(expected));
+            }
+            if (!isSame) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static String withoutRowid(String answer) {
+        return ROWID.matcher(answer).replaceFirst("");
     }
 }
