@@ -78,10 +78,11 @@ final class Errors {
         if (error.isLockNotAvailable()) { // this class makes frameworks report a locking failure
             return new SQLTransactionRollbackException(message, SqlStates.LOCK_NOT_AVAILABLE, code);
         }
+        if (error.isNodeUnavailable()) {
+            return new SQLTransientConnectionException(message, SqlStates.UNABLE_TO_CONNECT);
+        }
         return switch (name) {
             case "CONSTRAINT" -> constraint(message, error.extendedCode());
-            case "NO_LEADER", "NODE_STOPPED" ->
-                new SQLTransientConnectionException(message, SqlStates.UNABLE_TO_CONNECT);
             case "BUSY", "LOCKED" -> busy(error, code);
             case ServerError.STREAM_EXPIRED -> busy(error, BUSY);
             case "OUTCOME_UNKNOWN" -> unknown(message, null);

@@ -23,6 +23,9 @@ public record ServerError(
     /** The node is stopping or has to be healed. The request had no effect, and another node may run it. */
     private static final String NODE_STOPPED = "NODE_STOPPED";
 
+    /** The node has not received the users yet, so it can't check a login. Another node may run the request. */
+    private static final String NO_DATA = "NO_DATA";
+
     /** The write may or may not have been done. */
     public static final String UNKNOWN = "OUTCOME_UNKNOWN";
 
@@ -43,7 +46,7 @@ public record ServerError(
 
     /** Whether the error is specific to this node, so that another node may run the request. */
     public boolean isNodeUnavailable() {
-        return is(NO_LEADER) || is(NODE_STOPPED);
+        return is(NO_LEADER) || is(NODE_STOPPED) || is(NO_DATA);
     }
 
     /** Whether another transaction has changed what this one has read. */

@@ -96,6 +96,7 @@ class ResendPolicyTests {
     @CsvSource({
         "NO_LEADER, UNAVAILABLE",
         "NODE_STOPPED, UNAVAILABLE",
+        "NO_DATA, UNAVAILABLE",
         "STREAM_EXPIRED, EXPIRED",
         "OUTCOME_UNKNOWN, UNCERTAIN",
         "SQLITE_BUSY, BUSY",

@@ -38,9 +38,6 @@ final class RemoteSession {
      */
     record Outcome(@Nullable ServerError error, boolean inTransaction) {}
 
-    /** The error code of a node that can't check a login yet. */
-    private static final String NO_DATA = "NO_DATA";
-
     private final ClusterConnection connection;
     private final Supplier<ReadOptions> options;
     private Settings settings;
@@ -217,7 +214,7 @@ final class RemoteSession {
         }
         if (e instanceof RefusedException refused && !refused.error().is(ServerError.UNKNOWN)) {
             ServerError error = refused.error();
-            boolean unavailable = error.isNodeUnavailable() || error.is(ServerError.BUSY) || error.is(NO_DATA);
+            boolean unavailable = error.isNodeUnavailable() || error.is(ServerError.BUSY);
             return new RequestFailure(
                     unavailable ? RequestFailure.Kind.UNREACHABLE : RequestFailure.Kind.REFUSED, error.message());
         }
