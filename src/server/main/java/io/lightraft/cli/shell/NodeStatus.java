@@ -18,6 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads a node's status over HTTP, for {@code .status} and {@code .nodes}. */
 final class NodeStatus {
 
+    /** Matches the name and the verdict of a check, which precede its details in the answer of {@code /livez}. */
+    private static final String CHECK_LABEL = "^\\[\\+][^:]*: ";
+
     private NodeStatus() {}
 
     static ReplicaStatus fetch(ClusterConnection connection) throws IOException {
@@ -59,7 +62,7 @@ final class NodeStatus {
             return null;
         } catch (NodeClient.ErrorResponse e) {
             boolean isNodesAnswer = e.status() == HttpURLConnection.HTTP_UNAVAILABLE; // not a proxy's 404 or 502
-            return isNodesAnswer ? String.valueOf(e.getMessage()).replace("[+]node stopped: ", "") : null;
+            return isNodesAnswer ? String.valueOf(e.getMessage()).replaceFirst(CHECK_LABEL, "") : null;
         }
     }
 
