@@ -28,6 +28,11 @@ enum PlantedTransactionBug {
             "changedAt.getOrDefault(table, 0L) > index",
             "false",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    A_READ_WITHOUT_REPLAY_IGNORES_ENTRIES_JUST_BEFORE_ITS_SNAPSHOT(
+            "transaction/Transcript.java",
+            "!isSameSchema || changes.changedSince(validAt, inputs)",
+            "!isSameSchema",
+            "transaction.TranscriptTests#aChangeOfItsTableDiscardsTheRead"),
     A_READ_WITHOUT_REPLAY_IGNORES_OWN_WRITES(
             "transaction/Transcript.java",
             "inputs.intersects(writes.written(settings)) || ",
