@@ -106,6 +106,22 @@ class RollingUpgradeIT {
         assertNothingLostAndFilesEqual();
     }
 
+    @Test
+    void firstDriverLosesNoTransferWhenLeadersOfThisReleaseChange() throws Exception {
+        Driver first = driverBeside(Oracles.folder("first-driver", "target/lightraft.jar", "lightraft.jar"));
+        start(newJar, newJar, newJar);
+        startClients("first driver", first, JdbcFailOverTests.url(cluster.files), "");
+        lead(1);
+
+        cluster.node(1).kill();
+        cluster.leaderBesides(1);
+        ledger.awaitMore(TRANSFERS_PER_STEP);
+        cluster.start(1, newJar).awaitReady();
+        lead(1);
+
+        assertNothingLostAndFilesEqual();
+    }
+
     private void start(Path... jars) throws IOException {
         for (int node = 0; node < jars.length; node++) {
             cluster.start(node, jars[node]);
@@ -131,8 +147,8 @@ class RollingUpgradeIT {
 
     private void startClientsOfAllNodes() throws Exception {
         String url = JdbcFailOverTests.url(cluster.files);
-        startClients("old driver", oldDriver(), url, "");
-        startClients("old driver, concurrent", oldDriver(), url + "?begin=concurrent", "");
+        startClients("old driver", driverBeside(oldJar), url, "");
+        startClients("old driver, concurrent", driverBeside(oldJar), url + "?begin=concurrent", "");
         startClients("default mode", new io.lightraft.jdbc.Driver(), url, "");
         startClients("concurrent", new io.lightraft.jdbc.Driver(), url + "?begin=concurrent", "");
         List<String> hosts = Stream.of(0, 1, 2)
@@ -162,11 +178,11 @@ class RollingUpgradeIT {
         }
     }
 
-    private Driver oldDriver() throws Exception {
-        try (Stream<Path> files = Files.list(oldJar.getParent())) {
+    private static Driver driverBeside(Path serverJar) throws Exception {
+        try (Stream<Path> files = Files.list(serverJar.getParent())) {
             Path jar = files.filter(file -> file.toString().matches(".*lightraft-jdbc-[\\d.]+(-SNAPSHOT)?\\.jar"))
                     .findFirst()
-                    .orElseThrow(() -> new AssertionError("No JDBC driver beside " + oldJar));
+                    .orElseThrow(() -> new AssertionError("No JDBC driver beside " + serverJar));
             ClassLoader loader =
                     new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
             return loader.loadClass("io.lightraft.jdbc.Driver")
