@@ -19,6 +19,7 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.http.HttpStatusCode;
+import software.amazon.awssdk.http.HttpStatusFamily;
 import software.amazon.awssdk.utils.DateUtils;
 
 /** Decides whether a failed request is worth retrying, and tells the user what to do about it. */
@@ -28,7 +29,11 @@ final class S3Errors {
     private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
     private static final Pattern REGION = Pattern.compile("expecting '([\\w.-]+)'");
     private static final Set<Integer> REDIRECTS = Set.of(301, 307, 308);
-    private static final Set<Integer> TEMPORARY_STATUSES = Set.of(408, 409, 425, 429, 500, 502, 503, 504);
+    private static final Set<Integer> TEMPORARY_STATUSES = Set.of(408, 409, 425, 429);
+
+    /** An unsupported request, and a full store. Other server errors may pass, like the 52x of gateways. */
+    private static final Set<Integer> PERMANENT_SERVER_ERRORS = Set.of(501, 505, 507);
+
     private static final Set<String> TEMPORARY_CODES =
             Set.of("InternalError", "RequestTimeout", "ServiceUnavailable", "SlowDown");
     private static final Set<String> EXPIRED_CODES = Set.of(
@@ -49,9 +54,18 @@ final class S3Errors {
     static boolean isTemporary(Throwable failure) {
         if (failure instanceof AwsServiceException e) {
             boolean cutShort = e.statusCode() == HttpStatusCode.OK && code(e).isEmpty();
-            return cutShort || TEMPORARY_STATUSES.contains(e.statusCode()) || TEMPORARY_CODES.contains(code(e));
+            return cutShort
+                    || e.isThrottlingException()
+                    || isTemporary(e.statusCode())
+                    || TEMPORARY_CODES.contains(code(e));
         }
         return !isUntrusted(failure);
+    }
+
+    private static boolean isTemporary(int status) {
+        return HttpStatusFamily.of(status) == HttpStatusFamily.SERVER_ERROR
+                ? !PERMANENT_SERVER_ERRORS.contains(status)
+                : TEMPORARY_STATUSES.contains(status);
     }
 
     private static boolean isUntrusted(Throwable failure) {

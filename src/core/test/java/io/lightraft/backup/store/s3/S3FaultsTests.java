@@ -64,6 +64,10 @@ class S3FaultsTests {
         "500, InternalError",
         "503, SlowDown",
         "503, ''",
+        "520, ''",
+        "522, ''",
+        "400, ThrottlingException",
+        "400, RequestLimitExceeded",
         "400, RequestTimeout"
     })
     void areTriedAgainWhereTheyPass(int status, String code) throws IOException {
