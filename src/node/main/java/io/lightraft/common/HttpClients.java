@@ -2,6 +2,7 @@ package io.lightraft.common;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -113,7 +114,17 @@ public final class HttpClients {
         chain.request().tag(AtomicBoolean.class).set(true);
         Response response = chain.proceed(chain.request());
         lastUsed.put(socket, System.nanoTime());
-        return response;
+        return withBoundedRetryAfter(response);
+    }
+
+    /** OkHttp parses the header as an int, and lets a NumberFormatException escape if it is larger. */
+    private static Response withBoundedRetryAfter(Response response) {
+        String seconds = response.header("Retry-After");
+        if (seconds == null || !seconds.matches("[0-9]+")) {
+            return response;
+        }
+        BigInteger bounded = new BigInteger(seconds).min(BigInteger.valueOf(Integer.MAX_VALUE));
+        return response.newBuilder().header("Retry-After", bounded.toString()).build();
     }
 
     private static boolean isOpen(Socket idle) throws IOException {

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import okhttp3.Headers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,5 +55,28 @@ class WebhookTests {
     void readsRetryAfterAsSecondsOrADate(String value, long seconds) {
         assertThat(Webhook.retryAfter(Headers.of("Retry-After", value), Instant.parse("2027-01-02T00:00:00Z")))
                 .hasSeconds(seconds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, 2147483648", "503, 99999999999999999999999", "408, 1800000000000", "429, 1800000000000"})
+    void aHugeRetryAfterPausesForADay(int status, String seconds) throws IOException {
+        HttpServer receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        receiver.createContext("/", exchange -> {
+            exchange.getResponseHeaders().set("Retry-After", seconds);
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+        });
+        receiver.start();
+        try {
+            Webhook webhook =
+                    new Webhook("http://127.0.0.1:" + receiver.getAddress().getPort(), List.of(), null);
+
+            assertThat(webhook.offer("series", List.of("{}")))
+                    .isInstanceOfSatisfying(
+                            Sink.Failed.class,
+                            failed -> assertThat(failed.pause()).hasDays(1));
+        } finally {
+            receiver.stop(0);
+        }
     }
 }
