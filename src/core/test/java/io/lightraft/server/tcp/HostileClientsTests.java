@@ -17,6 +17,8 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +121,7 @@ class HostileClientsTests extends ListenerTestSupport {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX) // the node finds closed connections in /proc
     void aStatementEndsWhenItsClientHasGoneThoughItHasNothingToTell() throws IOException {
         CountDownLatch ended = engine.endOfCall();
         NcClient client = connect();

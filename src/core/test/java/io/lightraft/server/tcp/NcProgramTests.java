@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tests with the real nc program, if it is installed. */
 class NcProgramTests extends ListenerTestSupport {
@@ -56,6 +58,7 @@ class NcProgramTests extends ListenerTestSupport {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX) // Apple's nc has no -q
     void anEchoedLineIsAnsweredWhenTheInputIsClosedAfterIt() throws IOException, InterruptedException {
         assertThat(nc("SELECT 'hello' AS a;\n", "-q", "1"))
                 .contains("Connected to node 1")

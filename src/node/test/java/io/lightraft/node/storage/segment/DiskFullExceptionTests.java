@@ -8,6 +8,8 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** A full disk is recognized by the C library's error message, which depends on the locale of the process. */
 class DiskFullExceptionTests {
@@ -28,6 +30,7 @@ class DiskFullExceptionTests {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX) // needs /dev/full
     void aFullDiskIsRecognisedWhateverLanguageTheProcessSpeaks() throws Exception {
         assertThat(meet("C")).isEqualTo("full: No space left on device");
         String german = meet("de_DE.UTF-8");
