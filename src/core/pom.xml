@@ -61,12 +61,6 @@
       <artifactId>sts</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The SDK's transport. Both of the above bring it at run time; here it is configured. -->
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>apache5-client</artifactId>
-      <optional>true</optional>
-    </dependency>
 
     <!-- For /admin, the actuator and lightraft.toml. The server has these; the starter doesn't bring them. -->
     <dependency>

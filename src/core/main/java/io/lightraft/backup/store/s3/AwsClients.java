@@ -1,10 +1,8 @@
 package io.lightraft.backup.store.s3;
 
-import java.net.ProxySelector;
 import java.net.URI;
 import java.time.Duration;
 import okhttp3.HttpUrl;
-import org.apache.hc.client5.http.impl.routing.SystemDefaultRoutePlanner;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
@@ -17,8 +15,6 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.apache5.Apache5HttpClient;
-import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
@@ -32,7 +28,6 @@ final class AwsClients {
 
     static final int MAX_ATTEMPTS = 8;
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
 
     /**
@@ -48,18 +43,7 @@ final class AwsClients {
     private AwsClients() {}
 
     static SdkHttpClient http(Timeouts timeouts) {
-        SdkHttpClient apache = Apache5HttpClient.builder()
-                .connectionTimeout(CONNECT_TIMEOUT)
-                .socketTimeout(timeouts.silence())
-                .expectContinueEnabled(false) // costs a round trip, and some proxies never answer it
-                // Java's proxy settings, as for all other requests. The SDK reads them differently.
-                .proxyConfiguration(ProxyConfiguration.builder()
-                        .useSystemPropertyValues(false)
-                        .useEnvironmentVariableValues(false)
-                        .build())
-                .httpRoutePlanner(new SystemDefaultRoutePlanner(ProxySelector.getDefault()))
-                .build();
-        return new WriteTimeoutClient(apache, timeouts.silence());
+        return new OkHttpTransport(timeouts.silence());
     }
 
     static S3Client s3(S3Address address, AwsCredentialsProvider credentials, SdkHttpClient http, Timeouts timeouts) {

@@ -32,8 +32,7 @@ public record S3Address(
     private static final String SCHEME = "s3://";
     private static final String DEFAULT_REGION = "us-east-1";
 
-    private static final List<String> SDK_CLASSES =
-            List.of("services/s3/S3Client", "services/sts/StsClient", "http/apache5/Apache5HttpClient");
+    private static final List<String> SDK_CLASSES = List.of("services/s3/S3Client", "services/sts/StsClient");
 
     /** Stores that are known to want the bucket in the host name. Most others accept it only in the path. */
     private static final Pattern BUCKET_IN_HOST =
@@ -55,8 +54,7 @@ public record S3Address(
             if (S3Address.class.getResource("/software/amazon/awssdk/" + client + ".class") == null) {
                 throw PlaceException.permanent(
                         "backups to S3 need the AWS SDK: add the dependencies software.amazon.awssdk:s3 and"
-                                + " software.amazon.awssdk:sts to the application, without excluding apache5-client"
-                                + " (see docs/s3.md)",
+                                + " software.amazon.awssdk:sts to the application (see docs/s3.md)",
                         null);
             }
         }
