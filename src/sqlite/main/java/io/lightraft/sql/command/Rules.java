@@ -213,4 +213,9 @@ public record Rules(int version) {
     public boolean tellsNamesFromKeywords() {
         return areAtLeast(6);
     }
+
+    /** Whether <code>${name}</code> in a replacement is plain text, not an error, if the pattern has no such group. */
+    public boolean keepsPlaceholdersInReplacements() {
+        return areAtLeast(7);
+    }
 }

@@ -5,6 +5,7 @@ import com.google.re2j.Pattern;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import java.sql.SQLException;
+import java.util.OptionalInt;
 import org.springframework.util.StringUtils;
 import org.sqlite.core.DB;
 
@@ -49,7 +50,14 @@ final class RegexpReplacement {
             var enclosed = ENCLOSED_GROUP.matcher(template).region(at, template.length());
             if (enclosed.lookingAt()) {
                 String name = enclosed.group(c == '$' ? "braced" : "angled");
-                appendGroup(matcher, groupNumber(matcher.pattern(), name, c), result);
+                OptionalInt number = groupNumber(matcher.pattern(), name);
+                if (number.isPresent()) {
+                    appendGroup(matcher, number.getAsInt(), result);
+                } else if (rules.keepsPlaceholdersInReplacements()) {
+                    result.append(enclosed.group());
+                } else {
+                    throw noGroup(StringUtils.truncate(name), c);
+                }
                 return enclosed.end();
             }
         }
@@ -70,14 +78,11 @@ final class RegexpReplacement {
         }
     }
 
-    private static int groupNumber(Pattern pattern, String name, char sign) throws SQLException {
+    private static OptionalInt groupNumber(Pattern pattern, String name) {
         Integer number = name.matches("\\d{1,9}")
                 ? Integer.valueOf(name)
                 : pattern.namedGroups().get(name);
-        if (number == null || number > pattern.groupCount()) {
-            throw noGroup(StringUtils.truncate(name), sign);
-        }
-        return number;
+        return number == null || number > pattern.groupCount() ? OptionalInt.empty() : OptionalInt.of(number);
     }
 
     private static SQLException noGroup(String name, char sign) {

@@ -107,12 +107,18 @@ class AddedFunctionsTests {
             'a' REGEXP 'a(?!b)'                      => lookaround is not supported
             'a' REGEXP '((a{1000}){1000}){1000}'     => too large
             regexp_replace('a', 'a', '$1')           => no group 1
-            regexp_replace('a', '(a)', '${12}')      => no group 12
-            regexp_replace('a', '(a)', '${name}')    => no group name
             'a' REGEXP '\\u12'                       => invalid escape
             """)
     void explainWhatIsWrongWithAPattern(String expression, String message) {
         assertThatThrownBy(() -> call(expression + ", ?", null)).hasMessageContaining(message);
+    }
+
+    @Test
+    void aPlaceholderThatNamesNoGroupIsPlainTextExceptUnderVersion6() throws SQLException {
+        String replace = "regexp_replace(?, '(a)', '${name} ${12} \\g<x>')";
+
+        assertThat(call(replace, "a")).isEqualTo("${name} ${12} \\g<x>").isEqualTo(call(new Rules(5), replace, "a"));
+        assertThatThrownBy(() -> call(new Rules(6), replace, "a")).hasMessageContaining("no group name");
     }
 
     @Test
