@@ -33,7 +33,7 @@ enum PlantedBug {
     A_PRE_VOTE_HAS_A_WEAKER_LOG_CHECK_THAN_THE_VOTE(
             "raft/role/Elections.java",
             "request.term() > state.term())\n"
-                    + "                && state.log.isUpToDate(request.lastLogIndex(), request.lastLogTerm())",
+                    + "                && isUpToDate(request.lastLogIndex(), request.lastLogTerm())",
             "request.term() > state.term())"),
     TWO_VOTES_ARE_GIVEN_IN_ONE_TERM(
             "raft/role/Elections.java",

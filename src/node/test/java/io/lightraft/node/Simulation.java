@@ -39,6 +39,7 @@ public final class Simulation {
     final SimulationTrouble trouble;
     final SimulationChanges changes;
     final SimulationLosses losses;
+    final SimulationLogDamage logDamage;
     final SimulationClients clients;
     final SimulationTally tally = new SimulationTally();
 
@@ -63,6 +64,7 @@ public final class Simulation {
         trouble = new SimulationTrouble(this);
         changes = new SimulationChanges(this);
         losses = new SimulationLosses(this);
+        logDamage = new SimulationLogDamage(this, seed);
         startMembership = new ConfState(
                 LongStream.rangeClosed(1, plan.voters()).boxed().toList(),
                 plan.learners()

@@ -97,6 +97,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
 
     void start() {
         files.heal();
+        world.logDamage.beforeStart(id, files);
         DurableLogOptions options = world.plan.smallCache()
                 ? new DurableLogOptions(8192, 600, 300, 64 << 20)
                 : DurableLogOptions.DEFAULTS.withSegmentBytes(8192);

@@ -61,6 +61,9 @@ final class SimulationPromises {
                     hard,
                     before.promisedVote);
             AcknowledgedWrite last = before.acknowledged;
+            if (last != null && disk.hasLost(last.index, last.term)) {
+                last = null; // The node knows of the loss. Every new leader is still checked for all committed entries.
+            }
             SimulationInvariants.check(
                     last == null || last.index < log.firstIndex() || log.term(last.index) == last.term,
                     "lost an entry that it had acknowledged",

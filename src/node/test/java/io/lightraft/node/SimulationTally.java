@@ -17,6 +17,7 @@ public final class SimulationTally {
         ELECTIONS,
         SNAPSHOTS_INSTALLED,
         DISKS_EMPTIED,
+        LOG_BITS_FLIPPED,
         TRANSACTIONS,
         GROUPS,
         ANSWERS,

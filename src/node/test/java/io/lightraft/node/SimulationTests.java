@@ -27,13 +27,22 @@ class SimulationTests {
         total.assertReached(
                 seeds.length,
                 Map.of(
-                        Kind.CRASHES, 0.5,
-                        Kind.ELECTIONS, 1.5,
-                        Kind.SNAPSHOTS_INSTALLED, 0.1,
-                        Kind.DISKS_EMPTIED, 0.03,
-                        Kind.TRANSACTIONS, 0.2,
-                        Kind.GROUPS, 0.03,
-                        Kind.ANSWERS, 15.0));
+                        Kind.CRASHES,
+                        0.5,
+                        Kind.ELECTIONS,
+                        1.5,
+                        Kind.SNAPSHOTS_INSTALLED,
+                        0.1,
+                        Kind.DISKS_EMPTIED,
+                        0.03,
+                        Kind.LOG_BITS_FLIPPED,
+                        0.05,
+                        Kind.TRANSACTIONS,
+                        0.2,
+                        Kind.GROUPS,
+                        0.03,
+                        Kind.ANSWERS,
+                        15.0));
     }
 
     @Test

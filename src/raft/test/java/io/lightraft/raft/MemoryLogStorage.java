@@ -4,9 +4,11 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.log.EntrySizes;
+import io.lightraft.raft.log.LogEnd;
 import io.lightraft.raft.log.LogStorage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A log in memory, for tests; can pretend that its entries are on disk only. */
 class MemoryLogStorage implements LogStorage {
@@ -17,6 +19,18 @@ class MemoryLogStorage implements LogStorage {
     private long compactedTerm;
     private List<Entry> entries = new ArrayList<>();
     private boolean entriesUnavailable;
+    private Optional<LogEnd> endBeforeDamage = Optional.empty();
+
+    @Override
+    public Optional<LogEnd> endBeforeDamage() {
+        return endBeforeDamage;
+    }
+
+    void damageLastEntry() {
+        Entry lost = entries.remove(entries.size() - 1);
+        endBeforeDamage = Optional.of(new LogEnd(lost.index(), lost.term()));
+        hardState = new HardState(hardState.term() + 1, 0, Math.min(hardState.commit(), lastIndex()));
+    }
 
     @Override
     public HardState initialHardState() {

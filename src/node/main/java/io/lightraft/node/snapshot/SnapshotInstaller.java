@@ -107,7 +107,7 @@ public record SnapshotInstaller(
         log.sync();
     }
 
-    /** Finishes an installation that a crash has interrupted. */
+    /** Finishes an installation that a crash has interrupted, and lets the state stand in for damaged entries. */
     public void recover() {
         try {
             Optional<SnapshotStore.Marker> marker = files.marker();
@@ -117,6 +117,11 @@ public record SnapshotInstaller(
             }
         } catch (IOException e) {
             throw new UncheckedIOException("can't finish the installation of a snapshot", e);
+        }
+        StateMachine.AppliedPosition applied = stateMachine.applied();
+        if (log.hasLost(applied.index(), applied.term()) && stateFile.makeDurable()) {
+            restartLog(new SnapshotMetadata(applied.confState(), applied.index(), applied.term()));
+            logger.info("the database has the log's lost entries up to {}; continuing from there", applied.index());
         }
     }
 

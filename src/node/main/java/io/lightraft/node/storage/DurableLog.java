@@ -7,6 +7,7 @@ import io.lightraft.node.storage.segment.LogBatch;
 import io.lightraft.node.storage.segment.LogFiles;
 import io.lightraft.node.storage.segment.LogIdentity;
 import io.lightraft.node.storage.segment.LogPoint;
+import io.lightraft.node.storage.segment.Receipt;
 import io.lightraft.node.storage.segment.SegmentStore;
 import io.lightraft.node.storage.segment.SegmentWriter;
 import io.lightraft.node.storage.segment.StorageException;
@@ -14,10 +15,12 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Snapshot;
 import io.lightraft.raft.api.SnapshotMetadata;
+import io.lightraft.raft.log.LogEnd;
 import io.lightraft.raft.log.LogStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -46,6 +49,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     private final EntryLoader loader;
     private final Executor maintenance;
     private final HardState initialHardState;
+    private final Optional<LogEnd> endBeforeDamage;
     private final LogBatch batch = new LogBatch();
 
     /** The state on disk. The next batch makes it equal to {@code hardState} and {@code memory}. */
@@ -68,16 +72,17 @@ public final class DurableLog implements LogStorage, AutoCloseable {
         this.loader = new EntryLoader(memory, store, options.loadBytes(), maintenance);
         this.durable = recovered.state();
         this.initialHardState = durable.hardState();
+        this.endBeforeDamage = recovered.endBeforeDamage();
         this.hardState = durable.hardState();
     }
 
     /**
-     * Opens the log in {@code directory}, or creates it. Reads all of it, and cuts off a torn batch at its end.
+     * Opens the log in {@code directory}, or creates it. Reads all of it, and cuts off a torn or damaged last batch.
      *
      * @throws StorageException.InUse when the directory is locked
      * @throws StorageException.Foreign when it holds the log of another node or cluster
      * @throws StorageException.UnknownFormat when a newer version has written it
-     * @throws StorageException.Damaged when something is missing or altered that may have been acknowledged
+     * @throws StorageException.Damaged when anything else is missing or altered
      * @throws StorageException.Failed when the disk is full or does not work
      */
     public static DurableLog open(Path directory, LogIdentity identity, DurableLogOptions options) {
@@ -194,6 +199,7 @@ public final class DurableLog implements LogStorage, AutoCloseable {
                 memory.written(batch.firstIndex(), batch.lastIndex(), location);
             }
             durable = new DurableState(hardState, memory.compacted(), memory.last());
+            store.receipts().write(new Receipt(writer.lastBatch(), durable));
             batch.clear();
         } catch (IOException | RuntimeException | Error e) {
             StorageException.Failed reason = StorageException.Failed.of("can't write the log in " + directory(), e);
@@ -263,6 +269,19 @@ public final class DurableLog implements LogStorage, AutoCloseable {
     @Override
     public HardState initialHardState() {
         return initialHardState;
+    }
+
+    @Override
+    public Optional<LogEnd> endBeforeDamage() {
+        return endBeforeDamage;
+    }
+
+    /** Whether this entry may have been in a damaged batch that was cut off. */
+    public boolean hasLost(long index, long term) {
+        LogPoint entry = new LogPoint(index, term);
+        return index >= firstIndex()
+                && !memory.has(entry)
+                && endBeforeDamage.filter(end -> end.isAtLeast(entry.asEnd())).isPresent();
     }
 
     @Override

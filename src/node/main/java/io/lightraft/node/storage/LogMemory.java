@@ -155,6 +155,16 @@ final class LogMemory {
         return new LogPoint(lastIndex, term(lastIndex));
     }
 
+    /** Like {@link #has}, but also true for an entry whose segment was deleted; see {@link #isWhole}. */
+    synchronized boolean mayHave(LogPoint point) {
+        return has(point) || has(new LogPoint(point.index(), 0));
+    }
+
+    /** Whether this is an entry of the log, or its compaction point. */
+    synchronized boolean has(LogPoint point) {
+        return point.index() >= compacted.index() && point.index() <= lastIndex && term(point.index()) == point.term();
+    }
+
     synchronized long term(long index) {
         if (index < compacted.index()) {
             throw compactedAway(index);

@@ -1,11 +1,15 @@
 package io.lightraft.node.storage;
 
 import io.lightraft.node.storage.segment.DurableState;
+import io.lightraft.node.storage.segment.FlippedFrame;
 import io.lightraft.node.storage.segment.FrameHeader;
 import io.lightraft.node.storage.segment.FrameItems;
+import io.lightraft.node.storage.segment.LogBatch;
 import io.lightraft.node.storage.segment.LogFiles;
 import io.lightraft.node.storage.segment.LogIdentity;
 import io.lightraft.node.storage.segment.LogPoint;
+import io.lightraft.node.storage.segment.Receipt;
+import io.lightraft.node.storage.segment.Receipts;
 import io.lightraft.node.storage.segment.Segment;
 import io.lightraft.node.storage.segment.SegmentHeader;
 import io.lightraft.node.storage.segment.SegmentReader;
@@ -14,10 +18,12 @@ import io.lightraft.node.storage.segment.SegmentWriter;
 import io.lightraft.node.storage.segment.StorageException;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
+import io.lightraft.raft.log.LogEnd;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +32,9 @@ import org.slf4j.LoggerFactory;
  * Reads the whole log when it is opened, and decides what damage in it means.
  *
  * <p>Batch n + 1 is written only after the fsync of batch n has returned. So if a later batch or segment follows, batch n
- * was acknowledged and damaged later: the log is refused. Any other damage is the end of a batch that was never
- * acknowledged: it is cut off.
+ * was acknowledged and damaged later: the log is refused. A bad batch at the end is cut off. It was torn by a crash and
+ * never acknowledged, unless it has a {@link Receipt} or is a {@link FlippedFrame}. Then the node keeps what it promised
+ * with it: the term and the vote are restored, and {@link DurableLog#endBeforeDamage} stands in for the entries.
  */
 final class LogRecovery {
 
@@ -36,17 +43,19 @@ final class LogRecovery {
 
     private final SegmentStore store;
     private final LogFiles files;
+    private final Receipts receipts;
     private final LogIdentity identity;
     private final DurableLogOptions options;
     private long lastBatch;
     private int chain;
 
     /** The log as it was found; {@code writer} continues at its end. */
-    record Result(LogMemory memory, DurableState state, SegmentWriter writer) {}
+    record Result(LogMemory memory, DurableState state, SegmentWriter writer, Optional<LogEnd> endBeforeDamage) {}
 
     LogRecovery(SegmentStore store, LogIdentity identity, DurableLogOptions options) {
         this.store = store;
         this.files = store.files();
+        this.receipts = store.receipts();
         this.identity = identity;
         this.options = options;
     }
@@ -54,8 +63,10 @@ final class LogRecovery {
     Result run() throws IOException {
         openSegments();
         if (store.all().isEmpty()) {
+            receipts.deleteLost();
+            receipts.writeDurably(new Receipt(0, DurableState.START));
             SegmentWriter writer = SegmentWriter.first(store, identity);
-            return new Result(new LogMemory(options, DurableState.START), DurableState.START, writer);
+            return new Result(new LogMemory(options, DurableState.START), DurableState.START, writer, Optional.empty());
         }
         List<Segment> segments = new ArrayList<>(store.all());
         SegmentHeader first = segments.get(0).header();
@@ -67,13 +78,75 @@ final class LogRecovery {
         }
         Segment tail = segments.get(segments.size() - 1);
         long end = replayTail(tail, replay);
+        SegmentWriter writer = new SegmentWriter(store, identity, tail, end, lastBatch, chain);
+        Optional<Receipt> damaged = receiptOfMissingBatch();
+        if (damaged.isPresent()) {
+            replace(damaged.get(), replay, writer);
+        }
         if (!replay.memory.isWhole()) {
             throw StorageException.Damaged.missing(
                     files.describe(Segment.nameOf(first.number() - 1)), "it held log entries that are still needed");
         }
-        DurableState state = new DurableState(replay.hardState, replay.memory.compacted(), replay.memory.last());
+        DurableState state = replay.state();
+        receipts.writeDurably(new Receipt(writer.lastBatch(), state));
         store.deleteBefore(Math.min(replay.memory.oldestNeededSegment(), tail.number()));
-        return new Result(replay.memory, state, new SegmentWriter(store, identity, tail, end, lastBatch, chain));
+        return new Result(replay.memory, state, writer, endBeforeDamage(state.last()));
+    }
+
+    private Optional<Receipt> receiptOfMissingBatch() throws IOException {
+        return receipts.latest().filter(receipt -> receipt.batch() > lastBatch);
+    }
+
+    /** Writes a batch in place of a damaged one, with all that it held but its entries. May be repeated after a crash. */
+    private void replace(Receipt damaged, Replay replay, SegmentWriter writer) throws IOException {
+        DurableState before = replay.state();
+        LogBatch batch = new LogBatch();
+        // The segments that the batch made unnecessary may be gone.
+        LogPoint compacted = damaged.after().compacted();
+        if (replay.memory.mayHave(compacted)) {
+            batch.compaction(compacted);
+            replay.compaction(compacted);
+        } else {
+            batch.restart(compacted);
+            replay.restart(compacted);
+        }
+        HardState promised = damaged.after().hardState();
+        long commit = before.hardState().commit();
+        if (replay.memory.has(damaged.after().last())) {
+            replay.hardState(new HardState(promised.term(), promised.vote(), commit));
+        } else {
+            saveLost(damaged);
+            replay.hardState(new HardState(promised.term() + 1, 0, commit));
+        }
+        batch.hardState(replay.hardState);
+        writer.write(batch, before);
+        log.warn("the last write to the log in {} was damaged after it was stored; check the disk", files.describe(""));
+    }
+
+    private void saveLost(Receipt damaged) throws IOException {
+        DurableState state = damaged.after();
+        LogPoint last = receipts.lost()
+                .map(earlier -> earlier.after().last())
+                .filter(earlier -> earlier.asEnd().isAtLeast(state.last().asEnd()))
+                .orElse(state.last());
+        receipts.saveLost(new Receipt(damaged.batch(), new DurableState(state.hardState(), state.compacted(), last)));
+    }
+
+    private Optional<LogEnd> endBeforeDamage(LogPoint last) throws IOException {
+        Optional<DurableState> lost = receipts.lost().map(Receipt::after);
+        if (lost.isEmpty()) {
+            return Optional.empty();
+        }
+        // Whatever was committed comes before the entries of a later leader.
+        if (last.term() > lost.get().hardState().term()) {
+            receipts.deleteLost();
+            return Optional.empty();
+        }
+        log.warn(
+                "the log has lost entries up to {} that may have been acknowledged. This node votes only for a leader"
+                        + " that has them, unless all other voters are running and none has",
+                lost.get().last().index());
+        return Optional.of(lost.get().last().asEnd());
     }
 
     private void openSegments() throws IOException {
@@ -140,7 +213,7 @@ final class LogRecovery {
         }
     }
 
-    /** Replays the last segment, cuts off a torn batch, and returns the offset at which the log ends. */
+    /** Replays the last segment, cuts off a bad last batch, and returns the offset at which the log ends. */
     private long replayTail(Segment tail, Replay replay) throws IOException {
         SegmentReader reader = new SegmentReader(tail, WINDOW_BYTES);
         long offset = SegmentHeader.BYTES;
@@ -160,8 +233,16 @@ final class LogRecovery {
                     tail, offset, "valid batches follow, so this is not a torn write at the end of the log");
         }
         if (lastByteSet >= 0) {
+            Optional<Receipt> damaged = receiptOfMissingBatch();
+            if (damaged.isEmpty()) {
+                damaged = FlippedFrame.receiptOf(tail, offset, new Receipt(lastBatch, replay.state()));
+            }
+            if (damaged.isPresent()) {
+                receipts.writeDurably(damaged.get()); // before the other evidence is erased
+            }
             log.warn(
-                    "truncated an incomplete, unacknowledged write at the end of the log: bytes {} to {} of {}",
+                    "truncated {} write at the end of the log: bytes {} to {} of {}",
+                    damaged.isPresent() ? "a damaged" : "an incomplete, unacknowledged",
                     offset,
                     lastByteSet,
                     store.describe(tail));
@@ -219,6 +300,10 @@ final class LogRecovery {
         Replay(SegmentHeader first) {
             memory = new LogMemory(options, first.before());
             hardState = first.before().hardState();
+        }
+
+        DurableState state() {
+            return new DurableState(hardState, memory.compacted(), memory.last());
         }
 
         void frame(ByteBuffer body, long location) {

@@ -4,6 +4,7 @@
  * <pre>
  *   0000000000000007.log   header | frame 41 | frame 42 | frame 43 | seal | zeros
  *   0000000000000008.log   header | frame 44 | frame 45 | zeros
+ *   receipt                "frame 45 was on disk", which tells a damaged last frame from a torn one
  *
  *   a frame is a batch, made durable by one fsync: its number, checksums, and hard state, entries or a compaction
  * </pre>

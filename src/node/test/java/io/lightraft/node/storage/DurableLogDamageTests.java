@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import io.lightraft.node.storage.LogFixture.Content;
 import io.lightraft.node.storage.segment.FrameHeader;
 import io.lightraft.node.storage.segment.FrameItems;
+import io.lightraft.node.storage.segment.Receipts;
 import io.lightraft.node.storage.segment.Segment;
 import io.lightraft.node.storage.segment.SegmentHeader;
 import io.lightraft.node.storage.segment.StorageException;
@@ -52,6 +53,7 @@ class DurableLogDamageTests {
     @Test
     void aTornLastBatchIsCutOffWhereverItWasTorn() {
         writeBatches(6, 3);
+        files.remove(Receipts.LATEST);
         byte[] whole = files.content(FIRST);
         for (int cut = lastBatchStart; cut < lastBatchEnd; cut++) {
             byte[] torn = whole.clone();
@@ -95,7 +97,8 @@ class DurableLogDamageTests {
                         .isInstanceOf(StorageException.Damaged.class)
                         .hasMessageMatching("sim/" + FIRST + " is damaged at offset \\d+: .*");
             } else {
-                Content expected = history.get(position < lastBatchEnd ? 7 : 8);
+                Content expected =
+                        position < lastBatchEnd ? history.get(7).with(new HardState(2, 0, 13)) : history.get(8);
                 assertThat(reopen(FIRST, flipped)).as("flipped at %s", position).isEqualTo(expected);
             }
         }

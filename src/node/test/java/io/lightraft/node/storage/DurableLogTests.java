@@ -369,7 +369,7 @@ class DurableLogTests {
         open().close();
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files.map(path -> path.getFileName().toString()))
-                    .containsExactlyInAnyOrder("lock", Segment.nameOf(1));
+                    .containsExactlyInAnyOrder("lock", "receipt", Segment.nameOf(1));
         }
     }
 

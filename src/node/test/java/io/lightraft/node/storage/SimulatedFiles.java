@@ -1,6 +1,9 @@
 package io.lightraft.node.storage;
 
+import io.lightraft.node.storage.segment.FrameHeader;
 import io.lightraft.node.storage.segment.LogFiles;
+import io.lightraft.node.storage.segment.Segment;
+import io.lightraft.node.storage.segment.SegmentHeader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,6 +140,38 @@ public final class SimulatedFiles implements LogFiles {
     /** Flips one bit of a file. Unlike {@link #setContent}, this works while the log has the file open. */
     void flipInPlace(String name, int position) {
         names.get(name).current[position] ^= 1;
+    }
+
+    /**
+     * Flips a bit of the log's last batch, durably.
+     *
+     * @return false if the last segment does not end with a whole batch
+     */
+    public boolean flipBitOfLastBatch(Random random) {
+        String name = names.descendingKeySet().stream()
+                .filter(Segment::isName)
+                .findFirst()
+                .orElse(null);
+        if (name == null) {
+            return false;
+        }
+        byte[] bytes = content(name);
+        long salt = SegmentHeader.decode(ByteBuffer.wrap(bytes), name).salt();
+        int start = SegmentHeader.BYTES;
+        int end = start;
+        FrameHeader frame;
+        while (end + FrameHeader.BYTES <= bytes.length
+                && (frame = FrameHeader.decode(ByteBuffer.wrap(bytes), end, salt)) != null
+                && frame.hasBody(bytes, end + FrameHeader.BYTES)) {
+            start = end;
+            end += FrameHeader.BYTES + frame.length();
+        }
+        if (start == end || IntStream.range(end, bytes.length).anyMatch(position -> bytes[position] != 0)) {
+            return false;
+        }
+        bytes[random.nextInt(start, end)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+        setContent(name, bytes);
+        return true;
     }
 
     void remove(String name) {

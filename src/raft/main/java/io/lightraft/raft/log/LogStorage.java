@@ -4,6 +4,7 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Snapshot;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The core's read view of the stored log. Called on the raft loop only, and answers from memory. A method that would
@@ -16,6 +17,14 @@ public interface LogStorage {
 
     /** The hard state at startup. The core reads it once. */
     HardState initialHardState();
+
+    /**
+     * Where the log ended before it lost entries that this node may have acknowledged. The initial term is then above
+     * every term in which it did so, which makes a leader that counts on those entries step down.
+     */
+    default Optional<LogEnd> endBeforeDamage() {
+        return Optional.empty();
+    }
 
     /** The index of the first entry that {@link #entries} can give; one past the compaction point. */
     long firstIndex();

@@ -7,6 +7,7 @@ import io.lightraft.raft.api.Message.RequestVote;
 import io.lightraft.raft.api.Message.RequestVoteResponse;
 import io.lightraft.raft.api.RaftConfig.Feature;
 import io.lightraft.raft.api.Role;
+import io.lightraft.raft.log.LogEnd;
 import io.lightraft.raft.log.LogStorage;
 import io.lightraft.raft.tracker.Progress;
 
@@ -14,10 +15,12 @@ import io.lightraft.raft.tracker.Progress;
 public final class Elections {
 
     private final ServerState state;
+    private final LostEntries lost;
     private boolean heldBack;
 
-    Elections(ServerState state) {
+    Elections(ServerState state, LostEntries lost) {
         this.state = state;
+        this.lost = lost;
     }
 
     public void holdBack(boolean newHeldBack) {
@@ -83,7 +86,7 @@ public final class Elections {
         for (long voter : state.tracker.voters().ids()) {
             state.outbox.send(
                     voter == state.id()
-                            ? new RequestPreVoteResponse(voter, voter, term, false)
+                            ? new RequestPreVoteResponse(voter, voter, term, lacksOwnEntries())
                             : new RequestPreVote(state.id(), voter, term, state.log.lastTerm(), state.log.lastIndex()));
         }
     }
@@ -95,10 +98,20 @@ public final class Elections {
         for (long voter : state.tracker.voters().ids()) {
             state.outbox.send(
                     voter == state.id()
-                            ? new RequestVoteResponse(voter, voter, term, false)
+                            ? new RequestVoteResponse(voter, voter, term, lacksOwnEntries())
                             : new RequestVote(
                                     state.id(), voter, term, state.log.lastTerm(), state.log.lastIndex(), transfer));
         }
+    }
+
+    private boolean lacksOwnEntries() {
+        return !isUpToDate(state.log.lastIndex(), state.log.lastTerm());
+    }
+
+    private boolean isUpToDate(long lastIndex, long lastTerm) {
+        return state.log.isUpToDate(lastIndex, lastTerm)
+                && lost.allowVoteFor(
+                        new LogEnd(lastIndex, lastTerm), state.tracker.voters().ids());
     }
 
     /**
@@ -109,8 +122,8 @@ public final class Elections {
      */
     public void onRequestVote(RequestVote request) {
         boolean free = state.vote() == 0 && state.leaderId() == 0;
-        boolean grant = (free || state.vote() == request.from())
-                && state.log.isUpToDate(request.lastLogIndex(), request.lastLogTerm());
+        boolean grant =
+                (free || state.vote() == request.from()) && isUpToDate(request.lastLogIndex(), request.lastLogTerm());
         state.outbox.send(new RequestVoteResponse(state.id(), request.from(), state.term(), !grant));
         if (grant) {
             state.grantVote(request.from());
@@ -121,9 +134,10 @@ public final class Elections {
 
     /** Grants or rejects a pre-vote. A grant carries the requested term, or the candidate would drop it as stale. */
     public void onRequestPreVote(RequestPreVote request) {
+        lost.heard(request);
         boolean free = state.vote() == 0 && state.leaderId() == 0;
         boolean grant = (free || state.vote() == request.from() || request.term() > state.term())
-                && state.log.isUpToDate(request.lastLogIndex(), request.lastLogTerm());
+                && isUpToDate(request.lastLogIndex(), request.lastLogTerm());
         long term = grant ? request.term() : state.term();
         state.outbox.send(new RequestPreVoteResponse(state.id(), request.from(), term, !grant));
         if (!grant) {

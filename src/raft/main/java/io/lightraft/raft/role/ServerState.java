@@ -49,7 +49,7 @@ public final class ServerState {
                 config.limits().maxInflightMessages(), config.limits().maxInflightBytes());
         timer = new ElectionTimer(config.electionTimeoutTicks(), config.seed() + config.id());
         outbox = new Outbox(config);
-        elections = new Elections(this);
+        elections = new Elections(this, new LostEntries(config.id(), storage));
         membership = new Membership(this);
         HardState hard = storage.initialHardState();
         term = hard.term();

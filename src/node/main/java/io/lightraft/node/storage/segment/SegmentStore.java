@@ -23,6 +23,7 @@ public final class SegmentStore {
     private static final int ZEROS_BYTES = 1 << 20;
 
     private final LogFiles files;
+    private final Receipts receipts;
     private final long segmentBytes;
     private final ConcurrentSkipListMap<Long, Segment> segments = new ConcurrentSkipListMap<>();
     private final AtomicReference<LogFiles.@Nullable OpenFile> prepared = new AtomicReference<>();
@@ -33,7 +34,12 @@ public final class SegmentStore {
 
     public SegmentStore(LogFiles files, long segmentBytes) {
         this.files = files;
+        this.receipts = new Receipts(files);
         this.segmentBytes = segmentBytes;
+    }
+
+    public Receipts receipts() {
+        return receipts;
     }
 
     public LogFiles files() {
@@ -139,6 +145,7 @@ public final class SegmentStore {
         for (Segment segment : segments.values()) {
             segment.file().close();
         }
+        receipts.close();
         files.close();
     }
 

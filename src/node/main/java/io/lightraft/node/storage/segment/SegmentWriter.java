@@ -59,6 +59,10 @@ public final class SegmentWriter {
         return location;
     }
 
+    public long lastBatch() {
+        return lastBatch;
+    }
+
     public long tailNumber() {
         return tail.number();
     }

@@ -1,0 +1,46 @@
+package io.lightraft.raft.role;
+
+import io.lightraft.raft.api.Message.RequestPreVote;
+import io.lightraft.raft.log.LogEnd;
+import io.lightraft.raft.log.LogStorage;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps a node whose log was damaged from electing a leader that lacks what the node had acknowledged (Alagappan et
+ * al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). It votes as if it still had those entries,
+ * also in its own campaigns.
+ *
+ * <p>Perhaps no node has them. So it also votes for a log that is as up to date as those of all other voters: if an
+ * entry was committed and any copy is left, that log has it. Voters tell where their logs end whenever they campaign.
+ */
+final class LostEntries {
+    private final long self;
+    private final Optional<LogEnd> endBeforeDamage;
+    private final long initialTerm;
+    private final Map<Long, LogEnd> otherLogs = new HashMap<>();
+
+    LostEntries(long self, LogStorage storage) {
+        this.self = self;
+        this.endBeforeDamage = storage.endBeforeDamage();
+        this.initialTerm = storage.initialHardState().term();
+    }
+
+    void heard(RequestPreVote request) {
+        // A node in an earlier term could still get the entries from their leader, and so commit them.
+        long termOfSender = request.term() - 1;
+        if (endBeforeDamage.isPresent() && termOfSender >= initialTerm) {
+            otherLogs.put(request.from(), new LogEnd(request.lastLogIndex(), request.lastLogTerm()));
+        }
+    }
+
+    boolean allowVoteFor(LogEnd candidate, Collection<Long> voters) {
+        return endBeforeDamage.map(candidate::isAtLeast).orElse(true)
+                || voters.stream()
+                        .filter(voter -> voter != self)
+                        .map(otherLogs::get)
+                        .allMatch(other -> other != null && candidate.isAtLeast(other));
+    }
+}

@@ -1,0 +1,66 @@
+package io.lightraft.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Elections with a node that has lost an entry which it had acknowledged. */
+class LostEntriesTests {
+    private static final int TEN_ELECTION_TIMEOUTS = 100;
+
+    @Test
+    void noLeaderIsElectedWhileTheOnlyCopyIsAway() {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.elect(1);
+        cluster.isolate(3L);
+        writeAndDamage(cluster, List.of(2L));
+        cluster.heal();
+        cluster.isolate(1L);
+
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+        assertThat(cluster.raft(2).leaderId()).isZero();
+        assertThat(cluster.raft(3).leaderId()).isZero();
+
+        cluster.heal();
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+        assertThat(cluster.applied()).containsOnly(List.of("written"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void oneOtherNodeWithTheEntryIsEnough(long away) {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.elect(1);
+        writeAndDamage(cluster, List.of(2L));
+        cluster.isolate(away);
+
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+
+        assertThat(cluster.node(2).applied()).containsExactly("written");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5})
+    void theClusterGoesOnIfNoNodeHasTheEntry(int voters) {
+        TestCluster cluster = TestCluster.of(voters);
+        cluster.elect(1);
+        writeAndDamage(cluster, cluster.raft(1).confState().voters());
+
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+        cluster.run(cluster.raft(1).leaderId(), "next");
+
+        assertThat(cluster.applied()).containsOnly(List.of("next"));
+    }
+
+    private static void writeAndDamage(TestCluster cluster, List<Long> damaged) {
+        damaged.forEach(id -> cluster.node(id).stallApply(true));
+        cluster.run(1, "written");
+        for (long id : damaged) {
+            cluster.node(id).storage.damageLastEntry();
+            cluster.node(id).crashAndRestart();
+        }
+    }
+}
