@@ -51,6 +51,10 @@ public final class SqliteConnections {
     private static final String LONGEST_DEFINITION = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
             + " + octet_length(tbl_name)), 0) + 100 FROM sqlite_schema";
 
+    /** On macOS, a plain fsync leaves the data in the drive's cache. */
+    private static final boolean NEEDS_FULL_FSYNC =
+            System.getProperty("os.name").startsWith("Mac");
+
     private SqliteConnections() {}
 
     static SQLiteConnection openWriter(Path file, ClusterLimits limits) throws SQLException {
@@ -160,6 +164,9 @@ public final class SqliteConnections {
         try {
             for (String pragma : pragmas) {
                 execute(connection, "PRAGMA " + pragma);
+            }
+            if (NEEDS_FULL_FSYNC) {
+                execute(connection, "PRAGMA fullfsync=ON");
             }
             execute(connection, "PRAGMA trusted_schema=ON");
             // With temp_store=MEMORY, one large sort could take the whole process down.
