@@ -8,7 +8,7 @@ spec:
   # The instances have to find each other before any of them is ready.
   publishNotReadyAddresses: true
   selector: {app: shop}
-  ports: [{name: http, port: 8080}, {name: nodes, port: 7000}]
+  ports: [{name: http, port: 8080}, {name: nodes, appProtocol: tcp, port: 7000}]
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

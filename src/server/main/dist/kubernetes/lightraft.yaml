@@ -69,7 +69,7 @@ spec:
   publishNotReadyAddresses: true
   selector: {app: lightraft}
   ports:
-    - {name: rpc, port: 56453}
+    - {name: rpc, appProtocol: tcp, port: 56453}
 ---
 # Source: lightraft/templates/services.yaml
 # For clients.
@@ -82,8 +82,9 @@ spec:
   type: ClusterIP
   selector: {app: lightraft}
   ports:
-    - {name: http, port: 4001}
-    - {name: nc, port: 6453}
+    # Without appProtocol, a service mesh guesses the protocol from the name, or waits for the client to speak first.
+    - {name: http, appProtocol: http, port: 4001}
+    - {name: nc, appProtocol: tcp, port: 6453}
 
 ---
 # Source: lightraft/templates/statefulset.yaml

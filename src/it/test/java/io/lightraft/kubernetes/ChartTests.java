@@ -63,6 +63,16 @@ class ChartTests {
         assertThat(example.find("Job", "lightraft-users").toString()).contains("shop-login", "prometheus-login");
     }
 
+    @Test
+    void thePortsNameTheirProtocolsForAServiceMesh() throws Exception {
+        assertThat(new Example().find("Service", "lightraft-sql").toString())
+                .contains("name=http, appProtocol=http,", "name=nc, appProtocol=tcp,");
+        assertThat(new Example(render("shop", ALL_FEATURES))
+                        .find("Service", "lightraft-sql")
+                        .toString())
+                .contains("name=http, appProtocol=https,", "name=nc, appProtocol=tcp,");
+    }
+
     /** With three voters, the pods that are only waiting for a majority must not be evicted too. */
     @ParameterizedTest
     @CsvSource({"1, 0, true", "1, 2, true", "2, 0, true", "3, 0, false"})

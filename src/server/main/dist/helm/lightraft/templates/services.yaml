@@ -11,7 +11,7 @@ spec:
   publishNotReadyAddresses: true
   selector: {app: {{ $name }}}
   ports:
-    - {name: rpc, port: 56453}
+    - {name: rpc, appProtocol: tcp, port: 56453}
 ---
 # For clients.
 apiVersion: v1
@@ -26,5 +26,6 @@ spec:
   type: {{ .Values.service.type }}
   selector: {app: {{ $name }}}
   ports:
-    - {name: http, port: 4001}
-    - {name: nc, port: 6453}
+    # Without appProtocol, a service mesh guesses the protocol from the name, or waits for the client to speak first.
+    - {name: http, appProtocol: {{ if .Values.tls.clientSecret }}https{{ else }}http{{ end }}, port: 4001}
+    - {name: nc, appProtocol: tcp, port: 6453}
