@@ -115,6 +115,12 @@ case " $* " in
 *" test "* | *" verify "*) set -- -T3 "$@" ;;
 esac
 
+# Lightraft's addition: spring-boot:run would compile all tests before it starts the server.
+case " $* " in
+*" test "* | *" package "* | *" verify "* | *" install "*) ;;
+*" spring-boot:run "*) set -- -Dmaven.test.skip "$@" ;;
+esac
+
 # Lightraft's addition: an installed Maven is used where it is new enough, which is 3.6.3 for Spring Boot.
 set_java_home || exit 1
 if command -v mvn >/dev/null; then

@@ -101,7 +101,17 @@ class MavenWrapperTests {
 
         assertThat(run("clean", "verify")).isEqualTo(new Outcome(0, "downloaded Maven: -T3 clean verify\n"));
         assertThat(run("test", "-T1")).isEqualTo(new Outcome(0, "downloaded Maven: test -T1\n"));
-        assertThat(run("spring-boot:run")).isEqualTo(new Outcome(0, "downloaded Maven: spring-boot:run\n"));
+    }
+
+    @Test
+    void runningTheServerCompilesNoTests() throws Exception {
+        installAll("wget", "unzip");
+        pin("distributionSha256Sum", archiveZip());
+
+        assertThat(run("spring-boot:run"))
+                .isEqualTo(new Outcome(0, "downloaded Maven: -Dmaven.test.skip spring-boot:run\n"));
+        assertThat(run("package", "spring-boot:run"))
+                .isEqualTo(new Outcome(0, "downloaded Maven: package spring-boot:run\n"));
     }
 
     @Test
