@@ -186,9 +186,8 @@
           <!-- Test libraries bring annotation processors that nothing here needs. -->
           <proc>none</proc>
           <compilerArgs>
-            <!-- classfile: annotations of optional libraries. -->
+            <!-- classfile: annotations of optional libraries. Only lint fails on a warning: a new JDK brings new ones. -->
             <arg>-Xlint:all,-classfile,-serial</arg>
-            <arg>-Werror</arg>
           </compilerArgs>
         </configuration>
         <executions>
@@ -202,6 +201,7 @@
               <compileSourceRoots><root>${basedir}/test/java</root></compileSourceRoots>
               <outputDirectory>${project.build.directory}/lint-test</outputDirectory>
               <compilerArgs combine.children="append">
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>${error-prone} -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF
@@ -355,6 +355,16 @@
       </activation>
       <properties>
         <test.commonPool>16</test.commonPool>
+      </properties>
+    </profile>
+    <!-- Error Prone uses the compiler's internals, and its last version for JDK 17 knows none after 25. -->
+    <profile>
+      <id>jdk26</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <lint.skip>true</lint.skip>
       </properties>
     </profile>
   </profiles>

@@ -69,6 +69,7 @@
                 <root>${root}/src/starter/main/java</root>
               </compileSourceRoots>
               <compilerArgs combine.children="append">
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>${error-prone} -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR</arg>
