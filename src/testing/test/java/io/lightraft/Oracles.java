@@ -2,7 +2,6 @@ package io.lightraft;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -18,7 +17,8 @@ public final class Oracles {
     /**
      * Returns a folder of a project's test data, or skips the test if it is missing.
      *
-     * @param project names the folder in {@code oracles}; the property {@code lightraft.PROJECT} names another place
+     * @param project names the folder in {@code oracles}, or in the property {@code lightraft.oracles}. The property
+     *     {@code lightraft.PROJECT} names another place for one project
      * @param names possible paths of the data in that folder; the first one that exists is used
      */
     public static Path folder(String project, String... names) {
@@ -38,14 +38,8 @@ public final class Oracles {
 
     private static Optional<Path> find(String project, String... names) {
         String place = System.getProperty("lightraft." + project);
-        List<Path> places = place != null
-                ? List.of(Path.of(place))
-                : Stream.of("oracles", "../shared", "../shared/data")
-                        .map(parent -> Path.of(parent, project))
-                        .toList();
-        return places.stream()
-                .flatMap(each -> Stream.of(names).map(each::resolve))
-                .filter(Files::exists)
-                .findFirst();
+        Path folder =
+                place != null ? Path.of(place) : Path.of(System.getProperty("lightraft.oracles", "oracles"), project);
+        return Stream.of(names).map(folder::resolve).filter(Files::exists).findFirst();
     }
 }
