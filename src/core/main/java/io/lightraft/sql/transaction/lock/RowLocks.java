@@ -1,0 +1,170 @@
+package io.lightraft.sql.transaction.lock;
+
+import io.lightraft.common.DurationStats;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** The leader's {@link LockTable}, with its limits and its totals since the node started. Thread-safe. */
+public final class RowLocks {
+
+    /** A lock takes about 300 bytes. Beyond these limits, transactions lock tables instead of rows. */
+    public static final int MAX_PER_TRANSACTION = 10_000;
+
+    private static final int MAX_IN_ALL = 100_000;
+
+    /** A transaction may have this many in any case, so that large ones don't make small ones lock tables. */
+    private static final int MIN_PER_TRANSACTION = 100;
+
+    private final LockTable<Locker> table = new LockTable<>(locker -> locker.woken.complete(null));
+    private final DurationStats waitTimes = new DurationStats();
+    private final LongAdder deadlocks = new LongAdder();
+    private final LongAdder escalations = new LongAdder();
+
+    /** One transaction's access to the locks. */
+    public final class Locker {
+
+        private final UUID transaction;
+        private volatile String statement = "";
+        private volatile CompletableFuture<@Nullable Void> woken = new CompletableFuture<>();
+        private volatile boolean used;
+        private volatile boolean closed;
+
+        private Locker(UUID transaction) {
+            this.transaction = transaction;
+        }
+
+        /** Returns the name that the transaction has in requests. */
+        public UUID transaction() {
+            return transaction;
+        }
+
+        /** Returns the last statement that asked for locks. */
+        public String statement() {
+            return statement;
+        }
+
+        /**
+         * See {@link LockTable#acquire}. After {@link #close} it takes nothing, and the answer means nothing: the
+         * transaction can no longer commit.
+         */
+        public LockTable.Answer<Locker> acquire(LockSet wanted, LockTable.IfTaken ifTaken, String sql) {
+            used = true;
+            statement = sql;
+            synchronized (table) {
+                if (closed) {
+                    return new LockTable.Granted<>();
+                }
+                LockTable.Answer<Locker> answer = table.acquire(this, wanted, ifTaken);
+                if (answer instanceof LockTable.Queued) {
+                    woken = new CompletableFuture<>();
+                }
+                return answer;
+            }
+        }
+
+        /** Completes when the queued request is granted, or the locker is closed. */
+        public CompletableFuture<@Nullable Void> woken() {
+            return woken;
+        }
+
+        /** See {@link LockTable#isTaken}. */
+        public boolean isTaken(LockKey row, LockMode mode) {
+            synchronized (table) {
+                return table.isTaken(this, row, mode);
+            }
+        }
+
+        /** Whether the transaction may take that many more locks on rows and keys. */
+        public boolean hasRoomFor(int more) {
+            synchronized (table) {
+                int own = table.count(this) + more;
+                return own <= MIN_PER_TRANSACTION || (own <= MAX_PER_TRANSACTION && table.size() + more <= MAX_IN_ALL);
+            }
+        }
+
+        /** See {@link LockTable#count}. */
+        public int count() {
+            if (!used) {
+                return 0;
+            }
+            synchronized (table) {
+                return table.count(this);
+            }
+        }
+
+        /** See {@link LockTable#releaseAfter}. */
+        public void releaseAfter(int mark, LockSet keep) {
+            synchronized (table) {
+                table.releaseAfter(this, mark, keep);
+            }
+        }
+
+        public boolean blocksOthers() {
+            if (!used) {
+                return false;
+            }
+            synchronized (table) {
+                return table.blocksOthers(this);
+            }
+        }
+
+        /** Releases all locks for good, and ends the wait for one. */
+        public void close() {
+            closed = true;
+            if (used) {
+                synchronized (table) {
+                    table.releaseAll(this);
+                }
+                woken.complete(null);
+            }
+        }
+    }
+
+    public Locker newLocker(UUID transaction) {
+        return new Locker(transaction);
+    }
+
+    /** Returns who waits for whom, oldest first. */
+    public List<LockTable.Wait<Locker>> waits() {
+        synchronized (table) {
+            return table.waits();
+        }
+    }
+
+    public int waiterCount() {
+        synchronized (table) {
+            return table.waiterCount();
+        }
+    }
+
+    /** Returns how many locks are held, including one on each table in which a transaction holds rows. */
+    public int size() {
+        synchronized (table) {
+            return table.size();
+        }
+    }
+
+    public DurationStats waitTimes() {
+        return waitTimes;
+    }
+
+    public void countDeadlock() {
+        deadlocks.increment();
+    }
+
+    public long deadlocks() {
+        return deadlocks.sum();
+    }
+
+    public void countEscalation() {
+        escalations.increment();
+    }
+
+    /** Returns how many statements have locked tables because they had too many rows. */
+    public long escalations() {
+        return escalations.sum();
+    }
+}
