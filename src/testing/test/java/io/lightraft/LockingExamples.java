@@ -85,7 +85,7 @@ public final class LockingExamples {
                         "FOR UPDATE OF t,",
                         "FOR UPDATE OF 1",
                         "FOR UPDATE SKIP",
-                        "FOR UPDATE WAIT 5",
+                        "FOR UPDATE WAIT five",
                         "FOR UPDATE ORDER BY a")
                 .map(clause -> unchanged(QUERY + " " + clause));
     }

@@ -10,7 +10,7 @@ import org.sqlite.SQLiteErrorCode;
  * know it still handles the failure. The numbers are stored with results, and the names are API: neither may change.
  */
 public enum ErrorCode {
-    /** {@code FOR UPDATE NOWAIT} found the write lock taken. */
+    /** A lock was taken, and the statement could not wait any longer. Its transaction goes on. */
     LOCK_NOT_AVAILABLE(1),
     /** A consumer of the change feed is not at the position that {@code PRAGMA consumed} expects. */
     POSITION_MOVED(2),
@@ -21,7 +21,9 @@ public enum ErrorCode {
     READ_ONLY_USER(5),
     NO_LEADER(6),
     NODE_STOPPED(7),
-    STALE_READ(8);
+    STALE_READ(8),
+    /** Transactions waited for each other, and this one was rolled back. */
+    DEADLOCK(16);
 
     /** Greater than any general code. A refined code is the general one, moved away from zero by a multiple of this. */
     private static final int UNIT = 1 << 16;

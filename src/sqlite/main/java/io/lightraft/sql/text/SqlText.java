@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param code the error code of the refusal
  * @param sizeBound an upper bound for the {@link QuerySize}, from the text alone
  * @param lock what its FOR UPDATE asks for; that clause is no longer in {@code sql}
+ * @param withLocks the text as it was given, with its FOR UPDATE clauses; the same as {@code sql} if it has none
  */
 public record SqlText(
         String sql,
@@ -34,7 +35,8 @@ public record SqlText(
         String refusal,
         int code,
         double sizeBound,
-        LockingClause.Lock lock) {
+        LockingClause.Lock lock,
+        String withLocks) {
 
     public enum Kind {
         /** Goes through the log. */
@@ -91,7 +93,8 @@ public record SqlText(
                 "",
                 0,
                 QuerySize.atMost(sql),
-                LockingClause.Lock.NONE);
+                LockingClause.Lock.NONE,
+                sql);
     }
 
     static SqlText setting(Setting setting, boolean on) {
@@ -108,7 +111,8 @@ public record SqlText(
                 "",
                 0,
                 0,
-                LockingClause.Lock.NONE);
+                LockingClause.Lock.NONE,
+                sql);
     }
 
     /** Creates a statement that Lightraft refuses, although SQLite would run it. */
@@ -127,7 +131,8 @@ public record SqlText(
                 why,
                 code,
                 0,
-                LockingClause.Lock.NONE);
+                LockingClause.Lock.NONE,
+                sql);
     }
 
     /** Returns what a statement of the kind {@link Kind#CHANGES} asks for. */
@@ -193,18 +198,19 @@ public record SqlText(
                     "_lightraft_registry is reserved, even inside string literals; pass the value as a parameter");
         }
         if (!control.isNone()) {
-            return new SqlText(given, Kind.CONTROL, head, control, null, false, "", 0, 0, LockingClause.Lock.NONE);
+            return new SqlText(
+                    given, Kind.CONTROL, head, control, null, false, "", 0, 0, LockingClause.Lock.NONE, given);
         }
         Token nodeDependent = special ? TableNames.find(given, NODE_DEPENDENT) : null;
         LockingClause clause = LockingClause.of(given, head);
         return classify(VisibleSchema.rewrite(clause.rest()), head, nodeDependent)
-                .with(clause.lock());
+                .with(clause.lock(), given);
     }
 
-    private SqlText with(LockingClause.Lock wanted) {
+    private SqlText with(LockingClause.Lock wanted, String given) {
         return wanted == lock || kind == Kind.REFUSED
                 ? this
-                : new SqlText(sql, kind, head, control, setting, on, refusal, code, sizeBound, wanted);
+                : new SqlText(sql, kind, head, control, setting, on, refusal, code, sizeBound, wanted, given);
     }
 
     /**
