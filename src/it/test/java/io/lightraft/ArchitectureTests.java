@@ -215,6 +215,17 @@ class ArchitectureTests {
                 .check(CLASSES);
     }
 
+    @Test
+    void thePartsOfTransactionsDoNotKnowThePackageThatAssemblesThem() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + "sql.transaction.*..")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ROOT + "sql.transaction")
+                .check(CLASSES);
+    }
+
     /** The package sql.text recognizes these names in users' SQL, and the driver can't use the server's classes. */
     @Test
     void onlyTheCatalogQueriesTheSchema() throws IOException {

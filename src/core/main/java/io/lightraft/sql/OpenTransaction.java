@@ -2,7 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.sql.text.Savepoints;
 import io.lightraft.sql.text.TransactionControl;
-import io.lightraft.sql.transaction.ClientTransaction;
+import io.lightraft.sql.transaction.client.ClientTransaction;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction that a session has open. Confined to the session. */

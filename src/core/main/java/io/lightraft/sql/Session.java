@@ -15,6 +15,7 @@ import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.RequestKey;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -284,8 +285,15 @@ public final class Session {
 
     /** Whether a transaction is open for which COMMIT and ROLLBACK are the same: it has only read, and not failed. */
     public boolean hasOnlyRead() {
+        return transactionStatus() == TransactionStatus.READING;
+    }
+
+    public TransactionStatus transactionStatus() {
         OpenTransaction open = transaction;
-        return open != null && open.failure == null && open.client.hasOnlyRead();
+        if (open == null) {
+            return TransactionStatus.NONE;
+        }
+        return open.failure == null ? open.client.status() : TransactionStatus.FAILED;
     }
 
     /**

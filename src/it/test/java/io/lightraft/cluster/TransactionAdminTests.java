@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.jdbc.Driver;
 import io.lightraft.server.OpenApiDocument;
-import io.lightraft.sql.transaction.ConflictCounts;
-import io.lightraft.sql.transaction.TransactionReport;
-import io.lightraft.sql.transaction.TransactionReport.Mode;
-import io.lightraft.sql.transaction.TransactionReport.State;
-import io.lightraft.sql.transaction.TransactionReport.StatementConflicts;
-import io.lightraft.sql.transaction.TransactionReport.Transaction;
+import io.lightraft.sql.transaction.report.ConflictCounts;
+import io.lightraft.sql.transaction.report.TransactionReport;
+import io.lightraft.sql.transaction.report.TransactionReport.Mode;
+import io.lightraft.sql.transaction.report.TransactionReport.State;
+import io.lightraft.sql.transaction.report.TransactionReport.StatementConflicts;
+import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;

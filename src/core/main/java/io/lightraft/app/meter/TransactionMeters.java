@@ -1,8 +1,9 @@
 package io.lightraft.app.meter;
 
-import io.lightraft.sql.transaction.ConflictCounts;
 import io.lightraft.sql.transaction.TransactionServer;
-import io.lightraft.sql.transaction.TransactionStats;
+import io.lightraft.sql.transaction.report.ConflictCounts;
+import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.report.TransactionStats;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -11,6 +12,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -35,6 +37,13 @@ public final class TransactionMeters implements MeterBinder {
         TimeGauge.builder("lightraft.sql.lock.held", stats, TimeUnit.MILLISECONDS, TransactionStats::lockHeldMillis)
                 .description("On the leader: how long the current holder has held the write lock")
                 .register(registry);
+        for (LockReason reason : LockReason.values()) {
+            FunctionCounter.builder("lightraft.sql.lock.taken", stats.locks(), locks -> locks.total(reason))
+                    .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+                    .description(
+                            "Times that a transaction took the write lock; GET /admin/transactions shows the statements")
+                    .register(registry);
+        }
         new Timers(registry)
                 .show(
                         "lightraft.sql.lock.wait",

@@ -6,7 +6,7 @@ import static org.springframework.http.HttpMethod.POST;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.MemberRequest;
-import io.lightraft.sql.transaction.TransactionReport.Transaction;
+import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import io.lightraft.sql.analysis.AnalyzedSchema;
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.watchdog.Watchdog;
@@ -32,14 +33,13 @@ final class BackgroundRequests {
             return served.answer(request);
         }
         if (watchdog.areTooManyStuck()) {
-            served.live.close(
-                    "too many full-text or json_patch statements are stuck on the leader and can't be interrupted");
+            served.transaction.abort(EndReason.TOO_MANY_STUCK.ending());
         }
         try {
             return await(served, CompletableFuture.supplyAsync(() -> served.answer(request), watchdog.background()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            served.live.close("the leader is shutting down");
+            served.transaction.abort(EndReason.LEADER_STOPPING.ending());
             return served.replyAfterEnd();
         }
     }
@@ -57,7 +57,7 @@ final class BackgroundRequests {
     private static TransactionReply await(ServedTransaction served, CompletableFuture<TransactionReply> reply)
             throws InterruptedException {
         while (true) {
-            boolean wasOver = served.isOver();
+            boolean wasOver = served.hasEnded();
             try {
                 return reply.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {

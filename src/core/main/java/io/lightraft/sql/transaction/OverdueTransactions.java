@@ -4,10 +4,22 @@ import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.transaction.leader.LeaderServices;
+import io.lightraft.sql.transaction.leader.LeaderTransaction;
+import io.lightraft.sql.transaction.leader.TransactionState;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.Ending;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.replay.SharedWriter;
+import io.lightraft.sql.transaction.report.TransactionReport;
+import io.lightraft.sql.transaction.report.TransactionReport.State;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,13 +30,14 @@ final class OverdueTransactions {
 
     private final Replicator<?> replicator;
     private final SqliteStateMachine machine;
+    private final SharedWriter writer;
     private final TransactionLimits limits;
     private final long minFreeBytes;
 
-    OverdueTransactions(
-            Replicator<?> replicator, SqliteStateMachine machine, TransactionLimits limits, long minFreeBytes) {
-        this.replicator = replicator;
-        this.machine = machine;
+    OverdueTransactions(LeaderServices leader, TransactionLimits limits, long minFreeBytes) {
+        replicator = leader.replicator();
+        machine = leader.machine();
+        writer = leader.writer();
         this.limits = limits;
         this.minFreeBytes = minFreeBytes;
     }
@@ -34,27 +47,80 @@ final class OverdueTransactions {
             return;
         }
         boolean isDiskShort = isDiskShort();
-        Set<NodeId> gone = open.stream().anyMatch(ServedTransaction::holdsOthersUp) ? unreachable() : Set.of();
+        Set<NodeId> gone = open.stream().anyMatch(this::holdsOthersUp) ? unreachable() : Set.of();
         for (ServedTransaction served : open) {
             try {
-                String reason = reasonToEnd(served, nowNanos, isDiskShort, gone);
-                if (reason != null) {
-                    served.live.close(reason);
-                }
+                reasonToEnd(served, nowNanos, isDiskShort, gone).ifPresent(served.transaction::abort);
             } catch (RuntimeException e) { // the others must still be checked
                 log.error("a transaction could not be ended", e);
             }
         }
     }
 
-    private @Nullable String reasonToEnd(
+    private Optional<Ending> reasonToEnd(
             ServedTransaction served, long nowNanos, boolean isDiskShort, Set<NodeId> gone) {
-        if (isDiskShort && served.isWorking()) {
-            return "it would have filled the leader's disk";
-        } else if (served.holdsOthersUp() && gone.contains(served.origin)) {
-            return "the node that its client uses became unreachable while other writers were waiting";
+        Optional<TransactionRequest> request = served.request();
+        if (isDiskShort && request.isPresent() && served.activity() != State.COMMITTING) {
+            return Optional.of(EndReason.DISK_FULL.ending());
+        } else if (holdsOthersUp(served) && gone.contains(served.origin)) {
+            return Optional.of(EndReason.CLIENT_NODE_UNREACHABLE.ending());
         }
-        return served.overdue(nowNanos, limits, machine.writeGate()::isApplierWaiting);
+        return obstacleToCommit(served.transaction)
+                .map(EndReason::ending)
+                .or(() -> request.isPresent()
+                        ? exceededWork(served, request.get(), nowNanos)
+                        : exceededWhileIdle(served, nowNanos));
+    }
+
+    /** Returns why a COMMIT that has yet to start could not succeed. */
+    private Optional<EndReason> obstacleToCommit(LeaderTransaction transaction) {
+        TransactionState state = transaction.state();
+        Optional<EndReason> obstacle = Optional.empty();
+        if (state instanceof Optimistic && !replicator.leadership().leadsIn(state.term())) {
+            obstacle = Optional.of(EndReason.LEADER_CHANGED);
+        } else if (state instanceof Exclusive exclusive
+                && exclusive.held().lock().isOver()) {
+            obstacle = Optional.of(EndReason.LEADER_CHANGED);
+        } else if (state instanceof Exclusive && machine.writeGate().isApplierWaiting()) {
+            obstacle = Optional.of(EndReason.ENTRY_WAITING);
+        }
+        return transaction.state() == state ? obstacle : Optional.empty(); // it may just have released its lock
+    }
+
+    private static Optional<Ending> exceededWork(ServedTransaction served, TransactionRequest request, long nowNanos) {
+        long workMillis = request.work().toMillis();
+        return served.activity() == State.RUNNING && served.millisSinceProgress(nowNanos) > workMillis
+                ? Optional.of(EndReason.STATEMENT_TIMED_OUT.ending(workMillis))
+                : Optional.empty();
+    }
+
+    private Optional<Ending> exceededWhileIdle(ServedTransaction served, long nowNanos) {
+        long idleMillis = served.millisSinceProgress(nowNanos);
+        if (idleMillis > limits.idleMillis()) {
+            return Optional.of(EndReason.IDLE.ending(limits.idleMillis()));
+        } else if (TimeUnit.NANOSECONDS.toMillis(nowNanos - served.startNanos) > limits.totalMillis()) {
+            return Optional.of(EndReason.TOO_OLD.ending(limits.totalMillis()));
+        } else if (idleMillis > limits.contendedIdleMillis() && holdsOthersUp(served)) {
+            return served.transaction
+                    .state()
+                    .writeLock()
+                    .map(held -> EndReason.IDLE_WITH_LOCK.ending(limits.contendedIdleMillis(), advice(held.cause())));
+        }
+        return Optional.empty();
+    }
+
+    /** Tells an idle holder how to do without the write lock. Another mode helps only if its mode was the reason. */
+    private static String advice(TransactionReport.LockCause cause) {
+        return switch (cause.reason()) {
+            case BEGIN_IMMEDIATE, FIRST_WRITE ->
+                "With BEGIN CONCURRENT, or begin=concurrent in a JDBC URL, a write doesn't make others wait";
+            default -> "It held the write lock because " + cause.explanation() + ": " + cause.statement();
+        };
+    }
+
+    private boolean holdsOthersUp(ServedTransaction served) {
+        return served.transaction.state() instanceof Exclusive exclusive
+                && (exclusive.held().lock().isContended() || writer.hasWaiting());
     }
 
     private Set<NodeId> unreachable() {

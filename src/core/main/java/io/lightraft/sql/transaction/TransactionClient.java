@@ -12,12 +12,15 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.IdempotencyStore;
+import io.lightraft.sql.transaction.client.ClientTransaction;
+import io.lightraft.sql.transaction.client.TransactionEnvironment;
 import io.lightraft.sql.transaction.protocol.TransactionCodec;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +60,6 @@ public final class TransactionClient implements TransactionEnvironment {
     private final PeerCalls peers;
     private final Executor threads;
     private final TransactionCodec codec = new TransactionCodec();
-    private final LikelyWriters likelyWriters = new LikelyWriters();
 
     /**
      * Creates the client of one node.
@@ -87,7 +89,7 @@ public final class TransactionClient implements TransactionEnvironment {
      * @param client says who uses the session, for operators
      */
     public ClientTransaction open(SessionValues session, Supplier<String> client) {
-        return new ClientTransaction(this, likelyWriters, session, client);
+        return new ClientTransaction(this, session, client);
     }
 
     @Override
@@ -109,18 +111,6 @@ public final class TransactionClient implements TransactionEnvironment {
     public boolean leadsStill(NodeId host, long term) {
         Leadership leadership = replicator.leadership();
         return leadership.term() == term && host.equals(leadership.leaderId());
-    }
-
-    @Override
-    public long justConfirmedTerm(NodeId host) {
-        long term = replicator.leadership().term();
-        return host.equals(nodeId) && here.wasJustConfirmed(term) ? term : 0;
-    }
-
-    @Override
-    public boolean isLatestTerm(long term, Duration timeout) {
-        return succeeds(replicator.readIndex(timeout), timeout)
-                && replicator.leadership().term() == term;
     }
 
     /**

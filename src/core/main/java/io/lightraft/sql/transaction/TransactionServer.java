@@ -10,12 +10,30 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
-import io.lightraft.sql.transaction.TransactionReport.LockWaits;
-import io.lightraft.sql.transaction.TransactionReport.Transaction;
+import io.lightraft.sql.transaction.commit.GroupCheck;
+import io.lightraft.sql.transaction.commit.GroupCommit;
+import io.lightraft.sql.transaction.commit.Pacing;
+import io.lightraft.sql.transaction.leader.LeaderServices;
+import io.lightraft.sql.transaction.leader.LeaderTransaction;
+import io.lightraft.sql.transaction.leader.ReadPoints;
+import io.lightraft.sql.transaction.leader.TransactionState.Queued;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.Ending;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionCodec;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.replay.SharedWriter;
+import io.lightraft.sql.transaction.replay.TableChanges;
+import io.lightraft.sql.transaction.replay.TransactionConnections;
+import io.lightraft.sql.transaction.replay.Transcript;
+import io.lightraft.sql.transaction.report.TransactionReport;
+import io.lightraft.sql.transaction.report.TransactionReport.LockWaits;
+import io.lightraft.sql.transaction.report.TransactionReport.State;
+import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
+import io.lightraft.sql.transaction.report.TransactionStats;
 import io.lightraft.sql.transaction.rowid.RowidReservations;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import io.lightraft.sql.watchdog.Watchdog;
@@ -47,7 +65,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(TransactionServer.class);
 
-    private static final String ENDED_BY_OPERATOR = "an operator ended it";
     private static final long POLL_MILLIS = 50;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
 
@@ -61,7 +78,6 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private final Replicator<List<StatementResult>> replicator;
     private final SqliteStateMachine machine;
-    private final TransactionLimits limits;
     private final TransactionCodec codec = new TransactionCodec();
     /** The transactions that are open, and those that are over but whose sessions don't know it yet. */
     private final Map<UUID, ServedTransaction> open = new ConcurrentHashMap<>();
@@ -75,7 +91,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private final TransactionSlots slots = new TransactionSlots();
     private final RowidReservations reservations = new RowidReservations();
-    private final TransactionStats stats = new TransactionStats();
+    private final TransactionStats stats;
     private final TransactionConnections connections;
     private final TableChanges changes;
     private final LeaderServices services;
@@ -115,15 +131,13 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             long minFreeBytes,
             TransactionTime time) {
         this.time = time;
+        stats = new TransactionStats(time);
         this.replicator = replicator;
         this.machine = machine;
-        this.limits = limits;
-
         machine.addUser(this);
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
         this.watchdog = watchdog;
-        overdue = new OverdueTransactions(replicator, machine, limits, minFreeBytes);
         background = new BackgroundRequests(machine.analyzer(), watchdog);
         connections = new TransactionConnections(machine, watchdog);
         machine.onRowWritten((table, rowid) -> reservations.written(table, rowid, null));
@@ -137,14 +151,16 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 () -> new GroupCheck(connections, reservations, stats, !machine.allowsGroupCommit());
         services = new LeaderServices(
                 replicator,
+                connections,
                 writer,
-                new GroupCommit(replicator, writer, checks, stats, Pacing.ofCommits(slots::taken, clock)),
-                new ReadPoints(replicator, Pacing.ofReadPoints(slots::taken, clock)),
+                new GroupCommit(replicator, writer, checks, stats, Pacing.ofCommits(slots::taken, clock), time),
+                new ReadPoints(replicator, Pacing.ofReadPoints(slots::taken, clock), time),
                 stats,
                 time,
                 appenders,
                 machine,
-                () -> open.values().stream().anyMatch(ServedTransaction::holdsLock));
+                limits.recordedBytes());
+        overdue = new OverdueTransactions(services, limits, minFreeBytes);
     }
 
     private Thread thread(Runnable task, String name) {
@@ -176,8 +192,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private void closeForSession(UUID transaction) {
         ServedTransaction served = open.get(transaction);
         if (served != null) {
-            served.live.close("the client's session closed it");
-            if (!served.isAnswering()) { // a running statement may have to be interrupted again
+            served.transaction.abort(EndReason.CLOSED_BY_SESSION.ending());
+            if (served.request().isEmpty()) { // a running statement may have to be interrupted again
                 open.remove(transaction);
             }
         }
@@ -201,7 +217,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     private TransactionReply openAndAnswer(NodeId origin, TransactionRequest request) {
-        Deadline deadline = Deadline.in(request.timeout());
+        RequestDeadline deadline = RequestDeadline.in(request.timeout(), time);
         ServedTransaction served;
         try {
             served = open(origin, request, slots.take(request.options().purpose(), request.timeout()));
@@ -246,11 +262,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     /** How many writes, statements and COMMITs are waiting for the write lock. */
     public int waitingForLock() {
         int writers = replicator.status().counts().waitingWriters();
-        if (stats.holder() == null) {
+        if (!stats.isLocked()) {
             return writers;
         }
         long commits = open.values().stream()
-                .filter(served -> served.isCommitting() && served.live.isParked() && !served.isOver())
+                .filter(served -> served.transaction.state() instanceof Queued)
                 .count();
         // The COMMITs share one request for the lock, which is among the writers.
         return writers + services.writer().queueLength() + (int) Math.max(0, commits - 1);
@@ -258,10 +274,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     /** Describes the transactions for operators, without holding any of them up. */
     public TransactionReport report() {
-        TransactionStats.Holder holder = stats.holder();
-        List<Transaction> all = open.entrySet().stream()
-                .filter(entry -> !entry.getValue().isOver() || entry.getValue().isCommitting())
-                .map(entry -> entry.getValue().describe(shownId(entry.getKey()), holder))
+        List<Transaction> all = open.values().stream()
+                .filter(served -> !served.hasEnded())
+                .map(ServedTransaction::describe)
                 .sorted(Comparator.comparingLong(Transaction::ageMillis).reversed())
                 .toList();
         return new TransactionReport(
@@ -271,7 +286,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 LockWaits.of(stats.lockWaits()),
                 all,
                 stats.conflicts().report(),
-                stats.groups());
+                stats.groups(),
+                stats.locks().report());
     }
 
     /**
@@ -281,37 +297,30 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      * @throws ReplicaException.Busy if it is committing
      */
     public @Nullable Transaction rollBack(UUID id) {
-        ServedTransaction served = open.entrySet().stream()
-                .filter(entry -> shownId(entry.getKey()).equals(id))
-                .map(Map.Entry::getValue)
+        ServedTransaction served = open.values().stream()
+                .filter(one -> one.transaction.id().equals(id))
                 .findAny()
                 .orElse(null);
         if (served == null) {
             return null;
         }
-        Transaction was = served.describe(id, stats.holder());
-        if (!served.isCommitting() && served.live.end(ENDED_BY_OPERATOR)) { // a COMMIT that comes later fails
-            served.live.close(ENDED_BY_OPERATOR);
-            log.info("An operator rolled back transaction {} of {}", id, served.client);
+        Transaction was = served.describe();
+        if (was.state() != State.COMMITTING && served.transaction.rollBack(EndReason.ENDED_BY_OPERATOR.ending())) {
+            log.info("An operator rolled back transaction {} of {}", id, was.client());
             return was;
-        } else if (served.isCommitting()) {
+        } else if (served.activity() == State.COMMITTING) {
             throw new ReplicaException.Busy("transaction " + id + " is already committing, and can't be rolled back.");
         }
         return null;
     }
 
     /** A hash of the name, which is the key of the COMMIT and so must stay hidden from other users. */
-    static UUID shownId(UUID name) {
+    private static UUID shownId(UUID name) {
         return UUID.nameUUIDFromBytes(name.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     long appliedIndex() {
         return machine.appliedIndex();
-    }
-
-    /** See {@link GroupCommit#wasJustConfirmed}. */
-    boolean wasJustConfirmed(long term) {
-        return services.groups().wasJustConfirmed(term);
     }
 
     private synchronized ServedTransaction open(NodeId origin, TransactionRequest request, Runnable freeSlot) {
@@ -320,21 +329,21 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             freeSlot.run();
             return known;
         }
-        String refusal = machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT
-                ? "a node of the cluster runs an older release; upgrade all nodes"
-                : connections.closedFor();
-        if (refusal != null) {
+        Ending closedFor = connections.closedFor();
+        if (closedFor != null || machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT) {
             freeSlot.run();
-            throw new ReplicaException.Busy(refusal);
+            throw new ReplicaException.Busy(
+                    closedFor != null
+                            ? closedFor.message()
+                            : "a node of the cluster runs an older release; upgrade all nodes");
         }
-        LiveTransaction live = new LiveTransaction(
+        LeaderTransaction transaction = new LeaderTransaction(
+                shownId(request.transaction()),
+                request.options().client(),
                 new Transcript(request.command().session(), new TransactionRowids(reservations), changes),
-                connections,
-                machine.writeGate(),
-                limits.recordedBytes(),
+                services,
                 freeSlot);
-        ServedTransaction served =
-                new ServedTransaction(origin, request.options().client(), live, services);
+        ServedTransaction served = new ServedTransaction(origin, transaction, services);
         open.put(request.transaction(), served);
         return served;
     }
@@ -351,7 +360,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             }
         }
         connections.shrink();
-        machine.writeGate().setBlocker(WriteBlockers.find(open, watchdog, now));
+        machine.writeGate().setBlocker(WriteBlockers.find(open.values(), watchdog, now));
     }
 
     /** A forgotten transaction is never appended; its session's node relies on that. */
@@ -362,7 +371,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     @Override
     public void suspend() {
         isReplacingFile = true;
-        endAll("the leader's database file was replaced");
+        endAll(EndReason.FILE_REPLACED.ending());
     }
 
     @Override
@@ -374,7 +383,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     /** Ends all transactions, and closes their connections to the database file. */
-    private void endAll(String reason) {
+    private void endAll(Ending reason) {
         synchronized (this) {
             connections.close(reason);
         }
@@ -385,7 +394,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                     log.warn("A transaction on {} is stuck in a call that SQLite can't interrupt", machine.file());
                     return;
                 }
-                open.values().forEach(served -> served.live.close(reason));
+                open.values().forEach(served -> served.transaction.abort(reason));
             } while (!connections.awaitClosed(POLL_MILLIS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -395,7 +404,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     @Override
     public void close() {
         if (!clock.isShutdown()) {
-            endAll("the leader is shutting down");
+            endAll(EndReason.LEADER_STOPPING.ending());
             clock.shutdownNow();
             appenders.shutdown();
             services.writer().close();

@@ -1,9 +1,11 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.state.WriteBlocker;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.report.TransactionReport.State;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Collection;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteBlockers {
 
     /** Longer than any work without the write lock may take, and than an interrupted statement needs to end. */
-    static final Duration MAX_TIME = Duration.ofSeconds(3);
+    private static final Duration MAX_TIME = Duration.ofSeconds(3);
 
     private static final WriteBlocker STUCK = new WriteBlocker(
             "a statement in a transaction can't be interrupted, and blocks this node's database"
@@ -21,26 +23,22 @@ final class WriteBlockers {
 
     private WriteBlockers() {}
 
-    /**
-     * Returns the blocker, or null if there is none.
-     *
-     * @param open the transactions by their names
-     */
-    static @Nullable WriteBlocker find(Map<UUID, ServedTransaction> open, Watchdog watchdog, long nowNanos) {
-        for (Map.Entry<UUID, ServedTransaction> entry : open.entrySet()) {
-            if (entry.getValue().holdsLock()) {
-                long millis = entry.getValue().workedMillis(nowNanos);
-                return millis < MAX_TIME.toMillis() ? null : slow(entry.getKey(), millis);
+    /** Returns the blocker, or null if there is none. */
+    static @Nullable WriteBlocker find(Collection<ServedTransaction> open, Watchdog watchdog, long nowNanos) {
+        for (ServedTransaction served : open) {
+            if (served.transaction.state() instanceof Exclusive) {
+                long millis = served.activity() == State.RUNNING ? served.millisSinceProgress(nowNanos) : 0;
+                return millis < MAX_TIME.toMillis() ? null : slow(served.transaction.id(), millis);
             }
         }
         return watchdog.isWriterStuck() ? STUCK : null;
     }
 
-    private static WriteBlocker slow(UUID name, long millis) {
+    private static WriteBlocker slow(UUID id, long millis) {
         return new WriteBlocker(
                 "a statement has been running with the write lock for " + millis / 1000
                         + " s, and other writes wait. To cancel it: DELETE /admin/transactions/"
-                        + TransactionServer.shownId(name),
+                        + id,
                 false);
     }
 }

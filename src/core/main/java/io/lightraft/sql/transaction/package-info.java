@@ -1,8 +1,8 @@
 /**
  * Interactive transactions. Each runs on the leader, and is rolled back there in the end. Its
  * writes then go through the log as one command, which every node runs again. Start reading at {@link
- * io.lightraft.sql.transaction.ClientTransaction}, on the session's node, and {@link
- * io.lightraft.sql.transaction.ServedTransaction}, on the leader.
+ * io.lightraft.sql.transaction.client.ClientTransaction}, on the session's node, and {@link
+ * io.lightraft.sql.transaction.leader.TransactionState}, on the leader.
  *
  * <ul>
  * <li><b>A transaction runs twice</b>: first on the leader, then on every node as one command, with the clocks and
@@ -10,7 +10,7 @@
  *     So a bug in the locking can't make nodes differ; it only causes a conflict. The write lock merely avoids such
  *     conflicts.
  * <li><b>A transaction can be moved to a later state</b> by replaying it there, reads included. If every answer is the
- *     same, it is equivalent to one that ran entirely there ({@code Transcript}). That is the whole argument for
+ *     same, it is equivalent to one that ran entirely there ({@code Validator}). That is the whole argument for
  *     serializability, of a deferred transaction with a stale snapshot as of a concurrent one. Reads are checked on the
  *     leader only and never logged, as other nodes may have another build of SQLite.
  * <li><b>Concurrent transactions are committed in groups.</b> The members are ordinary entries, each based on the one
@@ -25,8 +25,9 @@
  *     TransactionFates}). Without proof the result is "outcome unknown", at the deadline. A client that has lost its
  *     session can ask any node, by the key of its COMMIT ({@code TransactionClient.settle}). That question goes
  *     through the log, and takes the place of a COMMIT that has not arrived.
- * <li><b>The write lock is released when the COMMIT is appended</b>, not when it is applied. Everything appended
- *     later comes after it in the log, and the next transaction waits until all of that is applied.
+ * <li><b>Other writes wait until a COMMIT is applied on the leader</b>, although its holder is done with the write lock
+ *     once the entry is appended. A write that times out meanwhile is not in the log, so it can be told that nothing
+ *     was done.
  * <li><b>A heavy write runs as a transaction.</b> As a log entry it would hold up every node until it is done, and
  *     could not be cancelled. So a write that exceeds {@code steps} changes nothing, and runs again on the leader,
  *     where it can still be cancelled.

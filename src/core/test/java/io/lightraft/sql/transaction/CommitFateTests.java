@@ -6,6 +6,7 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import java.nio.file.Path;
@@ -79,8 +80,7 @@ class CommitFateTests {
             try (CommitWorld world = new CommitWorld(directory.resolve(seconds + "s"))) {
                 Deadline deadline = new Deadline(world.nanoTime() + timeout.toNanos());
                 world.begin(new Branches(0, 0), deadline, false);
-                ClientTransaction transaction =
-                        new ClientTransaction(world, new LikelyWriters(), SessionValues.NONE, () -> "");
+                ClientTransaction transaction = new ClientTransaction(world, SessionValues.NONE, () -> "");
                 transaction.run(List.of(Statement.of("INSERT INTO t VALUES(1)")), true, deadline, timeout);
                 world.commitsFrom(Duration.ofSeconds(seconds));
                 TransactionReply reply = transaction.commit(null, deadline, Duration.ofSeconds(60));
@@ -107,7 +107,7 @@ class CommitFateTests {
 
     private Status commit(CommitWorld world, Branches branches, @Nullable IdempotencyKey key, String way) {
         int row = ++rows;
-        ClientTransaction transaction = new ClientTransaction(world, new LikelyWriters(), SessionValues.NONE, () -> "");
+        ClientTransaction transaction = new ClientTransaction(world, SessionValues.NONE, () -> "");
         Deadline deadline = new Deadline(world.nanoTime() + TIMEOUT.toNanos());
         world.begin(branches, deadline, concurrent);
         if (concurrent) {

@@ -19,10 +19,12 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.transaction.client.TransactionEnvironment;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -234,16 +236,6 @@ final class CommitWorld
     }
 
     @Override
-    public long justConfirmedTerm(NodeId host) {
-        return 0;
-    }
-
-    @Override
-    public boolean isLatestTerm(long term, Duration timeout) {
-        throw new AssertionError("every transaction had a read point");
-    }
-
-    @Override
     public boolean leadsStill(NodeId host, long ofTerm) {
         return !cutOff && leader.equals(host) && term == ofTerm;
     }
@@ -317,6 +309,9 @@ final class CommitWorld
 
     @Override
     public <T> T await(CompletableFuture<T> future, long patience) throws TimeoutException {
+        if (!forks) {
+            return future.join(); // a statement waits for the shared writer's thread
+        }
         if (grantedForGroup) {
             awaitGroup(future);
         }

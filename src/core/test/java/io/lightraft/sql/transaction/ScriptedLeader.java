@@ -12,6 +12,8 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.transaction.leader.TransactionCommit;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -184,7 +186,12 @@ final class ScriptedLeader implements AutoCloseable {
         @Override
         public <T> T await(CompletableFuture<T> future, long nanos)
                 throws InterruptedException, ExecutionException, TimeoutException {
-            waitingCommits.incrementAndGet();
+            if (StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.anyMatch(frame -> frame.getClassName().equals(TransactionCommit.class.getName())
+                                    || frame.getMethodName().equals("prepareCommit")))) {
+                waitingCommits.incrementAndGet();
+            }
             changes.release();
             return SYSTEM.await(future, nanos);
         }

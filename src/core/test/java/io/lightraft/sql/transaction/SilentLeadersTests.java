@@ -9,10 +9,13 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.client.ClientTransaction;
+import io.lightraft.sql.transaction.client.TransactionEnvironment;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +51,7 @@ class SilentLeadersTests {
 
     private TransactionReply sendWhileLeadersDie(int deaths) {
         Command.Write write = new Command.Write(List.of(Statement.of("DELETE FROM t")), Command.Mode.EACH);
-        return new ClientTransaction(new DyingLeaders(deaths), new LikelyWriters(), SessionValues.NONE, () -> "")
+        return new ClientTransaction(new DyingLeaders(deaths), SessionValues.NONE, () -> "")
                 .runHeavy(write, false, Deadline.in(TIMEOUT), TIMEOUT);
     }
 
@@ -84,16 +87,6 @@ class SilentLeadersTests {
         @Override
         public TransactionTime time() {
             return TransactionTime.SYSTEM;
-        }
-
-        @Override
-        public long justConfirmedTerm(NodeId host) {
-            return 0;
-        }
-
-        @Override
-        public boolean isLatestTerm(long term, Duration timeout) {
-            throw new AssertionError("every transaction had a read point");
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.leader.RequestRunner;
 import io.lightraft.sql.transaction.protocol.TransactionCodec;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;

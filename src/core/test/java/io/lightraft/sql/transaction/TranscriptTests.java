@@ -7,10 +7,18 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.replay.Recorder;
+import io.lightraft.sql.transaction.replay.TableChanges;
+import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.replay.TransactionConnections;
+import io.lightraft.sql.transaction.replay.Transcript;
+import io.lightraft.sql.transaction.replay.Validator;
 import io.lightraft.sql.transaction.rowid.RowidReservations;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,17 +47,18 @@ class TranscriptTests {
         leader.machine.beforeEachCommand(changes::willApply);
         transcript = new Transcript(SessionValues.NONE, new TransactionRowids(new RowidReservations()), changes);
 
-        TransactionConnection writer = connections.begin(transcript.session, true);
-        assertThat(transcript.replay(writer, writer.lastSqlIndex())).isNull();
-        transcript.write(writer, Statement.of(WRITE), SqlText.parse(WRITE), false);
+        TransactionConnection writer = connections.beginWriting(transcript.session());
+        new Validator(transcript, writer).replayOnCommitted();
+        new Recorder(transcript, writer).write(Statement.of(WRITE), SqlText.parse(WRITE));
         connections.release(writer);
-        inputs = transcript.unchangedInputs(SqlText.parse(READ), connections.settings(transcript.session));
-        assertThat(inputs).isNotNull();
+        inputs = transcript
+                .unchangedInputs(SqlText.parse(READ), connections.settings(transcript.session()))
+                .orElseThrow();
     }
 
     @AfterEach
     void close() {
-        connections.close("the test is over");
+        connections.close(EndReason.LEADER_STOPPING.ending());
         watchdog.close();
         leader.close();
     }
@@ -58,27 +67,27 @@ class TranscriptTests {
     void aChangeOfAnotherTableLeavesTheReadValid() throws Exception {
         leader.client("INSERT INTO busy VALUES(2)");
 
-        assertThat(readCommitted()).isInstanceOf(StatementResult.Rows.class);
+        assertThat(readCommitted()).containsInstanceOf(StatementResult.Rows.class);
     }
 
     @Test
     void aChangeOfItsTableDiscardsTheRead() throws Exception {
         leader.client("UPDATE quiet SET v = 2");
 
-        assertThat(readCommitted()).isNull();
+        assertThat(readCommitted()).isEmpty();
     }
 
     @Test
     void aChangeOfTheSchemaDiscardsTheRead() throws Exception {
         leader.client("DROP TABLE quiet", "CREATE VIEW quiet AS SELECT v FROM own");
 
-        assertThat(readCommitted()).isNull();
+        assertThat(readCommitted()).isEmpty();
     }
 
-    private StatementResult readCommitted() throws Exception {
-        TransactionConnection reader = connections.begin(transcript.session, false);
+    private Optional<StatementResult> readCommitted() throws Exception {
+        TransactionConnection reader = connections.beginReading(transcript.session());
         try {
-            return transcript.readCommitted(reader, Statement.of(READ), SqlText.parse(READ), inputs);
+            return new Recorder(transcript, reader).readCommitted(Statement.of(READ), SqlText.parse(READ), inputs);
         } finally {
             connections.release(reader);
         }

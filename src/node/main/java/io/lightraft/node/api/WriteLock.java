@@ -21,7 +21,7 @@ public interface WriteLock<R> {
     /**
      * Appends a command to this leader's log if the lock is still held.
      *
-     * @param last releases the lock as soon as the command is appended
+     * @param last ends the lock with this command; other writes go on once it is applied here
      * @return the result from this node's own state machine. Fails with {@link ReplicaException.OutcomeUnknown} when the
      *     command may or may not be applied. All other failures mean that it certainly is not: {@link
      *     ReplicaException.Busy} and {@link ReplicaException.Rejected} when it was not appended, and the lock is still

@@ -21,7 +21,7 @@ public final class StepBudget extends ProgressHandler {
     public static final long UNLIMITED = Long.MAX_VALUE;
 
     /** How many steps SQLite takes between two calls of {@link #progress}. */
-    private static final int STRIDE = 1_000;
+    public static final int STRIDE = 1_000;
 
     /** An entry gets its maximum divided by this, regardless of its size. */
     private static final int BASE_DIVISOR = 500;

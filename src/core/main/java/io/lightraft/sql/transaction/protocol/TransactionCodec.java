@@ -4,6 +4,7 @@ import io.lightraft.common.LargeJson;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.ResultCodec;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import java.io.IOException;
@@ -29,17 +30,16 @@ public final class TransactionCodec {
             Duration work,
             TransactionRequest.@Nullable Options options) {}
 
-    /**
-     * @param index null from an older release
-     * @param committing null from an older release
-     */
+    /** Older releases lack the nullable fields. */
     private record Reply(
             Status status,
             String message,
             byte[] results,
             long term,
             @Nullable Long index,
-            @Nullable Boolean committing) {}
+            @Nullable Boolean committing,
+            @Nullable Boolean locked,
+            @Nullable Integer errorCode) {}
 
     public byte[] encode(TransactionRequest request) {
         return LargeJson.MAPPER.writeValueAsBytes(new Request(
@@ -76,8 +76,15 @@ public final class TransactionCodec {
     public byte[] encode(TransactionReply reply) {
         byte[] results = ResultCodec.encode(reply.results());
         String message = reply.committing() ? COMMITTING : reply.message();
-        return LargeJson.MAPPER.writeValueAsBytes(
-                new Reply(reply.status(), message, results, reply.term(), reply.index(), reply.committing()));
+        return LargeJson.MAPPER.writeValueAsBytes(new Reply(
+                reply.status(),
+                message,
+                results,
+                reply.term(),
+                reply.index(),
+                reply.committing(),
+                reply.locked(),
+                reply.errorCode()));
     }
 
     /**
@@ -94,7 +101,9 @@ public final class TransactionCodec {
                     ResultCodec.decode(reply.results),
                     reply.term,
                     Objects.requireNonNullElse(reply.index, 0L),
-                    Objects.requireNonNullElse(reply.committing, COMMITTING.equals(reply.message)));
+                    Objects.requireNonNullElse(reply.committing, COMMITTING.equals(reply.message)),
+                    Objects.requireNonNullElse(reply.locked, reply.term != 0), // any writer may hold it
+                    Objects.requireNonNullElse(reply.errorCode, SqlErrors.NOT_DONE));
         } catch (RuntimeException e) {
             throw new IOException("invalid transaction response, possibly from another release: " + e.getMessage(), e);
         }

@@ -3,6 +3,9 @@ package io.lightraft.sql.transaction.protocol;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.Ending;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +17,18 @@ import org.jspecify.annotations.Nullable;
  * @param term the term of the transaction's first write; 0 as long as it only reads
  * @param index after a COMMIT, an index up to which the log contains it; 0 if that is not known
  * @param committing whether the outcome is UNKNOWN only because the COMMIT is under way, so that asking again will tell
+ * @param locked whether the transaction holds the write lock
+ * @param errorCode the code that goes with the message
  */
 public record TransactionReply(
-        Status status, String message, List<StatementResult> results, long term, long index, boolean committing) {
+        Status status,
+        String message,
+        List<StatementResult> results,
+        long term,
+        long index,
+        boolean committing,
+        boolean locked,
+        int errorCode) {
 
     /** The leader soon forgets why it ended a transaction, so this is what a long pause in a debugger leads to. */
     public static final String FORGOTTEN =
@@ -42,15 +54,34 @@ public record TransactionReply(
     }
 
     public TransactionReply(Status status, String message, List<StatementResult> results, long term) {
-        this(status, message, results, term, 0, false);
+        this(status, message, results, term, 0, /* committing= */ false, /* locked= */ false, SqlErrors.NOT_DONE);
     }
 
     public TransactionReply appliedAt(long appliedIndex) {
-        return new TransactionReply(status, message, results, term, appliedIndex, committing);
+        return new TransactionReply(status, message, results, term, appliedIndex, committing, locked, errorCode);
     }
 
     public TransactionReply whileCommitting() {
-        return new TransactionReply(status, message, results, term, index, true);
+        return new TransactionReply(status, message, results, term, index, /* committing= */ true, locked, errorCode);
+    }
+
+    public TransactionReply withLock() {
+        return new TransactionReply(status, message, results, term, index, committing, /* locked= */ true, errorCode);
+    }
+
+    private TransactionReply withErrorCode(int code) {
+        return new TransactionReply(status, message, results, term, index, committing, locked, code);
+    }
+
+    /** Creates the reply of a transaction that was rolled back after the statements with these results. */
+    public static TransactionReply ofRollback(Ending ending, List<StatementResult> results, long term) {
+        int code = ending.reason().errorCode();
+        if (ending.reason() != EndReason.STATEMENT_TIMED_OUT) {
+            return new TransactionReply(Status.GONE, ending.message(), results, term).withErrorCode(code);
+        }
+        List<StatementResult> withTimeout = new ArrayList<>(results);
+        withTimeout.add(new StatementResult.Failed(code, ending.message()));
+        return new TransactionReply(Status.ENDED, "", withTimeout, term);
     }
 
     public static TransactionReply of(Status status, String message) {

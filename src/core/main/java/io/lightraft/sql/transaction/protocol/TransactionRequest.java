@@ -45,11 +45,7 @@ public record TransactionRequest(
     public enum Purpose {
         /** A client has sent BEGIN. */
         INTERACTIVE,
-        /**
-         * Like {@link #INTERACTIVE}, but its first read needs no read point: its COMMIT will prove that the node led.
-         * Never sent to another node.
-         */
-        LIKELY_WRITER,
+
         /** It runs one write that can't be a log entry. Its first request has all statements. */
         HEAVY_WRITE
     }
@@ -70,12 +66,6 @@ public record TransactionRequest(
     public TransactionRequest(
             UUID transaction, long sequence, Kind kind, Command.Write command, Duration timeout, Duration work) {
         this(transaction, sequence, kind, command, timeout, work, Options.NONE);
-    }
-
-    /** A request that only takes the write lock. */
-    public TransactionRequest forLock() {
-        Options locking = new Options(false, Locking.WAIT, "", Purpose.INTERACTIVE);
-        return new TransactionRequest(transaction, sequence, Kind.RUN, Command.Write.EMPTY, timeout, work, locking);
     }
 
     /** The same request with another timeout. */

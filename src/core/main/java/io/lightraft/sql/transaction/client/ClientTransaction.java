@@ -1,0 +1,284 @@
+package io.lightraft.sql.transaction.client;
+
+import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.protocol.TransactionReply;
+import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Options;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The session's end of a transaction. It sends the statements to the leader, where the transaction runs, and finds out
+ * the outcome if the leader is gone. Used by one thread at a time, except for {@link #close}.
+ */
+public final class ClientTransaction {
+
+    static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final Duration ROLLBACK_TIMEOUT = Duration.ofMillis(200);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A leader that steps down because of a stuck statement has run it for at least this long. */
+    private static final Duration STUCK_TIME = Duration.ofSeconds(3);
+
+    private static final String NO_LEADER = "no leader was found before the deadline";
+    static final String NO_ANSWER = "the leader did not answer";
+
+    private static final StatementResult STUCK = new StatementResult.Failed(
+            SqlErrors.TIMED_OUT, "execute timeout: nothing was done, as the statement ran too long on the leader");
+
+    /** A request that has brought down a leader would bring down the next ones too, so it is sent to only this many. */
+    private static final int MAX_SILENT_LEADERS = 2;
+
+    private static final StatementResult LEADERS_LOST = new StatementResult.Failed(
+            SqlErrors.TIMED_OUT,
+            "nothing was done: two leaders in a row stopped answering while they had this statement."
+                    + " Check their logs before you send it again");
+
+    private final TransactionEnvironment environment;
+    private final SessionValues session;
+    private volatile UUID name = newName();
+    private long sequence;
+    private final Supplier<String> client;
+    private boolean concurrent;
+    /** The term of the transaction's first write; 0 while it only reads. */
+    private long term;
+
+    private boolean locked;
+
+    /** The id of the node where the transaction runs; null until something has been sent. */
+    private volatile @Nullable NodeId host;
+
+    public ClientTransaction(TransactionEnvironment environment, SessionValues session, Supplier<String> client) {
+
+        this.environment = environment;
+        this.session = session;
+        this.client = client;
+    }
+
+    /**
+     * Lets the transaction write without the write lock, and releases that if it has it.
+     *
+     * @return OPEN, NOT_DONE if it has to keep the lock, or GONE
+     */
+    public TransactionReply becomeConcurrent(Deadline deadline, Duration work) {
+        TransactionReply reply = sequence == 0
+                ? TransactionReply.of(Status.OPEN, "")
+                : run(new Command.Write(List.of(), Mode.EACH, session, null), Locking.RELEASE, deadline, work);
+        concurrent |= reply.status() == Status.OPEN;
+        return reply;
+    }
+
+    /** Returns its status according to the leader's last reply, provided that it is still open. */
+    public TransactionStatus status() {
+        if (term == 0) {
+            return TransactionStatus.READING;
+        }
+        return locked ? TransactionStatus.LOCKED : TransactionStatus.WRITING;
+    }
+
+    /** Takes the write lock, and runs one statement. */
+    public TransactionReply runLocked(List<Statement> statement, boolean waits, Deadline deadline, Duration work) {
+        Command.Write command = new Command.Write(statement, Mode.EACH, session, null);
+        return run(command, waits ? Locking.WAIT : Locking.NOWAIT, deadline, work);
+    }
+
+    /**
+     * Runs statements in order, up to the first that ends the transaction.
+     *
+     * @param stopAtFailure whether to stop after the first statement that fails
+     * @param work how long they may run, apart from waiting for others
+     * @throws ReplicaException.NoLeader if no leader was found by the deadline
+     */
+    public TransactionReply run(List<Statement> statements, boolean stopAtFailure, Deadline deadline, Duration work) {
+        Mode mode = stopAtFailure ? Mode.UNTIL_FAILURE : Mode.EACH;
+        return run(new Command.Write(statements, mode, session, null), Locking.AS_NEEDED, deadline, work);
+    }
+
+    /**
+     * Runs a heavy write as all that this transaction does. With an idempotency key, the log keeps all its results.
+     *
+     * @param shared whether to run it as a concurrent transaction, rather than with the write lock
+     * @return the reply; COMMITTED with the earlier results if the key was used before
+     */
+    public TransactionReply runHeavy(Command.Write write, boolean shared, Deadline deadline, Duration work) {
+        concurrent = shared;
+        Locking locking = shared ? Locking.AS_NEEDED : Locking.WAIT;
+        return run(write, locking, Purpose.HEAVY_WRITE, deadline, work);
+    }
+
+    /**
+     * Commits the transaction. It is reported as rolled back only on proof. Either the leader says that it has not
+     * appended it and no longer can, or this node has applied all entries that could hold it and would remember it.
+     * Without proof the result is UNKNOWN at the deadline. While the leader reports that it is still committing, the
+     * wait may last as long as {@code work}.
+     *
+     * @param given the client's idempotency key; null for none
+     * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN if the outcome is not known in time
+     */
+    public TransactionReply commit(@Nullable IdempotencyKey given, Deadline deadline, Duration work) {
+        NodeId where = host;
+        if (term == 0 || where == null) {
+            close();
+            return TransactionReply.of(Status.COMMITTED, "");
+        }
+        IdempotencyKey key = given != null ? given : IdempotencyKey.ofTransaction(name);
+        TransactionRequest request = new TransactionRequest(
+                name,
+                sequence + 1,
+                Kind.COMMIT,
+                new Command.Write(List.of(), Mode.EACH, session, key),
+                deadline.remaining(),
+                work);
+        // If the COMMIT never arrives, the transaction must be closed, or it would hold others up.
+        return new PendingCommit(environment, where, term, request, deadline).await(this::close);
+    }
+
+    /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */
+    public void close() {
+        NodeId where = host;
+        if (where != null) {
+            environment.send(where, closing());
+        }
+    }
+
+    /** Like {@link #close}, but waits briefly for reserved rowids to be released, so that the session gets them again. */
+    public void rollback() {
+        NodeId where = host;
+        if (!concurrent || term == 0 || where == null) {
+            close();
+            return;
+        }
+        try {
+            environment.ask(where, closing(), ROLLBACK_TIMEOUT, () -> null);
+        } catch (IOException | ReplicaException.Stopped e) {
+            close();
+        }
+    }
+
+    /** Begins with the time, so that the keys of successive COMMITs share a page of their table. */
+    private static UUID newName() {
+        UUID random = UUID.randomUUID();
+        long time = System.currentTimeMillis() << Short.SIZE;
+        return new UUID(time | (random.getMostSignificantBits() >>> 48), random.getLeastSignificantBits());
+    }
+
+    private TransactionRequest closing() {
+        return new TransactionRequest(name, 0, Kind.CLOSE, Command.Write.EMPTY, CLOSE_TIMEOUT, Duration.ZERO);
+    }
+
+    /** Whether a node that has long left the first request unanswered answers others. Ends the transaction there. */
+    private boolean isStuckAt(NodeId where, long sentNanos, Duration patience) {
+        if (environment.time().nanoTime() - sentNanos < patience.toNanos()) {
+            return false;
+        }
+        try {
+            environment.ask(where, closing(), CLOSE_TIMEOUT, () -> null);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private TransactionReply run(Command.Write command, Locking locking, Deadline end, Duration work) {
+        return run(command, locking, Purpose.INTERACTIVE, end, work);
+    }
+
+    private TransactionReply run(Command.Write command, Locking locking, Purpose purpose, Deadline end, Duration work) {
+        NodeId where = host;
+        if (sequence == 0 || where == null) {
+            return runFirst(command, new Options(concurrent, locking, client.get(), purpose), end, work);
+        }
+        Options options = new Options(concurrent, locking, "", purpose);
+        while (true) {
+            try {
+                return send(where, command, options, end, work);
+            } catch (IOException e) {
+                if (!where.equals(environment.leader())) {
+                    return TransactionReply.of(Status.GONE, "the leader changed");
+                }
+                if (environment.remainingNanos(end) == 0) {
+                    return TransactionReply.of(Status.GONE, NO_ANSWER);
+                }
+            }
+            environment.time().pause(RETRY_NANOS);
+        }
+    }
+
+    /** Sends the first request, which any leader can run. */
+    private TransactionReply runFirst(Command.Write command, Options options, Deadline end, Duration work) {
+        Set<NodeId> silent = new HashSet<>();
+        while (true) {
+            String obstacle = NO_LEADER;
+            NodeId leader = environment.leader();
+            if (leader != null && !silent.contains(leader) && silent.size() >= MAX_SILENT_LEADERS) {
+                return giveUp(LEADERS_LOST);
+            }
+            if (leader != null) {
+                host = leader;
+                long sentNanos = environment.time().nanoTime();
+                try {
+                    TransactionReply reply = send(leader, command, options, end, work);
+                    if (reply.status() != Status.NOT_LEADER) {
+                        return reply;
+                    }
+                    obstacle = reply.message().isEmpty() ? NO_LEADER : reply.message();
+                } catch (IOException e) {
+                    Duration patience = environment.remainingNanos(end) == 0 ? work : STUCK_TIME;
+                    if (isStuckAt(leader, sentNanos, patience)) {
+                        return giveUp(STUCK); // the next leader would get stuck too
+                    }
+                    close(); // it may have begun there, and would hold others up
+                    silent.add(leader);
+                }
+            }
+            name = newName(); // the request that was sent may still begin there under the old name
+            host = null;
+            if (environment.remainingNanos(end) == 0) {
+                throw new ReplicaException.NoLeader(obstacle + ". Nothing was done; retry, or use another node.");
+            }
+            environment.time().pause(RETRY_NANOS);
+        }
+    }
+
+    private TransactionReply giveUp(StatementResult failure) {
+        sequence++;
+        return new TransactionReply(Status.ENDED, "", List.of(failure), 0);
+    }
+
+    private TransactionReply send(NodeId leader, Command.Write command, Options options, Deadline end, Duration work)
+            throws IOException {
+        Duration timeout = Duration.ofNanos(environment.remainingNanos(end));
+        TransactionReply reply = environment.ask(
+                leader,
+                new TransactionRequest(name, sequence + 1, Kind.RUN, command, timeout, work, options),
+                timeout.plus(work).plusMillis(Deadline.GRACE_MILLIS),
+                () -> null);
+        if (reply.status() != Status.NOT_LEADER) {
+            sequence++;
+            term = Math.max(term, reply.term());
+            locked = reply.locked();
+        }
+        return reply;
+    }
+}

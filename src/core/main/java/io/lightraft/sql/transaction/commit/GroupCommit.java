@@ -1,0 +1,218 @@
+package io.lightraft.sql.transaction.commit;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.Replicator;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.replay.SharedWriter;
+import io.lightraft.sql.transaction.replay.Transcript;
+import io.lightraft.sql.transaction.report.TransactionStats;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits concurrent transactions in groups. It takes the write lock, which waits until all earlier entries are applied.
+ * The {@link SharedWriter} then checks the waiting transactions ({@link GroupCheck}), and those that pass are appended
+ * together. Later arrivals form the next group. Thread-safe.
+ */
+public final class GroupCommit {
+
+    private static final Logger log = LoggerFactory.getLogger(GroupCommit.class);
+
+    /** What a group needs of a transaction. Both methods that can throw do so if it has been rolled back meanwhile. */
+    public interface Candidate {
+        /** The only term in which it may be committed. */
+        long term();
+
+        Transcript transcript() throws TransactionEndedException;
+
+        /** Claims it for the log. From then on it can't be rolled back. */
+        void handOver() throws TransactionEndedException;
+    }
+
+    /**
+     * A transaction that wants to commit.
+     *
+     * @param outcome completed with the results of its entry, or with a conflict as its only result. It fails with a
+     *     {@link TransactionEndedException}, or as {@link WriteLock#append} does
+     * @param sinceNanos when its COMMIT arrived
+     * @param ranNanos how long it had been open by then
+     */
+    public record Member(
+            Candidate transaction,
+            IdempotencyKey key,
+            RequestDeadline deadline,
+            CompletableFuture<List<StatementResult>> outcome,
+            long sinceNanos,
+            long ranNanos) {}
+
+    /** A majority has stored entries that this node appended at that time, as the leader of that term. */
+    private record Confirmation(long term, long nanos) {}
+
+    private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Replicator<List<StatementResult>> replicator;
+    private final SharedWriter writer;
+    private final Supplier<GroupCheck> checks;
+    private final TransactionStats stats;
+    private final Deque<Member> waiting = new ArrayDeque<>();
+    /** Whether the write lock is requested, or a group is being checked. */
+    private boolean active;
+
+    private final Pacing pacing;
+    private final TransactionTime time;
+    private volatile Confirmation confirmed = new Confirmation(0, 0);
+
+    public GroupCommit(
+            Replicator<List<StatementResult>> replicator,
+            SharedWriter writer,
+            Supplier<GroupCheck> checks,
+            TransactionStats stats,
+            Pacing pacing,
+            TransactionTime time) {
+        this.time = time;
+        this.pacing = pacing;
+        this.replicator = replicator;
+        this.writer = writer;
+        this.checks = checks;
+        this.stats = stats;
+    }
+
+    public void add(Member member) {
+        synchronized (this) {
+            waiting.add(member);
+        }
+        requestLock();
+    }
+
+    /** Whether a group has shown just now that this node leads in that term. */
+    public boolean wasJustConfirmed(long term) {
+        Confirmation last = confirmed;
+        return last.term == term && time.nanoTime() - last.nanos < MAX_CONFIRMATION_NANOS;
+    }
+
+    /** Takes a member out of the queue. Returns false if it is too late: its outcome will be completed. */
+    public synchronized boolean withdraw(Candidate transaction) {
+        return waiting.removeIf(member -> member.transaction == transaction);
+    }
+
+    private void requestLock() {
+        RequestDeadline deadline = startGroup();
+        if (deadline != null) {
+            replicator.lockWrites(deadline.remaining()).whenComplete((lock, failure) -> {
+                if (failure == null) {
+                    writer.runFirst(() -> commit(lock));
+                } else {
+                    refused(failure instanceof CompletionException ? failure.getCause() : failure);
+                }
+            });
+        }
+    }
+
+    /** Returns until when to wait for the lock, or null if no group begins now. */
+    private synchronized @Nullable RequestDeadline startGroup() {
+        Member oldest = waiting.peekFirst();
+        if (active
+                || oldest == null
+                || !pacing.isDue(
+                        waiting.size(), oldest.sinceNanos, time.nanoTime(), oldest.ranNanos, this::requestLock)) {
+            return null;
+        }
+        active = true;
+        return waiting.getLast().deadline;
+    }
+
+    private void refused(@Nullable Throwable failure) {
+        boolean timedOut = failure instanceof ReplicaException.Busy; // those with time left ask again
+        List<Member> failed;
+        synchronized (this) {
+            active = false;
+            failed = waiting.stream()
+                    .filter(member -> !timedOut || member.deadline.hasPassed())
+                    .toList();
+            failed.forEach(member -> withdraw(member.transaction));
+        }
+        failed.forEach(member -> member.outcome.completeExceptionally(failure));
+        requestLock();
+    }
+
+    /** Runs on the writer's thread. */
+    private void commit(WriteLock<List<StatementResult>> lock) {
+        Deque<Member> candidates;
+        synchronized (this) {
+            candidates = new ArrayDeque<>(waiting);
+            waiting.clear();
+        }
+        List<Member> all = List.copyOf(candidates);
+        boolean appended = false;
+        try {
+            List<GroupCheck.Passed> group = checks.get().check(candidates, lock.term());
+            writer.leave(); // the apply worker needs the file next
+            if (!group.isEmpty()) {
+                appended = true;
+                append(lock, group);
+            }
+        } catch (RuntimeException | Error e) {
+            log.error("A group of transactions could not be committed", e);
+            Exception failure = appended
+                    ? new ReplicaException.OutcomeUnknown("the leader failed (" + e + ")")
+                    : EndReason.INTERNAL_ERROR.exception(e);
+            all.forEach(member -> member.outcome.completeExceptionally(failure));
+            candidates.clear();
+            appended = false;
+        } finally {
+            if (!appended) {
+                lock.release();
+            }
+            synchronized (this) {
+                active = false;
+                candidates.descendingIterator().forEachRemaining(waiting::addFirst);
+            }
+            requestLock();
+        }
+    }
+
+    /** Each member is based on the one before it, so one that is not applied as checked takes the later ones with it. */
+    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
+        List<LongFunction<byte[]>> commands = new ArrayList<>();
+        for (GroupCheck.Passed passed : group) {
+            boolean isFirst = commands.isEmpty();
+            commands.add(previous -> passed.command(isFirst ? passed.base() : previous));
+        }
+        stats.committedGroup(group.size());
+        long appendedNanos = time.nanoTime();
+        List<CompletableFuture<List<StatementResult>>> results = lock.appendAll(commands);
+        results.get(0).thenRun(() -> {
+            confirmed = new Confirmation(lock.term(), appendedNanos);
+            synchronized (this) {
+                pacing.completed(group.size(), time.nanoTime() - appendedNanos);
+            }
+        });
+        for (int i = 0; i < group.size(); i++) {
+            CompletableFuture<List<StatementResult>> outcome = group.get(i).member().outcome;
+            results.get(i).whenComplete((applied, failure) -> {
+                if (failure == null) {
+                    outcome.complete(applied);
+                } else {
+                    lock.release();
+                    outcome.completeExceptionally(failure);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.lightraft.sql.transaction.commit;
+
+import java.util.OptionalLong;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * Decides how long a round of messages between the nodes waits for more transactions: a group commit, or the heartbeats
+ * for a read point. A round costs a dozen thread wake-ups, and a commit also an fsync on every node, however few it
+ * serves. So under load it is worth waiting a little. Guarded by its owner's monitor.
+ */
+public final class Pacing {
+
+    private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
+    /** How many transactions to wait for, given the size of the last round. */
+    private final IntUnaryOperator enough;
+
+    private final ScheduledExecutorService timer;
+    /** Whether the timer will ask again. */
+    private volatile boolean delayed;
+
+    /** When the waiter arrived whose delay the timer has last seen out. */
+    private volatile OptionalLong expiredSince = OptionalLong.empty();
+
+    private int lastSize;
+    private long lastNanos;
+
+    private Pacing(IntUnaryOperator enough, ScheduledExecutorService timer) {
+        this.enough = enough;
+        this.timer = timer;
+    }
+
+    /** Waits for a quarter of the open transactions, so that the others keep the node busy. */
+    public static Pacing ofReadPoints(IntSupplier open, ScheduledExecutorService timer) {
+        return new Pacing(lastSize -> open.getAsInt() / 4, timer);
+    }
+
+    /**
+     * Also counts the members of the last group, whose clients are about to come back. Under steady load a group then has
+     * about two thirds of the clients. Waiting for all would leave the node idle whenever one of them is slow.
+     */
+    public static Pacing ofCommits(IntSupplier open, ScheduledExecutorService timer) {
+        return new Pacing(lastSize -> (open.getAsInt() + lastSize) * 5 / 12, timer);
+    }
+
+    /** Notes how many transactions a round has served, and how long it took. */
+    public void completed(int size, long nanos) {
+        lastSize = size;
+        lastNanos = nanos;
+    }
+
+    /**
+     * Whether a round should begin now.
+     *
+     * @param sinceNanos when the oldest transaction began to wait
+     * @param ranNanos how long it had run before
+     * @param askAgain otherwise runs later, on the timer's thread
+     */
+    public boolean isDue(int waiting, long sinceNanos, long nowNanos, long ranNanos, Runnable askAgain) {
+        if (expiredSince.equals(OptionalLong.of(sinceNanos))) {
+            return true;
+        }
+        long delay = delayNanos(waiting, nowNanos - sinceNanos, ranNanos);
+        if (delay > 0 && !delayed) {
+            delayed = true;
+            try {
+                timer.schedule(
+                        () -> {
+                            expiredSince = OptionalLong.of(sinceNanos);
+                            delayed = false;
+                            askAgain.run();
+                        },
+                        delay,
+                        TimeUnit.NANOSECONDS);
+            } catch (RejectedExecutionException e) {
+                delayed = false;
+                return true; // the node is stopping, and the round will say so
+            }
+        }
+        return delay == 0;
+    }
+
+    /**
+     * Returns how much longer to wait: for a few rounds' time, or a part of the transaction's own. After a round that
+     * served one transaction, nobody waits.
+     */
+    long delayNanos(int waiting, long waitedNanos, long ranNanos) {
+        int wanted = Math.min(enough.applyAsInt(lastSize), 2 * lastSize - 1);
+        long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 2), MAX_DELAY_NANOS);
+        return waiting >= wanted ? 0 : Math.max(0, affordableNanos - waitedNanos);
+    }
+}

@@ -1,0 +1,123 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.FeedPragma;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
+import io.lightraft.sql.transaction.leader.TransactionState.Stale;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.replay.ReplayBudget;
+import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.report.TransactionReport.Mode;
+import java.util.Optional;
+
+/**
+ * Decides how a statement runs, and is the only place that decides to take the write lock. It is pure: what only an
+ * attempt can show comes back to it as a {@link Finding}.
+ */
+final class ExecutionPolicy {
+
+    sealed interface Decision {}
+
+    /** Where a statement runs. */
+    enum Run implements Decision {
+        /** There is nothing to do. */
+        NOWHERE,
+        /** In the transaction's snapshot, or on top of its writes if it holds the write lock. */
+        ON_OWN_CONNECTION,
+        /** Without the transaction's writes, and so without a replay. */
+        ON_COMMITTED_STATE,
+        /** After a replay, unless the transaction was the last to run there. */
+        ON_SHARED_WRITER
+    }
+
+    /** The transaction takes the write lock first. */
+    record Escalate(LockReason reason) implements Decision {}
+
+    /** The statement fails, and the transaction goes on. */
+    record Refuse(StatementResult.Failed failure) implements Decision {}
+
+    /** What an attempt to run the statement has shown. */
+    enum Finding {
+        NONE,
+        /** It reads tables that the transaction or others have written since the last replay. */
+        INPUTS_CHANGED,
+        /** SQLite would choose rowids for it that a replay could not get again. */
+        UNRESERVABLE_ROWIDS,
+        /** It was stopped, because it took a whole budget by itself. */
+        TOO_SLOW
+    }
+
+    private ExecutionPolicy() {}
+
+    /** Decides whether a request takes the write lock before its first statement. */
+    static Optional<Decision> beforeRequest(TransactionState state, TransactionRequest request) {
+        Locking locking = request.options().locking();
+        // With the lock, nobody else can store the idempotency key between its lookup and the COMMIT.
+        boolean needsLock = locking == Locking.WAIT
+                || locking == Locking.NOWAIT
+                || request.command().key() != null;
+        if (!needsLock || state instanceof Exclusive) {
+            return Optional.empty();
+        }
+        boolean isHeavyWrite = request.options().purpose() == Purpose.HEAVY_WRITE;
+        return Optional.of(escalate(state, isHeavyWrite ? LockReason.HEAVY_WRITE : LockReason.FOR_UPDATE));
+    }
+
+    static Decision forStatement(
+            TransactionState state,
+            Mode mode,
+            Statement statement,
+            SqlText text,
+            Finding finding,
+            ReplayBudget budget) {
+        if (text.kind() == Kind.NOTHING) {
+            return Run.NOWHERE;
+        } else if (text.control().isBegin()) { // no other BEGIN is sent to the leader
+            return state instanceof Exclusive ? Run.NOWHERE : escalate(state, LockReason.BEGIN_IMMEDIATE);
+        }
+        boolean needsWriter = writes(text) || state instanceof Optimistic;
+        if (state instanceof Exclusive || !needsWriter) {
+            return Run.ON_OWN_CONNECTION;
+        } else if (mode == Mode.DEFAULT || state instanceof Stale) {
+            return escalate(state, LockReason.FIRST_WRITE);
+        } else if (writes(text) && !changesOnlyRows(text)) {
+            return new Escalate(LockReason.SCHEMA_CHANGE);
+        } else if (!budget.affords(statement)) {
+            return new Escalate(LockReason.REPLAY_BUDGET);
+        }
+        return switch (finding) {
+            case NONE -> text.kind() == Kind.READ ? Run.ON_COMMITTED_STATE : Run.ON_SHARED_WRITER;
+            case INPUTS_CHANGED -> Run.ON_SHARED_WRITER;
+            case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
+            case TOO_SLOW -> new Escalate(LockReason.SLOW_STATEMENT);
+        };
+    }
+
+    /** Decides whether a COMMIT takes the write lock for itself, because its replay would hold up a group. */
+    static Optional<LockReason> beforeCommit(TransactionState state, ReplayBudget budget) {
+        return state instanceof Optimistic && budget.isSpent()
+                ? Optional.of(LockReason.REPLAY_BUDGET)
+                : Optional.empty();
+    }
+
+    private static Decision escalate(TransactionState state, LockReason reason) {
+        return state instanceof Stale stale ? new Refuse(stale.conflict().ofSnapshot()) : new Escalate(reason);
+    }
+
+    static boolean writes(SqlText text) {
+        return text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
+    }
+
+    private static boolean changesOnlyRows(SqlText text) {
+        SqlHead head = text.head();
+        return text.kind() == Kind.WRITE
+                && ((head.countsRows() && !head.changesSchema()) || FeedPragma.of(head) == FeedPragma.CONSUMED);
+    }
+}

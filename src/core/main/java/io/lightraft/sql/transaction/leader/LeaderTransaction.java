@@ -1,0 +1,439 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.text.StatementShape;
+import io.lightraft.sql.transaction.commit.GroupCommit;
+import io.lightraft.sql.transaction.leader.TransactionState.Committing;
+import io.lightraft.sql.transaction.leader.TransactionState.Connected;
+import io.lightraft.sql.transaction.leader.TransactionState.Ended;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
+import io.lightraft.sql.transaction.leader.TransactionState.Queued;
+import io.lightraft.sql.transaction.leader.TransactionState.Reading;
+import io.lightraft.sql.transaction.leader.TransactionState.Stale;
+import io.lightraft.sql.transaction.leader.TransactionState.Starting;
+import io.lightraft.sql.transaction.outcome.Conflict;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.Ending;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.replay.ReplayBudget.Retention;
+import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.replay.Transcript;
+import io.lightraft.sql.transaction.replay.Validator;
+import io.lightraft.sql.transaction.report.HeldLock;
+import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.report.TransactionReport.LockCause;
+import io.lightraft.sql.transaction.report.TransactionReport.Mode;
+import io.lightraft.sql.transaction.report.WaitReason;
+import io.lightraft.sql.transaction.rowid.TransactionRowids;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Owns a transaction on the leader: its {@link TransactionState}, its transcript, and what its statement is waiting for.
+ * Its writes are always rolled back here. Only the transcript lasts, which every node applies.
+ *
+ * <p>Statements come one at a time. Any thread may look at it or {@link #rollBack roll it back}; the statement's thread
+ * then gets a {@link TransactionEndedException}.
+ */
+public final class LeaderTransaction implements GroupCommit.Candidate {
+
+    private static final int MAX_SHOWN_CHARS = 500;
+
+    /** A statement's wait for others. Completing {@code wakeUp} ends it. */
+    public record Wait(WaitReason reason, long sinceNanos, CompletableFuture<?> wakeUp) {}
+
+    /** Something that runs on a connection. */
+    interface Action<T> {
+        T run(Transcript transcript, TransactionConnection connection)
+                throws SQLException, TransactionLost, TransactionEndedException;
+    }
+
+    private final UUID id;
+    private final String client;
+    private final LeaderServices leader;
+    private final TransactionRowids rowids;
+    private final Runnable freeSlot;
+
+    /** Changed only by {@link #tryMove}. */
+    private volatile TransactionState state = new Starting();
+
+    private volatile Mode mode = Mode.DEFAULT;
+
+    /** Dropped at the end, as this object is kept for repeated requests. */
+    private volatile @Nullable Transcript transcript;
+
+    /** The connection on which a statement is running, which need not be that of the state. */
+    private volatile @Nullable ConnectionLease inUse;
+
+    private volatile @Nullable Wait wait;
+    private volatile long waitEndNanos;
+    private volatile String statement = "";
+
+    /**
+     * @param id identifies it to operators
+     * @param client who uses its session, and from where
+     * @param freeSlot runs once, when it is rolled back or handed to the log
+     */
+    public LeaderTransaction(UUID id, String client, Transcript transcript, LeaderServices leader, Runnable freeSlot) {
+        this.id = id;
+        this.client = client;
+        this.transcript = transcript;
+        this.leader = leader;
+        this.freeSlot = freeSlot;
+        rowids = transcript.rowids();
+        waitEndNanos = leader.time().nanoTime();
+    }
+
+    // The moves.
+
+    /** The one place where the state changes. Returns false if another thread has changed it first. */
+    private boolean tryMove(TransactionState from, TransactionState to) {
+        synchronized (this) {
+            if (state != from || from instanceof Ended) {
+                return false;
+            } else if (!from.mayBecome(to)) {
+                throw new IllegalStateException("a transaction can't go from " + from + " to " + to);
+            }
+            state = to;
+        }
+        release(from, to);
+        return true;
+    }
+
+    /** Moves on, unless the transaction was rolled back: that is the only move that other threads make meanwhile. */
+    private void move(TransactionState to) throws TransactionEndedException {
+        if (!tryMove(state, to)) {
+            throw ended();
+        }
+    }
+
+    /** Releases what one state held and the next one doesn't. */
+    private void release(TransactionState from, TransactionState to) {
+        if (from.isOpen() && !to.isOpen()) {
+            freeSlot.run();
+        }
+        if (from instanceof Connected before && !holds(to, before.connection())) {
+            before.connection().close();
+        }
+        if (to instanceof Ended) {
+            transcript = null;
+            rowids.release();
+            stopStatement();
+        }
+        if (to.writeLock().isEmpty()) {
+            from.writeLock().ifPresent(held -> held.lock().release());
+        }
+    }
+
+    private static boolean holds(TransactionState state, ConnectionLease lease) {
+        return state instanceof Connected connected && connected.connection() == lease;
+    }
+
+    /** Returns its own connection. If it has none yet, it becomes {@link Reading}. */
+    private ConnectionLease ownConnection() throws SQLException, TransactionEndedException {
+        if (state instanceof Connected connected) {
+            return connected.connection();
+        }
+        ConnectionLease reader = borrowReader();
+        try {
+            move(new Reading(reader));
+            return reader;
+        } finally {
+            closeUnlessHeld(reader);
+        }
+    }
+
+    /** Gives up its snapshot, to write without the write lock. */
+    void becomeOptimistic(long term) throws TransactionEndedException {
+        transcript().inheritRowid(leader.machine().lastInsertRowid());
+        move(new Optimistic(term));
+    }
+
+    /** Gives up the write lock, and becomes {@link Optimistic}. Its transcript must be replayable. */
+    void releaseLock() throws SQLException, TransactionLost, TransactionEndedException {
+        move(onOwnConnection((recorded, connection) -> {
+            recorded.keepRowids(Objects.requireNonNull(connection.inserts()));
+            return new Optimistic(term());
+        }));
+    }
+
+    /**
+     * Continues with the write lock. If others have written since its last statement, all its statements run again. After a
+     * failure its state is unchanged, and the caller must release the lock.
+     *
+     * @throws ConflictException if an answer has changed
+     * @throws ReplicaException.Busy if the database stayed in use
+     */
+    void becomeExclusive(WriteLock<List<StatementResult>> lock, LockReason reason, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (state instanceof Optimistic optimistic && optimistic.term() != lock.term()) {
+            throw EndReason.LEADER_CHANGED.exception();
+        }
+        ConnectionLease writer = openWriter(deadline);
+        try {
+            if (!holds(state, writer)) {
+                use(writer, (recorded, connection) -> {
+                    new Validator(recorded, connection).replayAll();
+                    return recorded;
+                });
+            }
+            HeldLock held = new HeldLock(
+                    lock, LockCause.of(reason, statement()), leader.time().nanoTime());
+            move(new Exclusive(writer, held));
+            leader.stats().tookLock(held);
+        } finally {
+            closeUnlessHeld(writer);
+        }
+    }
+
+    /** Returns a connection that may write until it is closed: its own if that has the latest snapshot, or a new one. */
+    private ConnectionLease openWriter(RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        WriteGate gate = leader.machine().writeGate();
+        if (!gate.enter(deadline.remaining())) {
+            throw new ReplicaException.Busy("busy: timed out waiting for the database");
+        }
+        ConnectionLease writer = null;
+        try {
+            boolean isUpgraded = state instanceof Reading && onOwnConnection((recorded, own) -> own.takeWriteLock());
+            writer = isUpgraded
+                    ? ownConnection()
+                    : lease(leader.connections().beginWriting(transcript().session()));
+            return writer;
+        } finally {
+            if (writer == null) {
+                gate.leave();
+            } else {
+                writer.afterReturn(gate::leave);
+            }
+        }
+    }
+
+    void becomeStale(Conflict conflict) throws SQLException, TransactionEndedException {
+        move(new Stale(ownConnection(), conflict));
+    }
+
+    void becomeQueued() throws TransactionEndedException {
+        move(new Queued(term()));
+    }
+
+    @Override
+    public void handOver() throws TransactionEndedException {
+        move(new Committing(term(), state.writeLock()));
+    }
+
+    /** Ends it with the outcome of its COMMIT, unless it was rolled back before. */
+    void finishCommit(Ending outcome) {
+        endIf(current -> !(current instanceof Ended), outcome);
+    }
+
+    /**
+     * Rolls it back, and stops its statement. The first reason counts.
+     *
+     * @return false if it had already ended, or was handed to the log
+     */
+    public boolean rollBack(Ending ending) {
+        return endIf(TransactionState::isOpen, ending);
+    }
+
+    /** Like {@link #rollBack}, but also stops a long COMMIT whose last part is not in the log yet. */
+    public void abort(Ending ending) {
+        if (!rollBack(ending)) {
+            stopStatement();
+            state.writeLock().ifPresent(held -> held.lock().release());
+        }
+    }
+
+    private boolean endIf(Predicate<TransactionState> mayEnd, Ending ending) {
+        for (TransactionState current = state; mayEnd.test(current); current = state) {
+            if (tryMove(current, new Ended(current.term(), ending))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void stopStatement() {
+        ConnectionLease running = inUse;
+        if (running != null) {
+            running.close();
+        }
+        currentWait().ifPresent(current -> current.wakeUp.complete(null));
+    }
+
+    // Statements.
+
+    /** Runs an action on its own connection. */
+    <T> T onOwnConnection(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
+        return use(ownConnection(), action);
+    }
+
+    /** Runs an action on a borrowed connection, which sees what is committed and none of the transaction's writes. */
+    <T> T onCommittedState(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
+        try (ConnectionLease reader = borrowReader()) {
+            return use(reader, action);
+        }
+    }
+
+    private <T> T use(ConnectionLease lease, Action<T> action)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        TransactionConnection connection = lease.enter().orElseThrow(this::ended);
+        inUse = lease;
+        try {
+            return action.run(transcript(), connection);
+        } finally {
+            inUse = null;
+            lease.leave();
+            checkNotEnded(); // whatever an interrupted statement gave
+        }
+    }
+
+    private ConnectionLease borrowReader() throws SQLException, TransactionEndedException {
+        return lease(leader.connections().beginReading(transcript().session()));
+    }
+
+    private ConnectionLease lease(TransactionConnection connection) {
+        return new ConnectionLease(leader.connections(), connection);
+    }
+
+    private void closeUnlessHeld(ConnectionLease lease) {
+        if (!holds(state, lease)) {
+            lease.close();
+        }
+    }
+
+    /** Applies the limits on its size, after statements have run. */
+    void checkSize() throws TransactionEndedException {
+        Transcript recorded = transcript();
+        if (recorded.loggedBytes() > leader.maxLoggedBytes()) {
+            throw EndReason.TOO_LARGE.exception(leader.maxLoggedBytes());
+        }
+        if (state instanceof Connected connected) {
+            recorded.trim(connected instanceof Exclusive ? Retention.LOCK_HOLDER : Retention.READER);
+        }
+    }
+
+    /**
+     * The one way in which a statement waits for others. Operators see the wait, it doesn't count as work, and it ends with
+     * the transaction.
+     *
+     * @throws ReplicaException if the future fails with one; {@link ReplicaException.Busy} after the timeout
+     */
+    <T> T await(WaitReason reason, CompletableFuture<T> future, Duration timeout) throws TransactionEndedException {
+        try {
+            if (!future.isDone()) {
+                block(new Wait(reason, leader.time().nanoTime(), future.copy()), timeout);
+            }
+            return future.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof ReplicaException known ? known : new IllegalStateException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new ReplicaException.Busy(
+                    reason == WaitReason.LEADER
+                            ? "busy: the deadline passed. The statement was not run; retry it."
+                            : "busy: another transaction held the write lock until the deadline. The statement was not run;"
+                                    + " retry it a little later.");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw EndReason.LEADER_STOPPING.exception();
+        }
+    }
+
+    private void block(Wait begun, Duration timeout)
+            throws TransactionEndedException, ExecutionException, TimeoutException, InterruptedException {
+        wait = begun;
+        try {
+            checkNotEnded(); // an earlier end found nobody to wake up
+            leader.time().await(begun.wakeUp, timeout.toNanos());
+            checkNotEnded();
+        } finally {
+            waitEndNanos = leader.time().nanoTime();
+            wait = null;
+        }
+    }
+
+    private void checkNotEnded() throws TransactionEndedException {
+        if (state instanceof Ended) {
+            throw ended();
+        }
+    }
+
+    private TransactionEndedException ended() {
+        return new TransactionEndedException(ending());
+    }
+
+    // What others see of it.
+
+    public UUID id() {
+        return id;
+    }
+
+    public String client() {
+        return client;
+    }
+
+    public TransactionState state() {
+        return state;
+    }
+
+    @Override
+    public long term() {
+        return state.term();
+    }
+
+    @Override
+    public Transcript transcript() throws TransactionEndedException {
+        Transcript recorded = transcript;
+        checkNotEnded();
+        return Objects.requireNonNull(recorded);
+    }
+
+    /** Returns why it has ended, which it must have. */
+    public Ending ending() {
+        if (state instanceof Ended ended) {
+            return ended.ending();
+        }
+        throw new IllegalStateException("the transaction has not ended: " + state);
+    }
+
+    public Mode mode() {
+        return mode;
+    }
+
+    void setMode(Mode newMode) {
+        mode = newMode;
+    }
+
+    /** Returns the start of the statement that is running or ran last, without its constants. */
+    public String statement() {
+        return StatementShape.of(statement).sql();
+    }
+
+    void setStatement(String sql) {
+        statement = sql.substring(0, Math.min(sql.length(), MAX_SHOWN_CHARS));
+    }
+
+    public Optional<Wait> currentWait() {
+        return Optional.ofNullable(wait);
+    }
+
+    /** When its last wait ended. Read it after {@link #currentWait}. */
+    public long waitEndNanos() {
+        return waitEndNanos;
+    }
+}

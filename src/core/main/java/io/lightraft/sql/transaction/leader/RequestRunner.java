@@ -1,0 +1,321 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.node.api.Leadership;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Escalate;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Finding;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Refuse;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
+import io.lightraft.sql.transaction.leader.TransactionState.Reading;
+import io.lightraft.sql.transaction.outcome.ConflictException;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.Ending;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.protocol.TransactionReply;
+import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.replay.Recorder;
+import io.lightraft.sql.transaction.replay.ReplayBudget;
+import io.lightraft.sql.transaction.replay.SharedWriter;
+import io.lightraft.sql.transaction.replay.Transcript;
+import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.report.TransactionReport.Mode;
+import io.lightraft.sql.transaction.report.WaitReason;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the statements of one transaction's requests, as {@link ExecutionPolicy} decides. Used by one thread at a time. */
+public final class RequestRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(RequestRunner.class);
+
+    private final LeaderTransaction transaction;
+    private final LeaderServices leader;
+    private final Freshness freshness;
+
+    public RequestRunner(LeaderTransaction transaction, LeaderServices leader) {
+        this.transaction = transaction;
+        this.leader = leader;
+        freshness = new Freshness(transaction, leader);
+    }
+
+    public TransactionReply run(TransactionRequest request) {
+        RequestStatements statements = new RequestStatements(request.command(), transaction);
+        RequestDeadline deadline = RequestDeadline.in(request.timeout(), leader.time());
+        TransactionReply reply = replyTo(() -> runStatements(request, statements, deadline), statements.results());
+        try {
+            // A deadline of its own, as the statements may have run for longer than the request may wait.
+            freshness.confirmBeforeShowing(statements.results(), RequestDeadline.in(request.timeout(), leader.time()));
+            return reply;
+        } catch (TransactionEndedException e) {
+            return rollBack(e.ending(), List.of());
+        }
+    }
+
+    /** Takes the write lock if the COMMIT needs it. Returns the reply to the COMMIT if that has ended the transaction. */
+    public Optional<TransactionReply> prepareCommit(RequestDeadline deadline) {
+        TransactionReply reply = replyTo(
+                () -> {
+                    Optional<LockReason> reason = ExecutionPolicy.beforeCommit(
+                            transaction.state(), transaction.transcript().budget());
+                    if (reason.isPresent()) {
+                        takeLock(reason.get(), deadline);
+                    }
+                    return reply(Status.OPEN, "", List.of());
+                },
+                new ArrayList<>());
+        return switch (reply.status()) {
+            case OPEN -> Optional.empty();
+            case NOT_DONE -> Optional.of(rollBack(EndReason.COMMIT_REFUSED.ending(reply.message()), List.of()));
+            default -> Optional.of(reply);
+        };
+    }
+
+    private interface Attempt {
+        TransactionReply run() throws SQLException, TransactionLost, TransactionEndedException;
+    }
+
+    /** Turns every failure into a reply. Without one the request would be sent again, and its statements would run twice. */
+    private TransactionReply replyTo(Attempt attempt, List<StatementResult> results) {
+        try {
+            return attempt.run();
+        } catch (ConflictException e) {
+            leader.stats().conflict(e.conflict());
+            return rollBackAfter(e.conflict().ofConcurrent(), e.ending(), results);
+        } catch (TransactionLost lost) {
+            return rollBackAfter(lost.failure, EndReason.ROLLED_BACK_BY_STATEMENT.ending(), results);
+        } catch (TransactionEndedException e) {
+            return rollBack(e.ending(), results);
+        } catch (ReplicaException.NoLeader | ReplicaException.Stopped e) {
+            return rollBack(EndReason.LEADER_CHANGED.ending(), results);
+        } catch (ReplicaException e) {
+            return reply(Status.NOT_DONE, String.valueOf(e.getMessage()), results);
+        } catch (SQLException e) {
+            return rollBack(EndReason.SQLITE_FAILED.ending(SqlErrors.message(e)), results);
+        } catch (RuntimeException | Error e) {
+            log.error("Rolled back a transaction, because one of its statements caused an internal error", e);
+            return rollBack(EndReason.INTERNAL_ERROR.ending(e), results);
+        }
+    }
+
+    private TransactionReply rollBack(Ending ending, List<StatementResult> results) {
+        transaction.rollBack(ending);
+        return TransactionReply.ofRollback(transaction.ending(), results, transaction.term());
+    }
+
+    private TransactionReply rollBackAfter(
+            StatementResult.Failed failure, Ending ending, List<StatementResult> results) {
+        transaction.rollBack(ending);
+        results.add(failure);
+        return reply(Status.ENDED, "", results);
+    }
+
+    private TransactionReply reply(Status status, String message, List<StatementResult> results) {
+        TransactionState state = transaction.state();
+        TransactionReply reply = new TransactionReply(status, message, results, state.term());
+        return state instanceof Exclusive ? reply.withLock() : reply;
+    }
+
+    private TransactionReply runStatements(
+            TransactionRequest request, RequestStatements statements, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (request.options().locking() == Locking.RELEASE) {
+            return becomeConcurrent();
+        } else if (request.options().concurrent()) {
+            transaction.setMode(Mode.CONCURRENT);
+        }
+        if (statements.hasNext()) {
+            transaction.setStatement(statements.next().sql());
+        }
+        Optional<StatementResult.Failed> refusal = lockIfAsked(request, deadline);
+        if (refusal.isPresent()) {
+            return reply(Status.OPEN, "", List.of(refusal.get()));
+        }
+        Optional<List<StatementResult>> earlier =
+                earlierResults(request.command().key());
+        if (earlier.isPresent()) {
+            transaction.rollBack(EndReason.KEY_ALREADY_USED.ending());
+            return reply(Status.COMMITTED, "", earlier.get());
+        }
+        if (request.options().purpose() == Purpose.HEAVY_WRITE) {
+            actAsEntry(request.command());
+        }
+        while (statements.hasNext()) {
+            carryOut(statements.decide(), statements, deadline);
+        }
+        return reply(Status.OPEN, "", statements.results());
+    }
+
+    /** Takes the write lock if the request as a whole needs it. Returns the failure of its statement if that is refused. */
+    private Optional<StatementResult.Failed> lockIfAsked(TransactionRequest request, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Decision decision =
+                ExecutionPolicy.beforeRequest(transaction.state(), request).orElse(Run.NOWHERE);
+        if (decision instanceof Escalate escalate) {
+            if (request.options().locking() == Locking.NOWAIT && leader.stats().isLocked()) {
+                return Optional.of(new StatementResult.Failed(
+                        ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
+                        "database is locked: another transaction holds the write lock (NOWAIT)"));
+            }
+            takeLock(escalate.reason(), deadline);
+            return lockIfAsked(request, deadline); // it may have become stale instead
+        }
+        return decision instanceof Refuse refuse ? Optional.of(refuse.failure()) : Optional.empty();
+    }
+
+    /** Returns the results of an earlier write with that key, if there was one. */
+    private Optional<List<StatementResult>> earlierResults(@Nullable IdempotencyKey key)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return key == null
+                ? Optional.empty()
+                : transaction.onOwnConnection((transcript, connection) -> Optional.ofNullable(connection.known(key)));
+    }
+
+    /** Gives a heavy write the outcome that it would have had as a log entry. */
+    private void actAsEntry(Command.Write write) throws TransactionEndedException {
+        if (transaction.state() instanceof Exclusive && write.mode() != Command.Mode.ATOMIC) {
+            transaction.transcript().surviveRollbacks();
+        }
+    }
+
+    /** Either answers the next statement, or changes what the policy will decide for it. */
+    private void carryOut(Decision decision, RequestStatements statements, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (decision instanceof Escalate escalate) {
+            takeLock(escalate.reason(), deadline);
+        } else if (decision instanceof Refuse refuse) {
+            statements.answer(refuse.failure());
+        } else if (decision instanceof Run run) {
+            try {
+                switch (run) {
+                    case NOWHERE -> statements.answer(StatementResult.NOTHING);
+                    case ON_OWN_CONNECTION -> runOnOwnConnection(statements, deadline);
+                    case ON_COMMITTED_STATE -> runOnCommittedState(statements);
+                    case ON_SHARED_WRITER -> runOnSharedWriter(new SharedTurn(transaction, statements), deadline);
+                }
+            } catch (SQLException e) {
+                if (run == Run.ON_OWN_CONNECTION || !SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                    throw e;
+                }
+                statements.found(Finding.TOO_SLOW);
+            }
+        }
+    }
+
+    private void runOnOwnConnection(RequestStatements statements, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        freshness.await(deadline);
+        StatementResult result = transaction.onOwnConnection(statements::runNext);
+        if (transaction.state() instanceof Reading && RequestStatements.isControl(statements.nextText())) {
+            freshness.reset();
+        }
+        transaction.checkSize();
+        statements.answer(result);
+    }
+
+    private void runOnCommittedState(RequestStatements statements)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        SqlText text = statements.nextText();
+        Settings settings =
+                leader.connections().settings(transaction.transcript().session());
+        Optional<TableSet> inputs = transaction.transcript().unchangedInputs(text, settings);
+        Optional<StatementResult> result = Optional.empty();
+        if (inputs.isPresent()) {
+            result = transaction.onCommittedState((transcript, reader) -> {
+                reader.limitWork(ReplayBudget.STEPS);
+                return new Recorder(transcript, reader).readCommitted(statements.next(), text, inputs.get());
+            });
+        }
+        result.ifPresentOrElse(statements::answer, () -> statements.found(Finding.INPUTS_CHANGED));
+    }
+
+    private void runOnSharedWriter(SharedWriter.Work work, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!(transaction.state() instanceof Optimistic)) {
+            freshness.awaitForWrite(deadline);
+            Leadership leadership = leader.replicator().leadership();
+            if (!leadership.isLeader()) {
+                throw EndReason.LEADER_CHANGED.exception();
+            }
+            transaction.becomeOptimistic(leadership.term());
+        }
+        Runnable endTiming = leader.stats().timeSharedRequest();
+        SharedWriter.Task task = leader.writer().submit(work);
+        try {
+            transaction.await(WaitReason.SHARED_WRITER, task.done(), deadline.remaining());
+        } catch (ReplicaException.Busy | TransactionEndedException e) {
+            if (task.withdraw()) {
+                throw e;
+            }
+        } finally {
+            endTiming.run();
+        }
+        task.finish();
+    }
+
+    /** Makes the transaction {@link Exclusive}, or {@link Stale} if it is not concurrent and what it has read has changed. */
+    private void takeLock(LockReason reason, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        long startNanos = leader.time().nanoTime();
+        CompletableFuture<WriteLock<List<StatementResult>>> granted =
+                leader.replicator().lockWrites(deadline.remaining());
+        try {
+            WriteLock<List<StatementResult>> lock;
+            try {
+                freshness.awaitAtOnce(deadline);
+                lock = transaction.await(WaitReason.WRITE_LOCK, granted, deadline.remainingWithGrace());
+            } finally {
+                leader.stats().lockWaits().add(leader.time().nanoTime() - startNanos);
+            }
+            transaction.becomeExclusive(lock, reason, deadline);
+        } catch (ConflictException e) {
+            if (transaction.mode() != Mode.DEFAULT) {
+                throw e;
+            }
+            leader.stats().conflict(e.conflict());
+            transaction.becomeStale(e.conflict());
+        } finally {
+            if (!(transaction.state() instanceof Exclusive)) {
+                granted.thenAccept(WriteLock::release); // even if it is granted later
+            }
+        }
+    }
+
+    private TransactionReply becomeConcurrent() throws SQLException, TransactionLost, TransactionEndedException {
+        Transcript transcript = transaction.transcript();
+        if (transaction.state() instanceof Exclusive) {
+            if (!transcript.isReplayable()) {
+                return reply(
+                        Status.NOT_DONE,
+                        "can't switch the transaction to CONCURRENT mode: it has changed the schema, or is"
+                                + " too large to replay. It keeps the write lock.",
+                        List.of());
+            }
+            transaction.releaseLock();
+        }
+        transaction.setMode(Mode.CONCURRENT);
+        return reply(Status.OPEN, "", List.of());
+    }
+}

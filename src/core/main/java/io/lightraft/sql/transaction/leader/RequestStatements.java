@@ -1,0 +1,102 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.SqlTexts;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Finding;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.Recorder;
+import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.replay.Transcript;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The statements of one request, and their results so far. */
+final class RequestStatements {
+
+    private final Command.Write command;
+    private final LeaderTransaction transaction;
+    private final List<StatementResult> results = new ArrayList<>();
+    private Finding finding = Finding.NONE;
+    private boolean stopped;
+
+    RequestStatements(Command.Write command, LeaderTransaction transaction) {
+        this.command = command;
+        this.transaction = transaction;
+    }
+
+    boolean hasNext() {
+        return !stopped && results.size() < command.statements().size();
+    }
+
+    /** Returns the first statement that has no result yet. */
+    Statement next() {
+        return command.statements().get(results.size());
+    }
+
+    SqlText nextText() {
+        return SqlTexts.one(next().sql());
+    }
+
+    boolean isAtLast() {
+        return results.size() + 1 == command.statements().size();
+    }
+
+    List<StatementResult> results() {
+        return results;
+    }
+
+    /** Asks the policy how the next statement runs. */
+    Decision decide() throws TransactionEndedException {
+        transaction.setStatement(next().sql());
+        return ExecutionPolicy.forStatement(
+                transaction.state(),
+                transaction.mode(),
+                next(),
+                nextText(),
+                finding,
+                transaction.transcript().budget());
+    }
+
+    /** Notes why an attempt to run the next statement gave no result. */
+    void found(Finding newFinding) {
+        finding = newFinding;
+    }
+
+    /** Runs the next statement on a connection that has the writes that it depends on, and returns its result. */
+    StatementResult runNext(Transcript transcript, TransactionConnection connection)
+            throws SQLException, TransactionLost {
+        Recorder recorder = new Recorder(transcript, connection);
+        SqlText text = nextText();
+        boolean logsReads = command.key() != null; // a repeat with that key gets all results from the log
+        if (!ExecutionPolicy.writes(text) && !isControl(text) && !logsReads) {
+            return recorder.read(next(), text);
+        }
+        StatementResult result = transaction.state() instanceof Exclusive
+                ? recorder.writeWithLock(next(), text)
+                : recorder.write(next(), text);
+        return isControl(text) && !(result instanceof StatementResult.Failed) ? StatementResult.NOTHING : result;
+    }
+
+    /** Adds the result of the next statement. A failure stops the rest where it would in a log entry. */
+    void answer(StatementResult result) {
+        results.add(result);
+        finding = Finding.NONE;
+        if (result instanceof StatementResult.Failed failed) {
+            stopped = command.mode() != Command.Mode.EACH || SqlErrors.isOfLightraft(failed.code());
+        }
+    }
+
+    /** Whether a statement is a setting or works on a savepoint. */
+    static boolean isControl(SqlText text) {
+        return text.kind() == Kind.CONTROL || text.kind() == Kind.SETTING;
+    }
+}

@@ -1,0 +1,70 @@
+package io.lightraft.sql.transaction.commit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class PacingTests {
+
+    private static final long MILLISECOND = 1_000_000;
+
+    private int open = 30;
+    private final Pacing pacing = Pacing.ofReadPoints(() -> open, null);
+
+    @Test
+    void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
+        open = 256;
+        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
+        pacing.completed(1, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
+    }
+
+    @Test
+    void underLoadARoundWaitsForAQuarterOfTheOpenTransactions() {
+        pacing.completed(8, 2 * MILLISECOND);
+
+        assertThat(pacing.delayNanos(6, 0, 0)).isPositive();
+        assertThat(pacing.delayNanos(7, 0, 0)).isZero();
+        open = 5;
+        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
+    }
+
+    @Test
+    void aGroupAlsoWaitsForTheClientsOfTheLastOne() {
+        Pacing commits = Pacing.ofCommits(() -> open, null);
+        open = 16;
+        commits.completed(20, 2 * MILLISECOND);
+
+        assertThat(commits.delayNanos(14, 0, 0)).isPositive();
+        assertThat(commits.delayNanos(15, 0, 0)).isZero();
+    }
+
+    @Test
+    void twoClientsNeverWaitForEachOther() {
+        Pacing commits = Pacing.ofCommits(() -> open, null);
+        open = 2;
+        commits.completed(2, 2 * MILLISECOND);
+
+        assertThat(commits.delayNanos(1, 0, 0)).isZero();
+    }
+
+    @Test
+    void theWaitIsLimitedByTheTimeThatACommitTakes() {
+        pacing.completed(8, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, MILLISECOND, 0)).isEqualTo(5 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 7 * MILLISECOND, 0)).isZero();
+
+        pacing.completed(8, 5_000 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 0)).isEqualTo(30 * MILLISECOND);
+    }
+
+    @Test
+    void aLongTransactionMayWaitForHalfOfItsOwnTime() {
+        pacing.completed(8, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isEqualTo(20 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 5_000 * MILLISECOND)).isEqualTo(30 * MILLISECOND);
+
+        pacing.completed(1, 2 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isZero();
+    }
+}
