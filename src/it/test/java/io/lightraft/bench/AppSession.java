@@ -35,12 +35,14 @@ final class AppSession implements AutoCloseable {
     private final Connection connection;
     private final long pauseNanos;
     private final boolean postgres;
+    private final boolean readsCommitted;
 
     AppSession(Connection connection, int number, long pauseMicros) throws SQLException {
         this.number = number;
         this.connection = connection;
         this.pauseNanos = pauseMicros * 1_000;
         this.postgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+        this.readsCommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED;
     }
 
     /** Runs a transaction until it commits. Each attempt has the same input, so retries don't change the mix. */
@@ -49,12 +51,14 @@ final class AppSession implements AutoCloseable {
         while (true) {
             try {
                 body.run(this, new SplittableRandom(seed));
-                beforeRoundTrip();
-                connection.commit();
+                if (!connection.getAutoCommit()) {
+                    beforeRoundTrip();
+                    connection.commit();
+                }
                 commits++;
                 return;
             } catch (SQLException e) {
-                if (!RETRIED.contains(String.valueOf(e.getSQLState()))) {
+                if (connection.getAutoCommit() || !RETRIED.contains(String.valueOf(e.getSQLState()))) {
                     throw e;
                 }
                 roundTrips++;
@@ -62,6 +66,11 @@ final class AppSession implements AutoCloseable {
                 retries++;
             }
         }
+    }
+
+    /** Lets each statement of the current body commit by itself. */
+    void useAutoCommit() throws SQLException {
+        connection.setAutoCommit(true);
     }
 
     /** Returns the first column of the first row, or 0 if it is NULL or there is no row. */
@@ -72,9 +81,9 @@ final class AppSession implements AutoCloseable {
         }
     }
 
-    /** Reads a value to compute a write from. PostgreSQL's READ COMMITTED would lose updates without the row lock. */
+    /** Reads a value to compute a write from. READ COMMITTED would lose updates without the row lock. */
     long selectToUpdate(String sql, Object... values) throws SQLException {
-        return select(postgres ? sql + " FOR UPDATE" : sql, values);
+        return select(postgres || readsCommitted ? sql + " FOR UPDATE" : sql, values);
     }
 
     int update(String sql, Object... values) throws SQLException {

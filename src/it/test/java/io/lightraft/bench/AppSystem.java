@@ -1,13 +1,14 @@
 package io.lightraft.bench;
 
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** The systems that {@link TransactionBenchmark} compares. */
 enum AppSystem {
-    CONCURRENT("`begin=concurrent`", () -> JdbcCluster.lightraft("concurrent")),
-    DEFAULT("default mode", () -> JdbcCluster.lightraft("auto")),
-    STARTER("starter, `begin=concurrent`", () -> new StarterCluster("concurrent")),
-    STARTER_DEFAULT("starter, default mode", () -> new StarterCluster("auto")),
+    READ_COMMITTED("`isolation=read-committed`", () -> JdbcCluster.lightraft("isolation=read-committed")),
+    CONCURRENT("`begin=concurrent`", () -> JdbcCluster.lightraft("begin=concurrent")),
+    DEFAULT("default mode", () -> JdbcCluster.lightraft("begin=auto")),
+    STARTER("starter, `isolation=read-committed`", () -> new StarterCluster(Map.of("isolation", "read-committed"))),
     POSTGRES("PostgreSQL", () -> new PostgresCluster("read committed")),
     POSTGRES_SERIALIZABLE("PostgreSQL, SERIALIZABLE", () -> new PostgresCluster("serializable"));
 

@@ -36,7 +36,7 @@ final class AppTrial {
     public static void main(String[] args) throws Exception {
         AppSystem system = AppSystem.valueOf(args[0]);
         // PostgreSQL has no JIT compiler to wait for.
-        int warmUpSeconds = system.isPostgres() ? Math.min(2, WARM_UP_SECONDS) : WARM_UP_SECONDS;
+        int warmUpSeconds = system.isPostgres() ? Math.min(1, WARM_UP_SECONDS) : WARM_UP_SECONDS;
         try (JdbcCluster cluster = system.start.call();
                 AppSession checker = new AppSession(cluster.connect(), 0, 0)) {
             new AppTrial(cluster, checker)
@@ -46,6 +46,7 @@ final class AppTrial {
 
     private void run(List<AppWorkload> workloads, int warmUpSeconds) throws Exception {
         Shop.create(checker);
+        Forum.create(checker);
         Warehouses.create(checker);
         if (COLD_SECONDS > 0) {
             String when = "the first " + COLD_SECONDS + " s after a start";
@@ -61,6 +62,7 @@ final class AppTrial {
                     .line());
         }
         Shop.check(checker);
+        Forum.check(checker);
         Warehouses.check(checker);
         System.out.println("all sums are correct");
     }
@@ -107,7 +109,9 @@ final class AppTrial {
             public void once(long n) throws IOException {
                 try {
                     sessions.get(thread)
-                            .transact(workload.body, ThreadLocalRandom.current().nextLong());
+                            .transact(
+                                    workload.bodyOf(thread),
+                                    ThreadLocalRandom.current().nextLong());
                 } catch (SQLException e) {
                     failures.add(e);
                     throw new IOException(e);

@@ -1,16 +1,14 @@
 package io.lightraft.bench;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Measures three Lightraft nodes and then, if etcd is on the PATH, three etcd nodes under the same load. Prints a
- * Markdown table with their ratios, and draws the ratios in target/performance.svg. Ratios depend less on the machine
- * than absolute figures do.
+ * Markdown table with their ratios, which depend less on the machine than absolute figures do.
  *
  * <p>Usage, after packaging: {@code java io.lightraft.bench.ClusterBenchmark [SECONDS [ROUNDS
- * [NAME...]]]}. SECONDS is the length of each measurement (5). ROUNDS is how often everything runs (1); the medians are
+ * [NAME...]]]}. SECONDS is the length of each measurement (5). ROUNDS is how often everything runs (3); the medians are
  * printed. Each NAME selects measurements by a part of their name (all). For example, {@code 5 1 "Lightraft: writes/s,
  * 64 clients"} also leaves out etcd.
  *
@@ -26,7 +24,7 @@ final class ClusterBenchmark {
 
     public static void main(String[] args) throws Exception {
         int seconds = args.length > 0 ? Integer.parseInt(args[0]) : 5;
-        int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 1;
+        int rounds = args.length > 1 ? Integer.parseInt(args[1]) : 3;
         if (AGEING_MINUTES > 0) {
             Ageing.measure(AGEING_MINUTES);
         } else if (SIZE_MEGABYTES > 0) {
@@ -48,22 +46,20 @@ final class ClusterBenchmark {
                 }
             }
         }
-        figures.print(Path.of("target", "performance.svg"));
+        figures.print();
     }
 
     private static void measure(Trial trial) throws Exception {
         trial.fromCold();
-        trial.atLeader(Work.WRITES, 1, 16, 64, 256);
-        trial.atFollower(Work.WRITES, 1, 16, 64, 256);
-        trial.atLeader(Work.LINEARIZABLE_READS, 1, 16, 64, 256);
-        trial.atLeader(Work.LOCAL_READS, 1, 64);
-        trial.atLeader(Work.WEAK_READS, 1, 64);
-        trial.atLeader(Work.STRONG_READS, 1, 64);
-        trial.atLeader(Work.HUNDRED_ROWS, 1, 16);
-        trial.atLeader(Work.FIVE_STATEMENTS, 1, 64);
-        trial.atLeader(Work.NC_LINES, 1, 64);
-        trial.atLeader(Work.NC_PIPED, 1);
-        trial.cpuOfAWrite(1, 64);
+        trial.atLeader(Work.WRITES, 1, 64);
+        trial.atLeader(Work.HTTP_WRITES, 64);
+        trial.atFollower(Work.WRITES, 1, 64);
+        trial.atLeader(Work.LINEARIZABLE_READS, 1, 64);
+        trial.atLeader(Work.HTTP_READS, 64);
+        trial.atLeader(Work.LOCAL_READS, 64);
+        trial.atLeader(Work.HUNDRED_ROWS, 16);
+        trial.atLeader(Work.NC_LINES, 64);
+        trial.cpuOfAWrite(64);
         trial.failover();
     }
 }

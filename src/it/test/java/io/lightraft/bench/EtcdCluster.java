@@ -2,20 +2,37 @@ package io.lightraft.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.PutOption;
 import io.lightraft.bench.Load.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Three etcd nodes, used through etcd's JSON gateway, which is its HTTP interface. */
+/** Three etcd nodes, used through gRPC with jetcd. All threads share one client for a node, as in an application. */
 final class EtcdCluster extends MeasuredCluster {
+
+    private static final int KEYS = 10_000;
+    private static final GetOption LOCAL =
+            GetOption.builder().withSerializable(true).build();
+
+    private final Map<Integer, Client> clients = new HashMap<>();
 
     EtcdCluster() throws IOException {}
 
@@ -67,7 +84,7 @@ final class EtcdCluster extends MeasuredCluster {
 
     @Override
     int leader(int node) throws IOException {
-        post(node, "/v3/kv/range", "{" + key(0, 0) + "}"); // answered once there is a leader
+        post(node, "/v3/kv/range", "{\"key\":\"AA==\"}"); // answered once there is a leader
         String leader = ids(node)[1];
         for (int other = 0; other < NODES; other++) {
             if (ids(other)[0].equals(leader)) {
@@ -77,42 +94,79 @@ final class EtcdCluster extends MeasuredCluster {
         return -1;
     }
 
-    private static String put(int client, long n) {
-        return "{" + key(client, n) + ",\"value\":\"" + base64("value " + client + " " + n) + "\"}";
+    private static ByteSequence key(int client, long n) {
+        return ByteSequence.from("key " + (client * 7919L + n * 31) % KEYS, UTF_8);
     }
 
-    private static String key(int client, long n) {
-        return "\"key\":\"" + base64("key " + (client * 7919L + n * 31) % 10_000) + "\"";
+    private static ByteSequence value(int client, long n) {
+        return ByteSequence.from("value " + client + " " + n, UTF_8);
     }
 
-    private static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    private static Future<?> putHundred(KV store, int client, long n) {
+        return store.txn()
+                .Then(LongStream.range(n * 100, n * 100 + 100)
+                        .mapToObj(i -> Op.put(key(client, i), value(client, i), PutOption.DEFAULT))
+                        .toArray(Op[]::new))
+                .commit();
     }
 
     @Override
     void setUp(HttpConnection leader) throws IOException {
-        for (long n = 0; n < 10_000; n++) {
-            leader.post("/v3/kv/put", put(0, n));
+        for (long n = 0; n < KEYS / 100; n++) {
+            await(putHundred(store(0), 0, n));
         }
     }
 
     @Override
     Optional<Workload> workload(Work work, int node) {
+        KV store = store(node);
         return Optional.ofNullable(
                 switch (work) {
-                    case WRITES -> requests(node, "/v3/kv/put", EtcdCluster::put);
-                    case HUNDRED_ROWS ->
-                        requests(
-                                node,
-                                "/v3/kv/txn",
-                                (client, n) -> IntStream.range(0, 100)
-                                        .mapToObj(i -> "{\"requestPut\":" + put(client, n * 100 + i) + "}")
-                                        .collect(Collectors.joining(",", "{\"success\":[", "]}")));
-                    case LINEARIZABLE_READS ->
-                        requests(node, "/v3/kv/range", (client, n) -> "{" + key(client, n) + "}");
-                    case LOCAL_READS ->
-                        requests(node, "/v3/kv/range", (client, n) -> "{" + key(client, n) + ",\"serializable\":true}");
+                    case WRITES -> calls((client, n) -> store.put(key(client, n), value(client, n)));
+                    case HUNDRED_ROWS -> calls((client, n) -> putHundred(store, client, n));
+                    case LINEARIZABLE_READS -> calls((client, n) -> store.get(key(client, n)));
+                    case LOCAL_READS -> calls((client, n) -> store.get(key(client, n), LOCAL));
                     default -> null;
                 });
+    }
+
+    private KV store(int node) {
+        return clients.computeIfAbsent(
+                        node,
+                        first -> Client.builder()
+                                .endpoints("http://" + address(node))
+                                .build())
+                .getKVClient();
+    }
+
+    private static Workload calls(BiFunction<Integer, Long, Future<?>> call) {
+        return client -> new Load.Client() {
+            @Override
+            public void once(long n) throws IOException {
+                await(call.apply(client, n));
+            }
+
+            @Override
+            public void close() {
+                // The connection is shared.
+            }
+        };
+    }
+
+    private static void await(Future<?> answer) throws IOException {
+        try {
+            answer.get(10, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(e);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        clients.values().forEach(Client::close);
+        super.close();
     }
 }

@@ -1,14 +1,11 @@
 package io.lightraft.bench;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** The measurements of both clusters, from all rounds. */
 final class Figures {
@@ -23,30 +20,24 @@ final class Figures {
                 .add(figure);
     }
 
-    /** Prints the medians as a Markdown table, and draws them as a picture. */
-    void print(Path picture) throws IOException {
+    /** Prints the medians as a Markdown table. Our figures by HTTP are compared with etcd's by gRPC too. */
+    void print() {
         System.out.println("| | Lightraft | etcd | ratio |\n|---|---|---|---|");
-        Map<String, Double> ratios = new LinkedHashMap<>();
-        figures.forEach((name, by) -> {
-            double ours = median(by.get("Lightraft"));
-            double theirs = median(by.get("etcd"));
-            double ratio = ours / theirs;
+        for (String name : figures.keySet()) {
+            Optional<Sample> ours = sample(name, "Lightraft");
+            Optional<Sample> theirs = sample(name.replace(Work.BY_HTTP, ""), "etcd");
+            Optional<Sample> ratio = ours.flatMap(sample -> theirs.map(sample::relativeTo));
             System.out.printf(
                     "| %s | %s | %s | %s |%n",
-                    name, printed("%,.0f", ours), printed("%,.0f", theirs), printed("%.2f", ratio));
-            if (name.contains("/s") && !Double.isNaN(ratio)) {
-                ratios.put(name, ratio);
-            }
-        });
-        Files.writeString(picture, RatioPicture.of(ratios));
+                    name,
+                    ours.map(sample -> sample.medianAndRange("%,.0f")).orElse(""),
+                    theirs.map(sample -> sample.median("%,.0f")).orElse(""),
+                    ratio.map(sample -> sample.medianAndRange("%.2f")).orElse(""));
+        }
     }
 
-    /** Formats a figure, or returns an empty string if it was not measured. */
-    private static String printed(String format, double figure) {
-        return Double.isNaN(figure) ? "" : String.format(Locale.ROOT, format, figure);
-    }
-
-    private static double median(@Nullable List<Double> values) {
-        return values == null ? Double.NaN : values.stream().sorted().toList().get(values.size() / 2);
+    private Optional<Sample> sample(String name, String cluster) {
+        return Optional.ofNullable(figures.getOrDefault(name, Map.of()).get(cluster))
+                .map(Sample::new);
     }
 }

@@ -21,14 +21,14 @@ interface JdbcCluster extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /** Starts three Lightraft servers, for a driver with this value of {@code begin}. */
-    static JdbcCluster lightraft(String begin) throws Exception {
+    /** Starts three Lightraft servers, for a driver with these options in its URL. */
+    static JdbcCluster lightraft(String options) throws Exception {
         LightraftCluster nodes = LightraftCluster.byScript();
         nodes.start();
         new io.lightraft.jdbc.Driver(); // loading the class registers the driver
         String url = IntStream.range(0, MeasuredCluster.NODES)
                 .mapToObj(nodes::address)
-                .collect(Collectors.joining(",", "jdbc:lightraft://", "/?begin=" + begin));
+                .collect(Collectors.joining(",", "jdbc:lightraft://", "/?" + options));
         return new JdbcCluster() {
             @Override
             public Connection connect() throws SQLException {

@@ -6,7 +6,6 @@ import io.lightraft.bench.Load.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 final class LightraftCluster extends MeasuredCluster {
 
     private static final int ROWS = 10_000;
-    private static final int PIPED = 1_000;
 
     private final List<String> command;
 
@@ -84,7 +82,12 @@ final class LightraftCluster extends MeasuredCluster {
     Optional<Workload> workload(Work work, int node) {
         return Optional.of(
                 switch (work) {
-                    case WRITES -> requests(node, "/db/execute", (client, n) -> "[" + insert(client, n) + "]");
+                    case WRITES ->
+                        new DriverRequests(
+                                address(node),
+                                "INSERT INTO written(value) VALUES(?)",
+                                (client, n) -> "value " + client + " " + n);
+                    case HTTP_WRITES -> requests(node, "/db/execute", (client, n) -> "[" + insert(client, n) + "]");
                     case HUNDRED_ROWS ->
                         requests(
                                 node,
@@ -92,22 +95,11 @@ final class LightraftCluster extends MeasuredCluster {
                                 (client, n) -> IntStream.range(0, 100)
                                         .mapToObj(row -> insert(client, n * 100 + row))
                                         .collect(Collectors.joining(",", "[", "]")));
-                    case FIVE_STATEMENTS ->
-                        requests(
-                                node,
-                                "/db/execute",
-                                (client, n) -> "[\"BEGIN;" + (statement(client, n) + ";").repeat(5) + "COMMIT\"]");
-                    case LINEARIZABLE_READS -> reads(node, "linearizable");
+                    case LINEARIZABLE_READS ->
+                        new DriverRequests(address(node), "SELECT value FROM read WHERE id = ?", LightraftCluster::key);
+                    case HTTP_READS -> reads(node, "linearizable");
                     case LOCAL_READS -> reads(node, "none");
-                    case WEAK_READS -> reads(node, "weak");
-                    case STRONG_READS -> reads(node, "strong");
                     case NC_LINES -> client -> Nc.client(nc(node), (nc, n) -> nc.ask(statement(client, n)));
-                    case NC_PIPED ->
-                        client -> Nc.client(nc(node), (nc, n) -> {
-                            String[] statements = new String[PIPED];
-                            Arrays.setAll(statements, i -> statement(client, n * PIPED + i));
-                            nc.ask(statements);
-                        });
                 });
     }
 
@@ -123,12 +115,15 @@ final class LightraftCluster extends MeasuredCluster {
         return "INSERT INTO written(value) VALUES('value " + client + " " + n + "')";
     }
 
+    private static long key(int client, long n) {
+        return 1 + (client * 7919L + n * 31) % ROWS;
+    }
+
     private Workload reads(int node, String level) {
         return requests(
                 node,
                 "/db/query?level=" + level,
-                (client, n) ->
-                        "[[\"SELECT value FROM read WHERE id = ?\"," + (1 + (client * 7919L + n * 31) % ROWS) + "]]");
+                (client, n) -> "[[\"SELECT value FROM read WHERE id = ?\"," + key(client, n) + "]]");
     }
 
     /** Returns the size of one node's database. All nodes have the same. */

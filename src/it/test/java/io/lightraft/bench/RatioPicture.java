@@ -3,13 +3,13 @@ package io.lightraft.bench;
 import java.util.Locale;
 import java.util.Map;
 
-/** Draws the ratios of Lightraft's figures to etcd's as an SVG. */
+/** Draws the ratios of Lightraft's figures to a peer's as an SVG. */
 final class RatioPicture {
 
     private RatioPicture() {}
 
     /** Returns an SVG with a bar for each ratio, and a line where both systems would be equal. */
-    static String of(Map<String, Double> ratios) {
+    static String of(Map<String, Double> ratios, String peer) {
         double longest = 1;
         for (double ratio : ratios.values()) {
             longest = Math.max(longest, ratio);
@@ -34,8 +34,8 @@ final class RatioPicture {
                 <svg xmlns="http://www.w3.org/2000/svg" width="760" height="%d" font-family="sans-serif" font-size="12">
                 <rect width="760" height="%d" fill="white"/>
                 %s<line x1="%d" x2="%d" y1="5" y2="%d" stroke="black" stroke-dasharray="4"/>
-                <text x="%d" y="%d">etcd = 1</text>
+                <text x="%d" y="%d">%s = 1</text>
                 </svg>
-                """.formatted(y + 25, y + 25, bars, 340 + width, 340 + width, y, 345 + width, y + 12);
+                """.formatted(y + 25, y + 25, bars, 340 + width, 340 + width, y, 345 + width, y + 12, peer);
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 /** The tables and transactions of a small application, as Spring Data and Hibernate would send them. */
 final class Shop {
 
-    private static final int CUSTOMERS = 100_000;
+    static final int CUSTOMERS = 100_000;
     private static final int ARTICLES = 10_000;
     private static final int TILLS = 100;
     private static final int STORES = 10;

@@ -30,13 +30,13 @@ final class StarterCluster implements JdbcCluster {
     private final List<Process> others = new ArrayList<>();
     private final EmbeddedNode node;
 
-    StarterCluster(String begin) throws IOException {
+    StarterCluster(Map<String, String> jdbc) throws IOException {
         for (int other = 1; other < NODES.size(); other++) {
             others.add(Jvm.running(StarterCluster.class, directory.toString(), String.valueOf(other))
                     .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                     .start());
         }
-        node = start(directory, "0", Map.of("begin", begin));
+        node = start(directory, "0", jdbc);
         node.lead(0, TIMEOUT);
     }
 

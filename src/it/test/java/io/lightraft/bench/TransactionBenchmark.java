@@ -3,7 +3,11 @@ package io.lightraft.bench;
 import static java.util.Locale.ROOT;
 
 import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +21,8 @@ import java.util.stream.Stream;
  */
 final class TransactionBenchmark {
 
+    private static final int ROUNDS = Integer.getInteger("rounds", 3);
+
     private TransactionBenchmark() {}
 
     public static void main(String[] args) throws Exception {
@@ -24,25 +30,27 @@ final class TransactionBenchmark {
         if (!PostgresCluster.isAvailable() && systems.removeIf(AppSystem::isPostgres)) {
             System.err.println("PostgreSQL is left out. Install it, and add its JDBC driver to the class path.");
         }
-        Map<String, Map<AppSystem, AppFigures>> rows = new LinkedHashMap<>();
-        for (AppSystem system : systems) {
-            for (AppFigures figures : trial(system)) {
-                rows.computeIfAbsent(figures.row(), row -> new LinkedHashMap<>())
-                        .put(system, figures);
+        Map<String, Row> rows = new LinkedHashMap<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            for (AppSystem system : systems) {
+                for (AppFigures figures : trial(system)) {
+                    rows.computeIfAbsent(figures.row(), name -> new Row()).add(system, figures);
+                }
             }
         }
-        print("transactions/s (ratio to PostgreSQL)", systems, rows, TransactionBenchmark::throughput);
+        if (systems.contains(AppSystem.POSTGRES)) {
+            print("ratio to PostgreSQL's transactions/s", systems, rows, TransactionBenchmark::ratio);
+            drawRatios(systems.get(0), rows);
+        }
+        print("transactions/s", systems, rows, median("%,.0f", AppFigures::perSecond));
+        print("retries per 100 commits", systems, rows, median("%.2f", AppFigures::retryPercent));
+        print("p99 latency, ms", systems, rows, median("%,.0f", AppFigures::p99Millis));
+        print("microseconds of the nodes' CPU per round trip", systems, rows, median("%,.0f", AppFigures::nodeMicros));
         print(
-                "retries per 100 commits",
+                "microseconds of the client's CPU per round trip",
                 systems,
                 rows,
-                each(figures -> String.format(ROOT, "%.2f", figures.retryPercent())));
-        print("p99 latency, ms", systems, rows, each(figures -> String.format(ROOT, "%,.0f", figures.p99Millis())));
-        print(
-                "CPU per round trip, microseconds: nodes + client",
-                systems,
-                rows,
-                each(figures -> String.format(ROOT, "%,.0f + %,.0f", figures.nodeMicros(), figures.clientMicros())));
+                median("%,.0f", AppFigures::clientMicros));
     }
 
     /** Returns the constants that a system property lists, or all of them if it is not set. */
@@ -74,24 +82,46 @@ final class TransactionBenchmark {
         return figures;
     }
 
+    /** The measurements of one workload, from all systems and rounds. */
+    private static final class Row {
+        private final Map<AppSystem, List<AppFigures>> rounds = new EnumMap<>(AppSystem.class);
+
+        void add(AppSystem system, AppFigures figures) {
+            rounds.computeIfAbsent(system, first -> new ArrayList<>()).add(figures);
+        }
+
+        Sample sample(AppSystem system, Function<AppFigures, Double> figure) {
+            return new Sample(rounds.get(system).stream().map(figure).toList());
+        }
+
+        Sample ratio(AppSystem system) {
+            return sample(system, AppFigures::perSecond).relativeTo(sample(AppSystem.POSTGRES, AppFigures::perSecond));
+        }
+    }
+
     private interface Cell {
-        String of(AppSystem system, Map<AppSystem, AppFigures> row);
+        String of(AppSystem system, Row row);
     }
 
-    private static Cell each(Function<AppFigures, String> text) {
-        return (system, row) -> text.apply(row.get(system));
+    private static Cell median(String format, Function<AppFigures, Double> figure) {
+        return (system, row) -> row.sample(system, figure).median(format);
     }
 
-    private static String throughput(AppSystem system, Map<AppSystem, AppFigures> row) {
-        double perSecond = row.get(system).perSecond();
-        AppFigures postgres = row.get(AppSystem.POSTGRES);
-        return postgres == null || system == AppSystem.POSTGRES
-                ? String.format(ROOT, "%,.0f", perSecond)
-                : String.format(ROOT, "%,.0f (%.2f)", perSecond, perSecond / postgres.perSecond());
+    private static String ratio(AppSystem system, Row row) {
+        return system == AppSystem.POSTGRES
+                ? row.sample(system, AppFigures::perSecond).median("%,.0f/s")
+                : row.ratio(system).medianAndRange("%.2f");
     }
 
-    private static void print(
-            String title, List<AppSystem> systems, Map<String, Map<AppSystem, AppFigures>> rows, Cell cell) {
+    private static void drawRatios(AppSystem system, Map<String, Row> rows) throws IOException {
+        Map<String, Double> ratios = new LinkedHashMap<>();
+        rows.forEach((name, row) -> ratios.put(
+                name.replaceFirst(".*?: ", "").replace("`", ""),
+                row.ratio(system).median()));
+        Files.writeString(Path.of("target", "performance.svg"), RatioPicture.of(ratios, "PostgreSQL"));
+    }
+
+    private static void print(String title, List<AppSystem> systems, Map<String, Row> rows, Cell cell) {
         System.out.println();
         printRow(title, systems.stream().map(system -> system.title));
         System.out.println("|---".repeat(systems.size() + 1) + "|");

@@ -85,8 +85,11 @@ final class Trial implements AutoCloseable {
         start();
         if (!warm) {
             warm = true;
-            cluster.load(Work.WRITES, cluster.awaitLeader(), 64, WARM_UP_SECONDS, 0);
-            cluster.load(Work.LINEARIZABLE_READS, cluster.awaitLeader(), 64, WARM_UP_SECONDS / 3, 0);
+            for (Work work : List.of(Work.WRITES, Work.HTTP_WRITES, Work.LINEARIZABLE_READS, Work.HTTP_READS)) {
+                if (cluster.workload(work, 0).isPresent()) {
+                    cluster.load(work, cluster.awaitLeader(), 64, WARM_UP_SECONDS / 3, 0);
+                }
+            }
         }
     }
 
