@@ -6,6 +6,13 @@ groups:
         expr: (sum(lightraft_ready) or vector(0)) < 3
         for: 1m
         annotations: {summary: "a node is down, or has not caught up"}
+      - alert: LightraftNodeUnhealthy
+        expr: avg_over_time(lightraft_fault[2m]) > 0.25
+        annotations: {summary: "{{ $labels.instance }} is unhealthy: {{ $labels.cause }}; GET /admin/cluster has details"}
+      - alert: LightraftClockWrong
+        expr: abs(lightraft_clock_offset_seconds) > 1
+        for: 1m
+        annotations: {summary: "the clock of {{ $labels.instance }} is off by {{ $value }} s; synchronize it"}
       - alert: LightraftLeaderChanges
         expr: increase(lightraft_raft_leader_changes_total[10m]) > 3
         annotations: {summary: "the leader changes often; check for a slow disk, a full heap or network problems"}

@@ -106,6 +106,8 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
     /** The last entry that was cancelled while it ran. It is given up instead of being tried again. */
     private volatile @Nullable GiveUp cancelled;
 
+    private volatile boolean betweenBatches;
+
     private final List<AppliedEntry<R>> unreported = new ArrayList<>();
 
     /** Creates a worker that continues after {@code appliedIndex}. */
@@ -138,6 +140,11 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
                 throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
             }
         }
+    }
+
+    /** Whether an action of {@link #runBetween} is running. May be called on any thread. */
+    boolean isBetweenBatches() {
+        return betweenBatches;
     }
 
     /** Interrupts an entry that is being applied, and has it given up. May be called on any thread. */
@@ -173,7 +180,9 @@ final class ApplyWorker<R> extends Worker<ApplyWorker.Task> {
             applyInBatches(handedOut);
             handedOut.clear();
             if (task instanceof BetweenBatches between) {
+                betweenBatches = true;
                 between.action().run();
+                betweenBatches = false;
             } else if (task instanceof Resume resume) {
                 stuck = false;
                 indexToFail = resume.failed();

@@ -1,6 +1,7 @@
 package io.lightraft.node;
 
 import io.lightraft.node.health.Healing;
+import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.node.membership.PeerStreams;
 import io.lightraft.node.membership.RemovedNodes;
@@ -15,6 +16,7 @@ import io.lightraft.raft.api.Message;
 public interface Effects
         extends ClusterBootstrap.Effects,
                 Healing.Effects,
+                NodeHealth.Effects,
                 FollowerCatchUp.Effects,
                 RemovedNodes.Effects,
                 PeerStreams.Effects,

@@ -22,6 +22,10 @@ final class FrameDispatcher<R> {
             // A late frame from the other lane would bring the forgotten leader back for a whole election timeout.
             return;
         }
+        if (frame instanceof Frame.Progress progress) {
+            core.health.received(from, progress);
+            return; // every node sends these, so they don't show that the sender still leads
+        }
         if (from == core.raft.leaderId()) {
             core.contacts.heardOfLeader(core.nowMillis());
         }
@@ -81,6 +85,7 @@ final class FrameDispatcher<R> {
         } else if (message instanceof Message.HeartbeatResponse response) {
             core.output.heartbeats.received(response);
         }
+        core.health.received(message);
         if (message instanceof Message.InstallSnapshot install) {
             snapshotArrived(install);
         } else if (!core.arrivals.ignores(message)) {

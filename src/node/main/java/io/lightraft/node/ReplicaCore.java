@@ -59,7 +59,7 @@ public final class ReplicaCore<R> {
     private static final int RESEND_TICKS = 10;
     private static final int EXPIRE_TICKS = 2;
     private static final int COMPARE_INTERVAL_MILLIS = 1000;
-    private static final int CLOCK_REPORT_INTERVAL_MILLIS = 5000;
+
     private static final int OWN_COMMAND_TIMEOUT_MILLIS = 10_000;
 
     /** How long one address of a member is tried before the other one, in election timeouts. */
@@ -136,7 +136,8 @@ public final class ReplicaCore<R> {
                 new ClusterBootstrap(raft, config, incarnation, log.initialHardState(), leastIndexToVote, effects);
         this.blankNodes = new BlankNodeAdmission(raft, effects, this::isReady);
         this.removed = new RemovedNodes(raft, bootstrap::leastIndexToVote, effects);
-        this.health = new NodeHealth(raft, config, quarantine::reason);
+        this.clocks = new ClockSkewDetector(raft, contacts, effects);
+        this.health = new NodeHealth(raft, config, quarantine::reason, contacts, clocks, effects);
         this.view = new StatusView(config, raft, members, removed, contacts, bootstrap::situation, health::standstill);
         this.membership = new MembershipChanges(raft, members, contacts::isConnected, this::isReady);
         this.transfer = new LeadershipTransfer(raft, contacts::isConnected, config.howTo());
@@ -159,7 +160,7 @@ public final class ReplicaCore<R> {
                 raft,
                 applied.index(),
                 effects,
-                new CommandAppender(raft, health, wallClockMillis, random),
+                new CommandAppender(raft, health, clocks::clusterMillis, random),
                 view::whyNoAnswer);
         this.upgrade = new RulesUpgrade(rules, config.mayUpgrade(), raft, contacts, divergence, this::proposeOwn);
         this.comparisons = new ComparisonSchedule(
@@ -170,7 +171,7 @@ public final class ReplicaCore<R> {
                 (long) config.electionTimeoutTicks() * config.tickMillis(),
                 proof -> reads.await(proof, LoopDeadline.NEVER));
         this.output = new ReadyDispatcher(reads, health, catchUp, effects);
-        this.clocks = new ClockSkewDetector(wallClockMillis, contacts, effects);
+
         this.failover = new LeaderFailover(raft, contacts, config.heartbeatTicks());
         int addressTicks = ADDRESS_ELECTION_TIMEOUTS * config.electionTimeoutTicks();
         this.streams = new PeerStreams(
@@ -221,7 +222,7 @@ public final class ReplicaCore<R> {
 
     /** Handles an acknowledgement from the storage worker. */
     void stored(Message response) {
-        health.answered();
+        health.answered(response);
         raft.step(response);
         if (response instanceof Message.StorageAppendResponse stored
                 && !stored.snapshot().isEmpty()) {
@@ -286,6 +287,7 @@ public final class ReplicaCore<R> {
 
     void connected(long peer) {
         contacts.connected(peer);
+        clocks.connected(peer);
         divergence.latestContentHashes().forEach(hash -> effects.send(peer, hash));
         if (peer == raft.leaderId()) {
             proposals.resend();
@@ -337,6 +339,7 @@ public final class ReplicaCore<R> {
         nowWallMillis = wallMillis;
         nowMillis = millis;
         proposals.now(millis);
+        clocks.now(millis, wallMillis);
     }
 
     /** Runs the callback once no request waits for an answer from this replica. */
@@ -368,6 +371,7 @@ public final class ReplicaCore<R> {
                 isReady() && !health.mustNotServe(),
                 health.impediment(),
                 clocks.differences(),
+                health.condition(),
                 new ReplicaStatus.Counts(leaderChanges, snapshotsInstalled, proposals.waitingWriters()));
     }
 
@@ -377,16 +381,14 @@ public final class ReplicaCore<R> {
 
     private void tick() {
         tickCount++;
-        health.tick();
+        clocks.tick();
+        health.tick(proposals.waitingWriters());
         streams.tick();
         removed.tick();
         fileComparison.tick();
         runaway.tick();
         poison.tick();
-        raft.holdBack(health.mustNotLead()
-                || poison.leavesLeadingToOthers()
-                || removed.mayNotCampaign()
-                || !bootstrap.mayVote());
+        raft.holdBack(health.mustNotCampaign() || removed.mayNotCampaign() || !bootstrap.mayVote());
         healing.tick();
         bootstrap.tick();
         blankNodes.tick();
@@ -404,6 +406,9 @@ public final class ReplicaCore<R> {
             if (health.isLongStandstill()) {
                 proposals.refuseWaiting();
                 reads.refuseBehind();
+                if (health.isStalled()) {
+                    proposals.abandonOpen("node " + config.nodeId() + " stalled (" + health.impediment() + ")");
+                }
             }
             divergence.expire(nowMillis);
         }
@@ -412,9 +417,7 @@ public final class ReplicaCore<R> {
             upgrade.raiseIfAllKnow();
         }
         comparisons.tick(nowMillis, raft.role() == Role.LEADER, divergence.takeHealed());
-        if (isEvery(CLOCK_REPORT_INTERVAL_MILLIS)) {
-            clocks.sendClock(raft.otherMembers());
-        }
+
         failover.tick();
     }
 

@@ -86,6 +86,16 @@ final class ReplicaEffects implements Effects {
     }
 
     @Override
+    public boolean isRunningEntry() {
+        return activity() != null;
+    }
+
+    @Override
+    public boolean isReplacingFile() {
+        return workers().apply().isBetweenBatches();
+    }
+
+    @Override
     public @Nullable WriteBlocker writeBlocker() {
         return workers().apply().stateMachine.writeBlocker();
     }

@@ -33,7 +33,11 @@ record StatusView(
         Supplier<@Nullable String> standstill) {
 
     ReplicaStatus status(
-            boolean ready, @Nullable String impediment, @Nullable String clocks, ReplicaStatus.Counts counts) {
+            boolean ready,
+            @Nullable String impediment,
+            @Nullable String clocks,
+            ReplicaStatus.Condition condition,
+            ReplicaStatus.Counts counts) {
         List<MemberStatus> members =
                 known.in(raft.confState()).stream().map(this::member).toList();
         @Nullable String waitsFor = situation.get();
@@ -57,7 +61,8 @@ record StatusView(
                         : removed ? removed(config) : impediment != null ? impediment : whyNoLeader(),
                 clocks,
                 counts,
-                members);
+                members,
+                condition);
     }
 
     /** Explains why a request got no answer. Usually it says how many voters this node can reach, itself included. */

@@ -213,6 +213,13 @@ public final class SimulatedCluster {
             return future;
         }
 
+        /** Proposes a command in a turn of the loop that has no tick. */
+        public CompletableFuture<String> proposeBeforeNextTick(String command) {
+            CompletableFuture<String> future = propose(command, 1000);
+            core.turn(clock(), false);
+            return future;
+        }
+
         public CompletableFuture<Long> read(long timeoutTicks) {
             CompletableFuture<Long> future = new CompletableFuture<>();
             core.now(clock());

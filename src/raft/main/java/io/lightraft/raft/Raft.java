@@ -303,7 +303,17 @@ public final class Raft {
         return confState().members().stream().filter(member -> member != id()).toList();
     }
 
-    /** On a leader: returns the recently active candidate that has most of the log, or 0 if none is active. */
+    /** Sets the voters that this leader hands over to when it steps down or is removed, the best first. */
+    public void preferSuccessors(List<Long> successors) {
+        state.tracker.prefer(successors);
+    }
+
+    /** On a leader: returns the highest index that a majority has stored, committed or not. */
+    public long replicatedIndex() {
+        return state.tracker.committedIndex();
+    }
+
+    /** On a leader: returns the preferred candidate, or the active one with most of the log; 0 if none is active. */
     public long mostUpToDate(List<Long> candidates) {
         return state.tracker.mostUpToDate(candidates, 0);
     }

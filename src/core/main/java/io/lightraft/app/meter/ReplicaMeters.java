@@ -1,6 +1,7 @@
 package io.lightraft.app.meter;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Fault;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -9,6 +10,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -48,6 +50,19 @@ public final class ReplicaMeters implements MeterBinder {
                 "lightraft.ready",
                 "1 if the node has caught up and serves requests",
                 now -> now.ready() ? 1 : 0);
+        for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.NONE))) {
+            gauge(
+                    registry,
+                    "lightraft.fault",
+                    Tags.of("cause", fault.label()),
+                    "1 for what is wrong with the node, 0 for the other causes",
+                    now -> now.condition().fault() == fault ? 1 : 0);
+        }
+        gauge(
+                registry,
+                "lightraft.clock.offset.seconds",
+                "How far the node's clock is ahead of the median of the voters' clocks",
+                now -> now.condition().clockOffsetMillis() / 1000.0);
         gauge(registry, "lightraft.raft.term", "Current Raft term", ReplicaStatus::term);
         gauge(
                 registry,

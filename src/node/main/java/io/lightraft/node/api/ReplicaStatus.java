@@ -2,6 +2,7 @@ package io.lightraft.node.api;
 
 import io.lightraft.common.NodeId;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,55 @@ public record ReplicaStatus(
         @Nullable String impediment,
         @Nullable String clocks,
         Counts counts,
-        List<MemberStatus> members) {
+        List<MemberStatus> members,
+        Condition condition) {
+
+    /** Creates a status without known faults. */
+    public ReplicaStatus(
+            NodeId nodeId,
+            NodeRole role,
+            long term,
+            @Nullable NodeId leaderId,
+            long commitIndex,
+            long lastApplied,
+            long lastLogIndex,
+            long firstLogIndex,
+            long snapshotIndex,
+            boolean ready,
+            @Nullable String failure,
+            @Nullable String impediment,
+            @Nullable String clocks,
+            Counts counts,
+            List<MemberStatus> members) {
+        this(
+                nodeId,
+                role,
+                term,
+                leaderId,
+                commitIndex,
+                lastApplied,
+                lastLogIndex,
+                firstLogIndex,
+                snapshotIndex,
+                ready,
+                failure,
+                impediment,
+                clocks,
+                counts,
+                members,
+                Condition.GOOD);
+    }
+
+    /**
+     * How this node compares with the others.
+     *
+     * @param peerFaults the faults that other members report of themselves
+     * @param clockOffsetMillis how far this node's clock is ahead of the median of the voters' clocks
+     */
+    public record Condition(Fault fault, Map<NodeId, Fault> peerFaults, long clockOffsetMillis) {
+
+        public static final Condition GOOD = new Condition(Fault.NONE, Map.of(), 0);
+    }
 
     /**
      * Numbers for monitoring.
@@ -74,7 +123,8 @@ public record ReplicaStatus(
                 newImpediment,
                 newClocks,
                 counts,
-                members);
+                members,
+                condition);
     }
 
     /**

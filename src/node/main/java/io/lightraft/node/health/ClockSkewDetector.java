@@ -3,26 +3,35 @@ package io.lightraft.node.health;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameSender;
+import io.lightraft.raft.Raft;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns when the wall clocks of the nodes differ. Users see the leader's clock in CURRENT_TIMESTAMP; nothing else depends on
- * it. Owned by the raft loop.
+ * Compares the wall clocks of the nodes, warns when they differ, and gives the time for log entries, by which the change
+ * feed and idempotency keys expire. A peer's last reading is carried forward on this node's monotonic clock, so a jump of
+ * this node's wall clock shows at once. Owned by the raft loop.
  */
 public final class ClockSkewDetector {
 
     private static final Logger log = LoggerFactory.getLogger(ClockSkewDetector.class);
     private static final long MAX_SKEW_MILLIS = 1000;
 
-    /** How far a peer's clock was ahead of this node's, according to its last two messages. */
-    private record ClockOffset(long lastMillis, long beforeMillis) {
+    private static final long REPORT_INTERVAL_MILLIS = 5000;
+
+    /** A clock that is further from the majority's is not used. Far more than a reading is delayed on its way. */
+    private static final long WRONG_MILLIS = 10_000;
+
+    /** A peer's wall clock less this node's monotonic one, according to its last two messages. */
+    private record Reading(long lastMillis, long beforeMillis) {
 
         /** Returns the greater of the two, as a delayed message makes the peer's clock look late, never early. */
         long millis() {
@@ -30,24 +39,53 @@ public final class ClockSkewDetector {
         }
     }
 
-    private final LongSupplier wallClockMillis;
+    private final Raft raft;
     private final PeerContacts contacts;
     private final FrameSender sender;
-    private final Map<Long, ClockOffset> peers = new TreeMap<>();
+    private final Map<Long, Reading> peers = new TreeMap<>();
+
+    /** The peers that were sent this node's time in the current interval. */
+    private final Set<Long> told = new HashSet<>();
+
+    private long nowMillis;
+
+    /** This node's wall clock less its monotonic one. */
+    private long ownMillis;
+
+    private long intervalStartMillis;
     private String logged = "";
 
-    public ClockSkewDetector(LongSupplier wallClockMillis, PeerContacts contacts, FrameSender sender) {
-        this.wallClockMillis = wallClockMillis;
+    public ClockSkewDetector(Raft raft, PeerContacts contacts, FrameSender sender) {
+        this.raft = raft;
         this.contacts = contacts;
         this.sender = sender;
     }
 
-    /** Sends this node's time to the other members. Call it every few seconds. */
-    public void sendClock(List<Long> others) {
-        peers.keySet().retainAll(others);
-        others.stream()
-                .filter(peer -> contacts.newestRules(peer) > 0)
-                .forEach(peer -> sender.send(peer, new Frame.Clock(wallClockMillis.getAsLong())));
+    public void now(long monotonicMillis, long wallMillis) {
+        boolean jumped = Math.abs(wallMillis - monotonicMillis - ownMillis) > MAX_SKEW_MILLIS;
+        nowMillis = monotonicMillis;
+        ownMillis = wallMillis - monotonicMillis;
+        if (jumped || nowMillis - intervalStartMillis >= REPORT_INTERVAL_MILLIS) {
+            intervalStartMillis = nowMillis;
+            told.clear();
+        }
+    }
+
+    public void connected(long peer) {
+        told.remove(peer);
+    }
+
+    /** Sends this node's time to the other members: every few seconds, after a jump, and on a new connection. */
+    public void tick() {
+        List<Long> others = raft.otherMembers();
+        if (raft.appliedIndex() > 0) { // a node without data doesn't know the members yet
+            peers.keySet().retainAll(others);
+        }
+        for (long peer : others) {
+            if (contacts.newestRules(peer) > 0 && told.add(peer)) {
+                sender.send(peer, new Frame.Clock(nowMillis + ownMillis));
+            }
+        }
     }
 
     /**
@@ -56,19 +94,59 @@ public final class ClockSkewDetector {
      * @param clockMillis the peer's clock when it sent the frame
      */
     public void received(long peer, long clockMillis) {
-        long ahead = clockMillis - wallClockMillis.getAsLong();
-        ClockOffset before = peers.get(peer);
-        peers.put(peer, new ClockOffset(ahead, before == null ? 0 : before.lastMillis));
+        Reading before = peers.get(peer);
+        peers.put(peer, new Reading(clockMillis - nowMillis, before == null ? ownMillis : before.lastMillis));
         logChange();
+    }
+
+    /** Returns this node's time, unless a majority of the voters agree on a very different one. */
+    public long clusterMillis() {
+        return nowMillis + (isOutvoted() ? medianMillis() : ownMillis);
+    }
+
+    /** Whether a majority of the voters have clocks that are far ahead of this node's, or far behind it. */
+    boolean isOutvoted() {
+        int ahead = 0;
+        int behind = 0;
+        for (long voter : raft.confState().voters()) {
+            Reading reading = peers.get(voter);
+            long difference = reading == null ? 0 : reading.lastMillis() - ownMillis;
+            ahead += difference > WRONG_MILLIS ? 1 : 0;
+            behind += difference < -WRONG_MILLIS ? 1 : 0;
+        }
+        return Math.max(ahead, behind) > raft.confState().voters().size() / 2;
+    }
+
+    /** Returns how far this node's clock is ahead of the median. */
+    long offsetMillis() {
+        return ownMillis - medianMillis();
+    }
+
+    private long medianMillis() {
+        List<Long> clocks = new ArrayList<>();
+        for (long voter : raft.confState().voters()) {
+            Reading reading = peers.get(voter);
+            if (reading != null) {
+                clocks.add(reading.lastMillis());
+            } else if (voter == raft.id()) {
+                clocks.add(ownMillis);
+            }
+        }
+        clocks.sort(null);
+        return clocks.isEmpty() ? ownMillis : clocks.get((clocks.size() - 1) / 2);
+    }
+
+    private long aheadMillis(Reading peer) {
+        return peer.millis() - ownMillis;
     }
 
     /** Describes which peers' clocks differ from this node's, or returns null if none does. */
     @Nullable
     public String differences() {
         String text = peers.entrySet().stream()
-                .filter(peer -> Math.abs(peer.getValue().millis()) > MAX_SKEW_MILLIS)
+                .filter(peer -> Math.abs(aheadMillis(peer.getValue())) > MAX_SKEW_MILLIS)
                 .map(peer -> "node " + NodeId.ofRaftId(peer.getKey()) + "'s clock is "
-                        + inWords(peer.getValue().millis()) + " this node's")
+                        + inWords(aheadMillis(peer.getValue())) + " this node's")
                 .collect(Collectors.joining(", "));
         return text.isEmpty() ? null : "the clocks differ: " + text;
     }
@@ -76,8 +154,8 @@ public final class ClockSkewDetector {
     /** Logs only when a peer's clock starts or stops differing, not each time it drifts further. */
     private void logChange() {
         String skewed = peers.entrySet().stream()
-                .filter(peer -> Math.abs(peer.getValue().millis()) > MAX_SKEW_MILLIS)
-                .map(peer -> peer.getKey() + (peer.getValue().millis() > 0 ? "+" : "-"))
+                .filter(peer -> Math.abs(aheadMillis(peer.getValue())) > MAX_SKEW_MILLIS)
+                .map(peer -> peer.getKey() + (aheadMillis(peer.getValue()) > 0 ? "+" : "-"))
                 .collect(Collectors.joining());
         if (!skewed.equals(logged)) {
             logged = skewed;

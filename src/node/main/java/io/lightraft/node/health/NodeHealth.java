@@ -1,47 +1,69 @@
 package io.lightraft.node.health;
 
 import io.lightraft.common.HowTo;
+import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Fault;
 import io.lightraft.node.api.ReplicaConfig;
+import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.state.WriteBlocker;
+import io.lightraft.node.health.HealthRule.Handover;
+import io.lightraft.node.health.HealthRule.Verdict;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.node.transport.frame.FrameSender;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.Message;
-import io.lightraft.raft.api.PeerStatus;
 import io.lightraft.raft.api.Role;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether this node may lead. It may not while its disk hangs or its state is wrong. With a full disk, or an
- * entry that it can't apply, it may lead but takes no writes. Owned by the raft loop.
- *
- * <p>A disk hangs when writes were handed to the storage worker, and it has not answered for an election timeout. For a
- * leader that counts only while the others commit without it: if all disks are slow, the next leader's would be as
- * well. Time is counted in ticks, so that a pause of the whole process does not look like a hanging disk.
+ * Collects this node's faults, has {@link HealthRule} judge them, and carries the verdict out. Time is counted in ticks,
+ * so that a pause of the whole process does not look like a hanging disk. Owned by the raft loop.
  */
 public final class NodeHealth {
 
-    /** The election timeouts between two attempts of a leader with a full disk to transfer its leadership. */
+    public interface Effects extends FrameSender {
+
+        /** Whether the apply worker is executing or committing an entry, as opposed to waiting. */
+        default boolean isRunningEntry() {
+            return false;
+        }
+
+        /** Whether applying is suspended on purpose, for a vacuum or to install a snapshot. */
+        default boolean isReplacingFile() {
+            return false;
+        }
+    }
+
+    /** The first version of the rules whose releases know {@link Frame.Progress}. */
+    public static final int REPORTS_SINCE = 7;
+
+    private static final Logger log = LoggerFactory.getLogger(NodeHealth.class);
+
+    /** The election timeouts between two attempts to transfer the leadership. An attempt takes up to one. */
     private static final int TRANSFER_ELECTION_TIMEOUTS = 2;
 
     /** How long clients wait on a node that can't apply entries. Another node may be able to answer at once. */
     private static final int STANDSTILL_TIMEOUT_MILLIS = 3_000;
 
     private final Raft raft;
-    private final HowTo howTo;
     private final ReplicaConfig config;
+    private final Patience patience;
     private final Supplier<@Nullable String> quarantine;
-    private final FullDisk fullDisk;
+    private final PeerContacts contacts;
+    private final ClockSkewDetector clocks;
+    private final Effects effects;
+    private final PeerProgress peers;
+    private final OwnProgress progress;
 
-    /**
-     * How many responses the storage worker still owes this node. Responses to peers go out directly, and are not
-     * counted.
-     */
-    private long missingAnswers;
+    /** The faults that were logged since this node last kept up. */
+    private final Set<Fault> logged = EnumSet.noneOf(Fault.class);
 
-    private long silentTicks;
-    private long dispensableTicks;
-    private boolean stalled;
-    private boolean mustNotLead;
     private @Nullable String diskShortage;
     private boolean waitsForDisk;
 
@@ -50,37 +72,68 @@ public final class NodeHealth {
 
     private @Nullable WriteBlocker blocker;
 
-    private long standstillTicks;
+    private Verdict verdict = HealthRule.judge(Set.of(), Role.FOLLOWER, List.of());
+    private long ticks;
+    private long standstillMillis;
+    private long leaderlessMillis;
+    private long nextTransferMillis;
+    private int transfers;
+    private long appliedIndex;
+
+    /** On a leader, how long writes have been waiting without any being applied. */
+    private long writesWaitMillis;
 
     /**
      * Creates the health check of one node.
      *
      * @param quarantine why this node is in quarantine; null when it is not
      */
-    public NodeHealth(Raft raft, ReplicaConfig config, Supplier<@Nullable String> quarantine) {
-        this.howTo = config.howTo();
+    public NodeHealth(
+            Raft raft,
+            ReplicaConfig config,
+            Supplier<@Nullable String> quarantine,
+            PeerContacts contacts,
+            ClockSkewDetector clocks,
+            Effects effects) {
         this.raft = raft;
         this.config = config;
         this.quarantine = quarantine;
-        fullDisk = new FullDisk(raft, TRANSFER_ELECTION_TIMEOUTS * config.electionTimeoutTicks());
+        this.contacts = contacts;
+        this.clocks = clocks;
+        this.effects = effects;
+        patience = Patience.of(config);
+        peers = new PeerProgress(raft, contacts, patience);
+        progress = new OwnProgress(raft, peers, patience, config.tickMillis(), effects);
     }
 
     public HowTo howTo() {
-        return howTo;
+        return config.howTo();
     }
 
     /** Records that a write was handed to the storage worker. */
     public void handedOut(Message.StorageAppend append) {
-        silentTicks = missingAnswers == 0 ? 0 : silentTicks;
-        missingAnswers += append.responses().stream()
-                .filter(response -> response.to() == config.raftId())
-                .count();
+        progress.handedOut(append);
     }
 
     /** Records a response from the storage worker. */
-    public void answered() {
-        missingAnswers--;
-        silentTicks = 0;
+    public void answered(Message response) {
+        progress.answered(response);
+    }
+
+    /** Notes a peer's answers, which show that small messages pass in both directions. */
+    public void received(Message message) {
+        if (message instanceof Message.HeartbeatResponse || message instanceof Message.RequestVoteResponse) {
+            peers.heard(message.from());
+        }
+    }
+
+    public void received(long peer, Frame.Progress report) {
+        peers.received(peer, report);
+    }
+
+    /** Whether another node reports that it has applied the entry, which shows that the entry is not at fault. */
+    public boolean isAppliedElsewhere(long index) {
+        return peers.hasAnyApplied(index);
     }
 
     /**
@@ -92,7 +145,7 @@ public final class NodeHealth {
     public void shortage(@Nullable String shortage, boolean workerWaits) {
         diskShortage = shortage;
         waitsForDisk = workerWaits;
-        fullDisk.shortage(whatIsMissing());
+        judge();
     }
 
     /**
@@ -101,12 +154,8 @@ public final class NodeHealth {
      * @param why why it can't apply the next entry; null when it can
      */
     public void setStuckReason(@Nullable String why) {
-        boolean begins = stuckReason == null && why != null;
-        boolean ends = stuckReason != null && why == null;
         stuckReason = why;
-        if (begins || ends) {
-            fullDisk.shortage(whatIsMissing());
-        }
+        judge();
     }
 
     /** Records what has been holding up writes for seconds; null if nothing has. A stuck leader hands over. */
@@ -114,7 +163,103 @@ public final class NodeHealth {
         boolean wasStuck = stuckCall() != null;
         blocker = newBlocker;
         if (wasStuck != (stuckCall() != null)) {
-            fullDisk.shortage(whatIsMissing());
+            judge();
+        }
+    }
+
+    /** Measures and judges, given how many writers wait for a transaction's write lock. */
+    public void tick(int waitingWriters) {
+        ticks++;
+        peers.tick(nowMillis());
+        progress.tick(nowMillis());
+        judge();
+        boolean writesWait = raft.role() == Role.LEADER
+                && raft.appliedIndex() == appliedIndex
+                && (raft.lastIndex() > appliedIndex || waitingWriters > 0);
+        appliedIndex = raft.appliedIndex();
+        writesWaitMillis = writesWait ? writesWaitMillis + config.tickMillis() : 0;
+        standstillMillis = standstill() == null ? 0 : standstillMillis + config.tickMillis();
+        leaderlessMillis = raft.leaderId() == 0 ? leaderlessMillis + config.tickMillis() : 0;
+        if (ticks % config.heartbeatTicks() == 0) {
+            report();
+        }
+    }
+
+    private long nowMillis() {
+        return ticks * config.tickMillis();
+    }
+
+    private void report() {
+        Frame report = progress.report(verdict.fault());
+        for (long peer : raft.otherMembers()) {
+            if (contacts.newestRules(peer) >= REPORTS_SINCE) {
+                effects.send(peer, report);
+            }
+        }
+    }
+
+    private void judge() {
+        Fault before = verdict.fault();
+        verdict = HealthRule.judge(faults(), raft.role(), peers.voters());
+        if (verdict.fault() != before) {
+            logChange(verdict.fault());
+            report();
+            nextTransferMillis = 0;
+            transfers = 0;
+        }
+        raft.preferSuccessors(verdict.successors());
+        if (verdict.handover() == Handover.STEP_DOWN) {
+            raft.stepDown(
+                    verdict.fault() == Fault.LOG_STALLED
+                            ? "disk-stall"
+                            : verdict.fault().label());
+        } else if (verdict.handover() == Handover.TRANSFER && nowMillis() >= nextTransferMillis) {
+            transfer();
+        }
+    }
+
+    private Set<Fault> faults() {
+        Set<Fault> faults = progress.faults();
+        if (quarantine.get() != null) {
+            faults.add(Fault.QUARANTINE);
+        }
+        if (isBlocked()) {
+            faults.add(Fault.BLOCKED);
+        }
+        if (diskShortage != null) {
+            faults.add(Fault.LOW_DISK_SPACE);
+        }
+        if (clocks.isOutvoted()) {
+            faults.add(Fault.WRONG_CLOCK);
+        }
+        return faults;
+    }
+
+    /** Tries the successors in turn, as one of an older release may refuse without having reported a fault. */
+    private void transfer() {
+        long successor =
+                verdict.successors().get(transfers % verdict.successors().size());
+        if (transfers++ == 0) {
+            log.warn(
+                    "node {} hands the leadership to node {}: {}",
+                    config.nodeId(),
+                    NodeId.ofRaftId(successor),
+                    verdict.fault().description());
+        }
+        // Writes wait during an attempt, so a leader that still takes them tries less often.
+        boolean takesWrites = !refusesWrites() && !verdict.fault().isStalled();
+        nextTransferMillis = nowMillis()
+                + (takesWrites ? patience.forgetMillis() : TRANSFER_ELECTION_TIMEOUTS * patience.electionMillis());
+        raft.transferLeadership(successor);
+    }
+
+    /** The other faults are logged where they are found. */
+    private void logChange(Fault now) {
+        if ((now.isStalled() || now.isSlow()) && logged.add(now)) {
+            log.warn("node {} is unhealthy: {}", config.nodeId(), impediment());
+        } else if (now.keepsUp() && !logged.isEmpty()) {
+            logged.clear();
+            log.info("node {} keeps up with the others again", config.nodeId());
         }
     }
 
@@ -132,7 +277,16 @@ public final class NodeHealth {
 
     /** Whether clients should use another node. */
     public boolean mustNotServe() {
-        return mustNotLead || isBlocked();
+        return !verdict.ready();
+    }
+
+    /** Whether this node must leave the next election to others. */
+    public boolean mustNotCampaign() {
+        return switch (verdict.candidacy()) {
+            case FREE -> false;
+            case LAST_RESORT -> leaderlessMillis < patience.leaderlessMillis();
+            case NEVER -> true;
+        };
     }
 
     /**
@@ -140,68 +294,72 @@ public final class NodeHealth {
      * them, and always on a leader, which refuses the write instead.
      */
     public @Nullable String standstill() {
-        return isBlocked() && raft.role() != Role.LEADER ? whatIsMissing() : null;
+        if (raft.role() == Role.LEADER) {
+            return null;
+        }
+        return isBlocked() ? whatIsMissing() : isStalled() ? impediment() : null;
+    }
+
+    /** Whether this node has stalled, so that nobody can tell whether it will go on. */
+    public boolean isStalled() {
+        return verdict.fault().isStalled();
     }
 
     /** Whether the {@link #standstill} has lasted so long that waiting requests should be refused. */
     public boolean isLongStandstill() {
-        return standstillTicks * config.tickMillis() > STANDSTILL_TIMEOUT_MILLIS;
+        return standstillMillis > STANDSTILL_TIMEOUT_MILLIS;
     }
 
-    /** Whether the disk is full, or this node is stuck at an entry. In both cases it takes no writes as a leader. */
+    /** Whether this node takes no writes as a leader: its disk is full, it is stuck, or its data is wrong. */
     public boolean refusesWrites() {
-        return whatIsMissing() != null;
+        return whatIsMissing() != null || verdict.fault() == Fault.QUARANTINE;
     }
 
-    /** Whether this node must not lead, as of the last tick. */
-    public boolean mustNotLead() {
-        return mustNotLead;
-    }
-
+    /** A node that would take no writes doesn't take over from a leader. */
     public boolean ignores(Message message) {
-        return fullDisk.ignores(message);
+        return message instanceof Message.TimeoutNow && refusesWrites();
     }
 
-    /**
-     * Makes a leader step down if its disk hangs or it is in quarantine. It still sends heartbeats, so the others would
-     * not notice.
-     */
-    public void tick() {
-        silentTicks++;
-        standstillTicks = standstill() == null ? 0 : standstillTicks + 1;
-        dispensableTicks = isDispensable() ? dispensableTicks + 1 : 0;
-        stalled = missingAnswers > 0 && silentTicks > config.electionTimeoutTicks();
-        boolean inTheWay = stalled && dispensableTicks > config.electionTimeoutTicks();
-        mustNotLead = inTheWay || quarantine.get() != null;
-        if (mustNotLead) {
-            raft.stepDown(inTheWay ? "disk-stall" : "quarantine");
-        }
-        fullDisk.tick();
-    }
-
-    /**
-     * Whether the others have committed entries that this leader does not have on disk yet. True if this node does not
-     * lead.
-     */
-    private boolean isDispensable() {
-        PeerStatus self = raft.peers().get(raft.id());
-        return self == null || self.matchIndex() < raft.commitIndex();
+    public ReplicaStatus.Condition condition() {
+        return new ReplicaStatus.Condition(verdict.fault(), peers.faults(), clocks.offsetMillis());
     }
 
     /** Describes what keeps this node from doing all of its work, or returns null if nothing does. */
-    @Nullable
-    public String impediment() {
+    public @Nullable String impediment() {
         String quarantined = quarantine.get();
         String shortage = whatIsMissing();
+        Fault fault = verdict.fault();
         if (quarantined != null) {
             return "in quarantine: " + quarantined;
-        }
-        if (shortage != null) {
+        } else if (shortage != null) {
             return shortage;
+        } else if (fault.isSlow() && effects.isReplacingFile()) {
+            return "its database file is being replaced, by a vacuum or a snapshot";
+        } else if (progress.diskSilentMillis() > patience.electionMillis()) {
+            return "the disk has not responded for " + progress.diskSilentMillis() + " ms";
+        } else if (fault.isStalled() || fault.isSlow()) {
+            return fault.description() + "; " + advice(fault);
+        } else if (blocker != null) {
+            return blocker.description();
         }
-        if (stalled) {
-            return "the disk has not responded for " + silentTicks * config.tickMillis() + " ms";
+        return writesWaitMillis > patience.stalledMillis()
+                ? "writes have been waiting for " + writesWaitMillis / 1000 + " s for " + awaitedByWrites()
+                : null;
+    }
+
+    private String advice(Fault fault) {
+        return switch (fault) {
+            case SEND_STALLED, RECEIVE_SLOW -> "check the network of node " + config.nodeId() + " and its MTU";
+            case RECEIVE_STALLED ->
+                "unless it waits for a snapshot, check the network of node " + config.nodeId() + " and its MTU";
+            default -> "check the disk and the load of node " + config.nodeId();
+        };
+    }
+
+    private String awaitedByWrites() {
+        if (raft.commitIndex() > appliedIndex) {
+            return "the database";
         }
-        return blocker == null ? null : blocker.description();
+        return raft.lastIndex() > appliedIndex ? "a majority to store them" : "a transaction that holds the write lock";
     }
 }

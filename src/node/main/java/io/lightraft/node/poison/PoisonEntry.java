@@ -190,11 +190,6 @@ public final class PoisonEntry {
         }
     }
 
-    /** Whether another node should lead, if there is one that can. */
-    public boolean leavesLeadingToOthers() {
-        return stuckEntry != null && leaderlessTicks < patientTicks;
-    }
-
     public void received(long from, Frame.EntryFate report) {
         boolean asks = report.fate() == Fate.STUCK || report.fate() == Fate.GIVEN_UP;
         if (raft.appliedIndex() >= report.index()) {

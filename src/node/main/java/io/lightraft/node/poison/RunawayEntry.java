@@ -138,7 +138,11 @@ public final class RunawayEntry {
         if (cancelled != null) {
             return text + ". It is being cancelled, but SQLite can't be interrupted within a function call";
         }
-        text += now.cancellable() ? ". To cancel it: " + health.howTo().skip() + " {\"index\":" + index + "}" : "";
+        if (health.isAppliedElsewhere(index)) {
+            text += ". Another node has already applied it";
+        } else if (now.cancellable()) {
+            text += ". To cancel it: " + health.howTo().skip() + " {\"index\":" + index + "}";
+        }
         if (!warned) {
             warned = true;
             log.warn("{}", text);
@@ -201,7 +205,7 @@ public final class RunawayEntry {
                 .toList();
         if (!present.isEmpty()) {
             return NodeId.namesOfRaftIds(present) + " is reachable, so it can't be declared missing.";
-        } else if (reports.hasAnyApplied()) {
+        } else if (reports.hasAnyApplied() || health.isAppliedElsewhere(index)) {
             return "another node has applied the entry already.";
         }
         return unnamed.isEmpty()

@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * Appends commands to the leader's log. Each gets a header with the values that must be the same on all nodes: this
- * node's clock, and a seed. Owned by the raft loop.
+ * Appends commands to the leader's log. Each gets a header with the values that must be the same on all nodes: the
+ * cluster's time, and a seed. Owned by the raft loop.
  */
 public record CommandAppender(Raft raft, NodeHealth health, LongSupplier wallClockMillis, SplittableRandom random)
         implements ProposalIntake.Appender {

@@ -98,8 +98,7 @@ public final class ProposalFlow<R> {
         boolean isOwn = header != null && header.incarnation().equals(incarnation);
         if (isOwn && !raft.confState().members().contains(raft.id())) {
             // The members may still skip the entry as one that nobody can apply, and would not ask this node.
-            origin.failAsUnknown(REMOVED);
-            lockedAppends.failAsUnknown(REMOVED);
+            abandonOpen(REMOVED);
         }
         origin.applied(entry.term(), entry.header(), entry.result());
         lockedAppends.applied(entry);
@@ -131,6 +130,12 @@ public final class ProposalFlow<R> {
     public void expire() {
         origin.expire(nowMillis);
         queue.expire(nowMillis);
+    }
+
+    /** Tells the clients of all writes that are under way that this node won't learn their outcome. */
+    public void abandonOpen(String reason) {
+        origin.failAsUnknown(reason);
+        lockedAppends.failAsUnknown(reason);
     }
 
     /** Refuses the proposals that this node has not sent to a leader yet. */

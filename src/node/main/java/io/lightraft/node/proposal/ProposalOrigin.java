@@ -315,8 +315,10 @@ public final class ProposalOrigin<R> {
     void failAsUnknown(String reason) {
         for (ProposalWindow<R> window : windows.values()) {
             for (PendingProposal<R> pending : window.unresolved()) {
-                pending.future.completeExceptionally(new ReplicaException.OutcomeUnknown(
-                        "outcome unknown: " + reason + " while the write was in progress."));
+                if (!pending.future.isDone()) {
+                    pending.future.completeExceptionally(new ReplicaException.OutcomeUnknown(
+                            "outcome unknown: " + reason + " while the write was in progress."));
+                }
             }
         }
     }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.SimulatedCluster;
 import io.lightraft.node.SimulatedCluster.Node;
+import io.lightraft.node.api.Fault;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clocks that differ are reported, and do no harm once they are right again. */
 class ClockSkewDetectorTests {
@@ -45,9 +48,41 @@ class ClockSkewDetectorTests {
         assertThat(slow.status().clocks()).isNull();
     }
 
-    @Test
-    void anEntryHasTheLeadersTimeAgainOnceItsClockIsRight() {
+    @ParameterizedTest
+    @ValueSource(longs = {DAY_MILLIS / 3, -DAY_MILLIS / 3, 60_000})
+    void aLeaderWhoseClockJumpsUsesTheTimeOfTheMajorityAndHandsOver(long jumpMillis) {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);
+        Node wrong = cluster.leader();
+        long before = cluster.now;
+
+        wrong.wallClockAheadMillis = jumpMillis;
+        CompletableFuture<String> first = wrong.proposeBeforeNextTick("a");
+        cluster.run(100);
+
+        assertThat(first).isCompleted();
+        assertThat(wrong.lastClockMillis).isBetween(before - 5, before);
+        assertThat(cluster.leader()).isNotSameAs(wrong);
+        assertThat(wrong.status().ready()).isTrue();
+        assertThat(wrong.status().condition().fault()).isEqualTo(Fault.WRONG_CLOCK);
+        assertThat(wrong.status().condition().clockOffsetMillis()).isBetween(jumpMillis - 5, jumpMillis + 5);
+        assertThat(cluster.leader().status().condition().clockOffsetMillis()).isBetween(-5L, 5L);
+    }
+
+    @Test
+    void entriesFollowWhenAllClocksAreSet() {
+        SimulatedCluster cluster = new SimulatedCluster(3, 1);
+        cluster.leader();
+
+        cluster.nodes.values().forEach(node -> node.wallClockAheadMillis = DAY_MILLIS);
+        cluster.run(50);
+        write(cluster, cluster.leader());
+
+        assertThat(cluster.leader().lastClockMillis).isGreaterThan(DAY_MILLIS);
+    }
+
+    @Test
+    void withoutAMajorityAgainstItAnEntryHasTheLeadersTime() {
+        SimulatedCluster cluster = new SimulatedCluster(2, 1);
         Node leader = cluster.leader();
         leader.wallClockAheadMillis = 40 * DAY_MILLIS;
         write(cluster, leader);

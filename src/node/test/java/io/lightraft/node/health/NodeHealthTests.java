@@ -21,16 +21,23 @@ class NodeHealthTests {
 
     private static final int DAY_MILLIS = (int) Duration.ofDays(1).toMillis();
 
+    private final Raft raft =
+            new Raft(RaftConfig.production(1, 10, 1, 0, ConfState.EMPTY, 1), new SimulatedLog(), RaftListener.NONE);
+    private final PeerContacts contacts = new PeerContacts();
+    private final NodeHealth.Effects noPeers = (to, frame) -> {};
     private final NodeHealth health = new NodeHealth(
-            new Raft(RaftConfig.production(1, 10, 1, 0, ConfState.EMPTY, 1), new SimulatedLog(), RaftListener.NONE),
+            raft,
             new ReplicaConfig(NodeId.of(0), List.of(), DAY_MILLIS, 1, 10, 1000),
-            () -> null);
+            () -> null,
+            contacts,
+            new ClockSkewDetector(raft, contacts, noPeers),
+            noPeers);
 
     @Test
     void aStandstillOfWeeksIsStillALongOne() {
         health.setStuckReason("entry 7 can't be applied");
         for (int day = 1; day <= 60; day++) {
-            health.tick();
+            health.tick(0);
             assertThat(health.isLongStandstill()).as("on day %d", day).isTrue();
         }
     }
@@ -41,7 +48,7 @@ class NodeHealthTests {
         health.handedOut(new Message.StorageAppend(
                 1, Message.APPEND_THREAD, 1, HardState.EMPTY, List.of(), Snapshot.EMPTY, List.of(answer)));
         for (int day = 1; day <= 30; day++) {
-            health.tick();
+            health.tick(0);
         }
         assertThat(health.impediment()).isEqualTo("the disk has not responded for 2592000000 ms");
     }

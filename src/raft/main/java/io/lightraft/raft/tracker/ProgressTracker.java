@@ -5,6 +5,7 @@ import io.lightraft.raft.quorum.JointConfig;
 import io.lightraft.raft.quorum.VoteResult;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,6 +21,7 @@ public final class ProgressTracker {
     private JointConfig voters = JointConfig.of(confState);
     private SortedMap<Long, Progress> progress = new TreeMap<>();
     private final LongUnaryOperator matchIndex = this::matchIndex;
+    private List<Long> preferred = List.of();
 
     public ProgressTracker(int maxInflightMessages, long maxInflightBytes) {
         this.maxInflightMessages = maxInflightMessages;
@@ -56,11 +58,20 @@ public final class ProgressTracker {
         return newProgress(Math.max(lastIndex, 1), true);
     }
 
+    public void prefer(List<Long> successors) {
+        preferred = successors;
+    }
+
     /**
-     * Returns the recently active candidate with the highest match index, the first of several. Returns 0 if none has
-     * reached {@code leastIndex}.
+     * Returns the first preferred candidate, or else the recently active one with the highest match index. Returns 0 if
+     * none has reached {@code leastIndex}.
      */
     public long mostUpToDate(Collection<Long> candidates, long leastIndex) {
+        for (long id : preferred) {
+            if (candidates.contains(id) && matchIndex(id) >= leastIndex) {
+                return id;
+            }
+        }
         long best = 0;
         long indexToBeat = leastIndex - 1;
         for (long id : candidates) {

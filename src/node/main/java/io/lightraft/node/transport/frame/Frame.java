@@ -117,6 +117,15 @@ public sealed interface Frame {
     record Clock(long millis) implements Frame {}
 
     /**
+     * How far the sender has come, for the receiver to compare itself with. Sent with the frequency of heartbeats, and
+     * only to peers whose release knows this frame.
+     *
+     * @param storing whether the sender waits for its disk
+     * @param fault the label of what is wrong with the sender
+     */
+    record Progress(long commit, long applied, boolean storing, String fault) implements Frame {}
+
+    /**
      * What the sender has done with an entry that it or the receiver can't apply. Sent only to peers whose release
      * knows this frame, judging by {@link FrameHandler#opened their rules}: older releases end the stream when they get
      * it.

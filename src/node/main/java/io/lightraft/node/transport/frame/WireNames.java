@@ -34,6 +34,7 @@ public final class WireNames {
             entry(Frame.Join.class, "join"),
             entry(Frame.Admission.class, "adm"),
             entry(Frame.Clock.class, "clock"),
+            entry(Frame.Progress.class, "prog"),
             entry(Frame.EntryFate.class, "fate"));
 
     /** The short JSON keys, by the names of the records' components. */

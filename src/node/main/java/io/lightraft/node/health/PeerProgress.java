@@ -1,0 +1,125 @@
+package io.lightraft.node.health;
+
+import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Fault;
+import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.raft.Raft;
+import io.lightraft.raft.api.PeerStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What the other nodes have recently reported of their progress. Older releases report nothing. */
+final class PeerProgress {
+
+    private static final Logger log = LoggerFactory.getLogger(NodeHealth.class);
+
+    private record Report(Frame.Progress progress, Fault fault, long atMillis) {}
+
+    private final Raft raft;
+    private final PeerContacts contacts;
+    private final Patience patience;
+    private final Map<Long, Report> reports = new TreeMap<>();
+    private final Map<Long, Long> heardMillis = new HashMap<>();
+    private final Map<Long, Long> probationEndMillis = new HashMap<>();
+    private long nowMillis;
+
+    PeerProgress(Raft raft, PeerContacts contacts, Patience patience) {
+        this.raft = raft;
+        this.contacts = contacts;
+        this.patience = patience;
+    }
+
+    void tick(long millis) {
+        nowMillis = millis;
+        reports.values().removeIf(report -> millis - report.atMillis() > patience.hiccupMillis());
+        probationEndMillis.values().removeIf(end -> end < millis);
+    }
+
+    void heard(long peer) {
+        heardMillis.put(peer, nowMillis);
+    }
+
+    void received(long peer, Frame.Progress progress) {
+        Fault fault = Fault.ofLabel(progress.fault());
+        Report before = reports.put(peer, new Report(progress, fault, nowMillis));
+        if (fault.isSlow() && peer == raft.leaderId()) {
+            probationEndMillis.put(peer, nowMillis + patience.probationMillis());
+        }
+        // The peer's own log may be on the disk that hangs.
+        if ((fault.isStalled() || fault.isSlow())
+                && (before == null || before.fault().keepsUp())) {
+            log.warn("node {} is unhealthy: {}", NodeId.ofRaftId(peer), fault.description());
+        }
+    }
+
+    /** Returns the index that most of the other healthy voters have reached; 0 if none of them reports. */
+    long reachedByMost(ToLongFunction<Frame.Progress> position) {
+        List<Long> indexes = new ArrayList<>();
+        reports.forEach((id, report) -> {
+            if (report.fault().keepsUp() && raft.confState().voters().contains(id)) {
+                indexes.add(position.applyAsLong(report.progress()));
+            }
+        });
+        indexes.sort(null);
+        return indexes.isEmpty() ? 0 : indexes.get((indexes.size() - 1) / 2);
+    }
+
+    boolean hasAnyApplied(long index) {
+        return reports.values().stream().anyMatch(report -> report.progress().applied() >= index);
+    }
+
+    /** Whether a majority without this node answers it, and has nothing to write to its disks. */
+    boolean isMajorityIdle() {
+        int idle = 0;
+        for (long id : raft.confState().voters()) {
+            Report report = reports.get(id);
+            if (answers(id) && (report == null || !report.progress().storing())) {
+                idle++;
+            }
+        }
+        return idle > raft.confState().voters().size() / 2;
+    }
+
+    /** On a leader, returns the other voters that answer it. */
+    List<HealthRule.Voter> voters() {
+        List<HealthRule.Voter> voters = new ArrayList<>();
+        raft.peers().forEach((id, status) -> {
+            if (answers(id) && raft.confState().voters().contains(id)) {
+                voters.add(voter(id, status));
+            }
+        });
+        return voters;
+    }
+
+    private HealthRule.Voter voter(long id, PeerStatus status) {
+        Report report = reports.get(id);
+        return new HealthRule.Voter(
+                id,
+                report == null ? Fault.NONE : report.fault(),
+                report == null ? 0 : report.progress().applied(),
+                status.matchIndex(),
+                probationEndMillis.containsKey(id));
+    }
+
+    private boolean answers(long id) {
+        Long heard = heardMillis.get(id);
+        return heard != null && nowMillis - heard <= patience.electionMillis() && !contacts.isDead(id);
+    }
+
+    /** Returns the faults of the peers that report one. */
+    Map<NodeId, Fault> faults() {
+        Map<NodeId, Fault> faults = new HashMap<>();
+        reports.forEach((id, report) -> {
+            if (report.fault() != Fault.NONE) {
+                faults.put(NodeId.ofRaftId(id), report.fault());
+            }
+        });
+        return faults;
+    }
+}
