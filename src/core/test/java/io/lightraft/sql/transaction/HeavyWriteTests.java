@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
@@ -67,6 +68,23 @@ class HeavyWriteTests {
                 .containsExactly("changed 1, rowid 0", "changed 1, rowid 0", "[v] => 4");
         assertThat(leader.log.groups().subList(groups, leader.log.groups().size()))
                 .containsExactly(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " RETURNING v"})
+    void anUpdateThatIsCommittedLaterHasTheLaterTime(String returning) {
+        String touch = "UPDATE t SET v = unixepoch('subsec') WHERE +id = 7" + returning;
+        leader.log.pauseLocks(true);
+        CompletableFuture<String> heavy = leader.enqueue(() -> leader.client().ask(touch));
+        long queuedMillis = System.currentTimeMillis();
+        await().until(() -> System.currentTimeMillis() > queuedMillis + 1);
+        leader.client("UPDATE t SET v = " + (queuedMillis + 1) + " / 1000.0 WHERE id = 8");
+
+        leader.log.pauseLocks(false);
+
+        assertThat(heavy.join()).doesNotStartWith(Answer.FAILED);
+        assertThat(leader.client().rows("SELECT id FROM t WHERE v > 0 ORDER BY v"))
+                .isEqualTo("8 7");
     }
 
     @Test

@@ -195,6 +195,7 @@ public final class RequestRunner {
 
     /** Gives a heavy write the outcome that it would have had as a log entry. */
     private void actAsEntry(Command.Write write) throws TransactionEndedException {
+        transaction.transcript().followClock();
         if (transaction.state() instanceof Exclusive && write.mode() != Command.Mode.ATOMIC) {
             transaction.transcript().surviveRollbacks();
         }

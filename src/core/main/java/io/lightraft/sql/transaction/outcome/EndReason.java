@@ -53,12 +53,12 @@ public enum EndReason {
         return errorCode;
     }
 
-    /** @param details one for each placeholder of the message */
+    /** Returns this reason with its message, given one detail for each of its placeholders. */
     public Ending ending(Object... details) {
         return new Ending(this, details.length == 0 ? message : message.formatted(details));
     }
 
-    /** @param details one for each placeholder of the message */
+    /** Returns the exception for {@link #ending}. */
     public TransactionEndedException exception(Object... details) {
         return new TransactionEndedException(ending(details));
     }

@@ -80,6 +80,7 @@ public final class Transcript {
     private OptionalLong validAt = OptionalLong.empty();
 
     private @Nullable RollbackRecovery recovery;
+    private boolean followsClock;
 
     public Transcript(SessionValues session, TransactionRowids rowids, TableChanges changes) {
         this.session = session;
@@ -110,6 +111,26 @@ public final class Transcript {
     /** Makes a statement that rolls back the SQLite transaction fail alone, as it does in a log entry. */
     public void surviveRollbacks() {
         recovery = new RollbackRecovery(session);
+    }
+
+    /**
+     * Makes each replay run at the current time. The last one happens under the write lock, so the times of such writes
+     * follow the order of the log, as those of entries do. Only for a client that has seen no result yet.
+     */
+    public void followClock() {
+        followsClock = true;
+    }
+
+    /** Called before a replay. */
+    void updateClock() {
+        for (int i = 0; followsClock && i < steps.size(); i++) {
+            if (steps.get(i) instanceof Write write) {
+                RecordedStatement.Moment now = new RecordedStatement.Moment(
+                        System.currentTimeMillis(), write.recorded.moment().seed());
+                RecordedStatement recorded = new RecordedStatement(write.recorded.statement(), now);
+                replace(i, new Write(recorded, write.text, write.expected, write.position, write.rowid));
+            }
+        }
     }
 
     @Nullable

@@ -81,6 +81,7 @@ public final class Validator {
         if (obstacle.isPresent()) {
             throw new ConflictException(obstacle.get());
         }
+        transcript.updateClock();
         WorkLimit work = connection.limitWork(transcript.budget().stepsForReplay());
         try {
             for (Step step : transcript.steps()) {
