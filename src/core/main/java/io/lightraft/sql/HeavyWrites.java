@@ -49,6 +49,7 @@ final class HeavyWrites {
     private WriteOutcome attempt(RequestContext call, Command.Write write, boolean concurrent) {
         Session session = call.session();
         ClientTransaction transaction = client.open(write.session(), session::user);
+        transaction.applyTimeoutTo(call.timeoutScope());
         session.setCanceller(transaction::close);
         try {
             TransactionReply trial = transaction.runHeavy(write, concurrent, call.deadline(), call.work());
@@ -56,7 +57,7 @@ final class HeavyWrites {
                 return WriteOutcome.of(trial.results()); // of an earlier request with the same key
             }
             if (trial.status() != Status.OPEN && trial.status() != Status.ENDED) {
-                throw new ReplicaException.Busy("nothing was done: " + trial.message() + ". Try again.");
+                return notDone(call, write, trial);
             }
             Failed last = lastFailure(trial.results());
             boolean keepsEarlierStatements = trial.status() == Status.OPEN && write.mode() != Mode.ATOMIC;
@@ -69,6 +70,22 @@ final class HeavyWrites {
             session.setCanceller(null);
             transaction.close();
         }
+    }
+
+    /**
+     * Returns the outcome of a write that the leader has not run to its end.
+     *
+     * @throws ReplicaException.Busy if a retry may succeed
+     */
+    private static WriteOutcome notDone(RequestContext call, Command.Write write, TransactionReply trial) {
+        boolean timedOut = call.options().endsWork() && call.deadline().hasPassed();
+        int code = timedOut ? SqlErrors.TIMED_OUT : trial.errorCode();
+        if (code == SqlErrors.NOT_DONE) {
+            throw new ReplicaException.Busy("nothing was done: " + trial.message() + ". Try again.");
+        }
+        Failed failure = new Failed(code, "nothing was done: " + trial.message());
+        return new WriteOutcome.Answered(Collections.nCopies(
+                write.mode() == Mode.EACH ? write.statements().size() : 1, failure));
     }
 
     private static @Nullable Failed lastFailure(List<StatementResult> results) {

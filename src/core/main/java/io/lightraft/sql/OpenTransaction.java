@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.text.Savepoints;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.transaction.client.ClientTransaction;
@@ -19,6 +20,9 @@ final class OpenTransaction {
      */
     @Nullable
     String failure;
+
+    /** The code with which statements fail after a {@link #failure}. */
+    int failureCode = SqlErrors.NOT_DONE;
 
     /**
      * The local reader that a read-only transaction holds. Null before its first statement, and if it runs on the

@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import java.time.Duration;
 
 /**
@@ -16,5 +17,9 @@ record RequestContext(Session session, ReadOptions options, Deadline deadline, D
     /** Creates a call that the node makes for itself, not for a client. */
     static RequestContext ofNode(Duration timeout, Duration work) {
         return new RequestContext(new Session(), ReadOptions.DEFAULT, Deadline.in(timeout), work);
+    }
+
+    TimeoutScope timeoutScope() {
+        return options.endsWork() ? TimeoutScope.WAITS_AND_WORK : TimeoutScope.WAITS;
     }
 }

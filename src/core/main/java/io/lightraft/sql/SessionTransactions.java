@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
@@ -133,10 +134,10 @@ final class SessionTransactions {
             send(call, open, step, false, answers);
         } else if (step.statements().get(0).control().kind() == Kind.COMMIT) {
             close(call.session());
-            answers.failed(SqlErrors.NOT_DONE, ROLLED_BACK + open.failure + AGAIN);
+            answers.failed(open.failureCode, rolledBack(open.failureCode, open.failure));
         } else {
             answers.failed(
-                    SqlErrors.NOT_DONE,
+                    open.failureCode,
                     "not run: " + ROLLED_BACK + open.failure + ". Send ROLLBACK or COMMIT to end it.");
         }
     }
@@ -146,6 +147,7 @@ final class SessionTransactions {
             throws IOException {
         Session session = call.session();
         TransactionReply reply;
+        open.client.applyTimeoutTo(call.timeoutScope());
         session.setCanceller(open.client::close);
         try {
             reply = ask(call, open.client, step);
@@ -216,17 +218,30 @@ final class SessionTransactions {
             answers.failed(SqlErrors.NOT_DONE, reply.message());
         } else if (reply.status() != Status.OPEN) {
             open.failure = reply.message();
+            open.failureCode = reply.errorCode();
             answers.failed(
-                    SqlErrors.NOT_DONE,
+                    reply.errorCode(),
                     begins
                             ? "the transaction could not be started: " + reply.message() + ". Try again."
-                            : ROLLED_BACK + reply.message() + AGAIN);
+                            : rolledBack(reply.errorCode(), reply.message()));
         }
+    }
+
+    /** Advises a retry only if one can succeed. */
+    private static String rolledBack(int code, String why) {
+        return ROLLED_BACK + why + (code == SqlErrors.TOO_BIG ? "." : AGAIN);
     }
 
     private void commit(RequestContext call, OpenTransaction open, AnswerCounter answers) throws IOException {
         Session session = call.session();
         IdempotencyKey key = session.takeKey();
+        if (session.isReadOnly() && !session.hasOnlyRead()) { // demoted since it wrote
+            close(session);
+            answers.failed(
+                    ErrorCode.READ_ONLY_USER.refine(SqlErrors.READONLY),
+                    "attempt to write a readonly database: this user may only read" + ROLLBACK_NOTE);
+            return;
+        }
         session.leaveTransaction();
         readOnly.end(open);
         answer(open.client.commit(key, call.deadline(), call.work()), answers);
@@ -259,7 +274,7 @@ final class SessionTransactions {
                         + " while the transaction was being committed. Check whether it was applied"
                         + " before retrying.");
             case OPEN, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN ->
-                new Failed(SqlErrors.NOT_DONE, ROLLED_BACK + reply.message() + AGAIN);
+                new Failed(reply.errorCode(), rolledBack(reply.errorCode(), reply.message()));
         };
     }
 

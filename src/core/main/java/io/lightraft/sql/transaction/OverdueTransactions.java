@@ -12,6 +12,7 @@ import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
@@ -27,6 +28,9 @@ import org.slf4j.LoggerFactory;
 final class OverdueTransactions {
 
     private static final Logger log = LoggerFactory.getLogger(OverdueTransactions.class);
+
+    /** Lets a request whose wait has ended at the deadline say so, which leaves its transaction open. */
+    private static final long REPLY_MILLIS = 100;
 
     private final Replicator<?> replicator;
     private final SqliteStateMachine machine;
@@ -88,8 +92,14 @@ final class OverdueTransactions {
     }
 
     private static Optional<Ending> exceededWork(ServedTransaction served, TransactionRequest request, long nowNanos) {
+        if (served.activity() != State.RUNNING) {
+            return Optional.empty();
+        }
         long workMillis = request.work().toMillis();
-        return served.activity() == State.RUNNING && served.millisSinceProgress(nowNanos) > workMillis
+        long ranMillis = served.millisSinceProgress(nowNanos);
+        boolean isPastDeadline = request.options().timeoutScope() == TimeoutScope.WAITS_AND_WORK
+                && nowNanos - served.usedNanos() > request.timeout().toNanos();
+        return ranMillis > (isPastDeadline ? Math.min(workMillis, REPLY_MILLIS) : workMillis)
                 ? Optional.of(EndReason.STATEMENT_TIMED_OUT.ending(workMillis))
                 : Optional.empty();
     }

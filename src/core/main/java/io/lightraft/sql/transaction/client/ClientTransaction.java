@@ -17,6 +17,7 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Options;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,6 +66,7 @@ public final class ClientTransaction {
     private long term;
 
     private boolean locked;
+    private TimeoutScope timeoutScope = TimeoutScope.WAITS;
 
     /** The id of the node where the transaction runs; null until something has been sent. */
     private volatile @Nullable NodeId host;
@@ -95,6 +97,11 @@ public final class ClientTransaction {
             return TransactionStatus.READING;
         }
         return locked ? TransactionStatus.LOCKED : TransactionStatus.WRITING;
+    }
+
+    /** Sets what the deadlines of the following statements limit. */
+    public void applyTimeoutTo(TimeoutScope scope) {
+        timeoutScope = scope;
     }
 
     /** Takes the write lock, and runs one statement. */
@@ -207,9 +214,9 @@ public final class ClientTransaction {
     private TransactionReply run(Command.Write command, Locking locking, Purpose purpose, Deadline end, Duration work) {
         NodeId where = host;
         if (sequence == 0 || where == null) {
-            return runFirst(command, new Options(concurrent, locking, client.get(), purpose), end, work);
+            return runFirst(command, new Options(concurrent, locking, client.get(), purpose, timeoutScope), end, work);
         }
-        Options options = new Options(concurrent, locking, "", purpose);
+        Options options = new Options(concurrent, locking, "", purpose, timeoutScope);
         while (true) {
             try {
                 return send(where, command, options, end, work);

@@ -30,6 +30,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.replay.Recorder;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.SharedWriter;
@@ -163,7 +164,15 @@ public final class RequestRunner {
             actAsEntry(request.command());
         }
         while (statements.hasNext()) {
-            carryOut(statements.decide(), statements, deadline);
+            try {
+                carryOut(statements.decide(), statements, deadline);
+            } catch (ReplicaException.Busy e) {
+                // A slow statement has used up the client's time by itself, so "busy" would invite a futile retry.
+                if (statements.wasTooSlow() && request.options().timeoutScope() == TimeoutScope.WAITS_AND_WORK) {
+                    throw EndReason.STATEMENT_TIMED_OUT.exception(request.work().toMillis());
+                }
+                throw e;
+            }
         }
         return reply(Status.OPEN, "", statements.results());
     }

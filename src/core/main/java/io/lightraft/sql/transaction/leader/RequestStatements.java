@@ -66,6 +66,10 @@ final class RequestStatements {
                 transaction.transcript().budget());
     }
 
+    boolean wasTooSlow() {
+        return finding == Finding.TOO_SLOW;
+    }
+
     /** Notes why an attempt to run the next statement gave no result. */
     void found(Finding newFinding) {
         finding = newFinding;

@@ -32,7 +32,10 @@ record SharedTurn(LeaderTransaction transaction, RequestStatements statements) i
     @Override
     public void run(TransactionConnection connection, Transcript transcript)
             throws SQLException, TransactionLost, TransactionEndedException {
-        connection.limitWork(ReplayBudget.STEPS); // the apply worker waits for the turn
+        // The apply worker waits for the turn.
+        connection
+                .limitWork(ReplayBudget.STEPS)
+                .orUntil(() -> !transaction.state().isOpen());
         RowidInserts inserts = Objects.requireNonNull(connection.inserts());
         while (statements.hasNext() && statements.decide() instanceof Run run) {
             if (run == Run.NOWHERE) {

@@ -50,16 +50,25 @@ public record TransactionRequest(
         HEAVY_WRITE
     }
 
+    /** What a request's timeout limits. */
+    public enum TimeoutScope {
+        WAITS,
+        /** It is the client's own deadline, after which nobody listens. */
+        WAITS_AND_WORK
+    }
+
     /**
      * What a leader of an older release ignores, in part or entirely.
      *
      * @param client who uses the session, for operators; empty after the first request
      */
-    public record Options(boolean concurrent, Locking locking, String client, Purpose purpose) {
-        static final Options NONE = new Options(false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE);
+    public record Options(
+            boolean concurrent, Locking locking, String client, Purpose purpose, TimeoutScope timeoutScope) {
+        static final Options NONE = new Options(false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE, TimeoutScope.WAITS);
 
         public Options {
             purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
+            timeoutScope = Objects.requireNonNullElse(timeoutScope, TimeoutScope.WAITS);
         }
     }
 

@@ -4,6 +4,7 @@ import io.lightraft.sql.watchdog.StatementWatch;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,6 +32,7 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
     private final LongSupplier steps;
     private final long startSteps;
     private final long maxSteps;
+    private volatile BooleanSupplier isCancelled = () -> false;
     private final long threadId = Thread.currentThread().getId();
     private final long startNanos = System.nanoTime();
     private final long startCpuNanos = RECENT.get().at(startNanos);
@@ -53,6 +55,11 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
         return cpu < 0 ? System.nanoTime() : cpu;
     }
 
+    /** Makes the limit count as exceeded once a condition holds. */
+    public void orUntil(BooleanSupplier cancelled) {
+        isCancelled = cancelled;
+    }
+
     long usedSteps() {
         return Math.max(steps.getAsLong() - startSteps, usedNanos() / NANOS_PER_STEP);
     }
@@ -64,7 +71,8 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
 
     public boolean isExceeded() {
         long nanos = maxSteps * NANOS_PER_STEP;
-        return steps.getAsLong() - startSteps > maxSteps
+        return isCancelled.getAsBoolean()
+                || steps.getAsLong() - startSteps > maxSteps
                 || (System.nanoTime() - startNanos > nanos && usedNanos() > nanos);
     }
 
