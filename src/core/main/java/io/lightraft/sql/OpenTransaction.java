@@ -33,6 +33,9 @@ final class OpenTransaction {
 
     boolean onLeader;
 
+    /** Whether it has sent a statement that writes. */
+    boolean hasWritten;
+
     /**
      * @param opening the statement that opened the transaction
      */

@@ -12,6 +12,7 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.LockingClause;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.text.TransactionControl.Kind;
 import io.lightraft.sql.transaction.TransactionClient;
@@ -154,6 +155,9 @@ final class SessionTransactions {
         } finally {
             session.setCanceller(null);
         }
+        for (ParsedStatement statement : step.statements()) {
+            open.hasWritten |= statement.kind() == SqlText.Kind.WRITE || statement.kind() == SqlText.Kind.TEMPORARY;
+        }
         List<StatementResult> results = reply.results();
         for (int i = 0; i < results.size(); i++) {
             ParsedStatement statement = step.statements().get(i);
@@ -163,12 +167,34 @@ final class SessionTransactions {
             } else if (reply.status() == Status.ENDED && i == results.size() - 1) {
                 session.deliver(statement, endAfter(failed, session, open), answers);
                 return;
+            } else if (failed.code() == SqlErrors.TOO_BIG && !open.hasWritten && !statement.locks()) {
+                if (answerInPages(call, open, statement, answers) != Status.OPEN) {
+                    return;
+                }
+                continue;
             } else if (begins) {
                 close(session); // SQLite rejected the opening statement, or it came too late: nothing has begun
             }
             session.deliver(statement, results.get(i), answers);
         }
         answerStatus(open, reply, begins, answers);
+    }
+
+    /** Runs a query again whose result was too large for one reply. Returns the transaction's status afterwards. */
+    private Status answerInPages(
+            RequestContext call, OpenTransaction open, ParsedStatement query, AnswerCounter answers)
+            throws IOException {
+        Session session = call.session();
+        Statement statement = query.forSqlite(session.settings(clusterSettings.get()));
+        TransactionReply last = PagedResults.stream(call, open.client, statement, answers);
+        if (last.results().isEmpty()) {
+            answerStatus(open, last, /* begins= */ false, answers);
+        } else if (last.results().get(0) instanceof Failed failed) {
+            session.deliver(query, last.status() == Status.ENDED ? endAfter(failed, session, open) : failed, answers);
+        } else {
+            answers.endOfRows();
+        }
+        return last.status();
     }
 
     /**
@@ -273,7 +299,7 @@ final class SessionTransactions {
                 throw new ReplicaException.OutcomeUnknown("outcome unknown: " + reply.message()
                         + " while the transaction was being committed. Check whether it was applied"
                         + " before retrying.");
-            case OPEN, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN ->
+            case OPEN, MORE_ROWS, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN ->
                 new Failed(reply.errorCode(), rolledBack(reply.errorCode(), reply.message()));
         };
     }

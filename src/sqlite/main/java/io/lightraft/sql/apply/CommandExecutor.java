@@ -200,7 +200,15 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Runs a read-only statement, after {@link #start}. */
     public StatementResult read(RecordedStatement recorded) throws TransactionLost, SQLException {
-        StatementResult result = runner.read(recorded);
+        return checkedRead(runner.read(recorded));
+    }
+
+    /** Begins a query whose rows are too many for {@link #read}. */
+    public PagedQuery openQuery(RecordedStatement recorded) throws SQLException {
+        return runner.openQuery(recorded);
+    }
+
+    static StatementResult checkedRead(StatementResult result) throws TransactionLost {
         if (result instanceof StatementResult.Failed failed
                 && END_TRANSACTION.contains(SqlErrors.primary(failed.code()))) {
             throw new TransactionLost(failed);

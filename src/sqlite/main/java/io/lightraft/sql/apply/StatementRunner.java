@@ -159,6 +159,12 @@ final class StatementRunner implements AutoCloseable {
         return result;
     }
 
+    PagedQuery openQuery(RecordedStatement recorded) throws SQLException {
+        counts.prepareForStatement();
+        functions.use(recorded.moment().clockMillis(), recorded.moment().seed(), 0);
+        return new PagedQuery(writer, ofNode, recorded.statement());
+    }
+
     private StatementResult readOnly(RecordedStatement recorded) throws SQLException {
         CachedStatement text = writer.cache().get(recorded.statement().sql());
         boolean guarded = !StatementFacts.of(text).isPlainQuery(writer.connection());

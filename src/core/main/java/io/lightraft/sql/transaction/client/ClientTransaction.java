@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -122,6 +123,13 @@ public final class ClientTransaction {
         return run(new Command.Write(statements, mode, session, null), Locking.AS_NEEDED, deadline, work);
     }
 
+    /** Returns the next page of a query that has just turned out too large. An older leader fails it again. */
+    public TransactionReply nextPage(Statement query, Deadline deadline, Duration work) {
+        Command.Write command = new Command.Write(List.of(query), Mode.EACH, session, null);
+        Options options = options(Locking.AS_NEEDED, "", Purpose.INTERACTIVE).inPages();
+        return runAt(Objects.requireNonNull(host), command, options, deadline, work);
+    }
+
     /**
      * Runs a heavy write as all that this transaction does. With an idempotency key, the log keeps all its results.
      *
@@ -214,9 +222,17 @@ public final class ClientTransaction {
     private TransactionReply run(Command.Write command, Locking locking, Purpose purpose, Deadline end, Duration work) {
         NodeId where = host;
         if (sequence == 0 || where == null) {
-            return runFirst(command, new Options(concurrent, locking, client.get(), purpose, timeoutScope), end, work);
+            return runFirst(command, options(locking, client.get(), purpose), end, work);
         }
-        Options options = new Options(concurrent, locking, "", purpose, timeoutScope);
+        return runAt(where, command, options(locking, "", purpose), end, work);
+    }
+
+    private Options options(Locking locking, String user, Purpose purpose) {
+        return new Options(concurrent, locking, user, purpose, timeoutScope, TransactionRequest.Delivery.WHOLE);
+    }
+
+    /** Sends a later request, which only the node that has the transaction can run. */
+    private TransactionReply runAt(NodeId where, Command.Write command, Options options, Deadline end, Duration work) {
         while (true) {
             try {
                 return send(where, command, options, end, work);

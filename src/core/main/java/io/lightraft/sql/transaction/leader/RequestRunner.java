@@ -10,6 +10,7 @@ import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
@@ -150,6 +151,10 @@ public final class RequestRunner {
         if (statements.hasNext()) {
             transaction.setStatement(statements.next().sql());
         }
+        if (request.options().delivery() == TransactionRequest.Delivery.PAGES
+                && transaction.state() instanceof TransactionState.Connected) {
+            return nextPage(statements.next());
+        }
         Optional<StatementResult.Failed> refusal = lockIfAsked(request, deadline);
         if (refusal.isPresent()) {
             return reply(Status.OPEN, "", List.of(refusal.get()));
@@ -175,6 +180,13 @@ public final class RequestRunner {
             }
         }
         return reply(Status.OPEN, "", statements.results());
+    }
+
+    private TransactionReply nextPage(Statement query) throws SQLException, TransactionLost, TransactionEndedException {
+        return transaction.onOwnConnection((transcript, connection) -> {
+            StatementResult page = new Recorder(transcript, connection).readPage(query);
+            return reply(connection.hasMorePages() ? Status.MORE_ROWS : Status.OPEN, "", List.of(page));
+        });
     }
 
     /** Takes the write lock if the request as a whole needs it. Returns the failure of its statement if that is refused. */

@@ -37,6 +37,8 @@ public record TransactionReply(
     public enum Status {
         /** The transaction goes on. */
         OPEN,
+        /** The transaction goes on, and its result is a page of rows that others follow. */
+        MORE_ROWS,
         /** SQLite or a conflict rolled the transaction back. The last result is the failure that caused it. */
         ENDED,
         /** The transaction was rolled back; the message says why. */

@@ -57,18 +57,36 @@ public record TransactionRequest(
         WAITS_AND_WORK
     }
 
+    /** How a query's rows are sent. */
+    public enum Delivery {
+        WHOLE,
+        /** Each request for the query gets its next rows. Until the last, nothing else may be sent but CLOSE. */
+        PAGES
+    }
+
     /**
      * What a leader of an older release ignores, in part or entirely.
      *
      * @param client who uses the session, for operators; empty after the first request
      */
     public record Options(
-            boolean concurrent, Locking locking, String client, Purpose purpose, TimeoutScope timeoutScope) {
-        static final Options NONE = new Options(false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE, TimeoutScope.WAITS);
+            boolean concurrent,
+            Locking locking,
+            String client,
+            Purpose purpose,
+            TimeoutScope timeoutScope,
+            Delivery delivery) {
+        static final Options NONE =
+                new Options(false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE, TimeoutScope.WAITS, Delivery.WHOLE);
 
         public Options {
             purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
             timeoutScope = Objects.requireNonNullElse(timeoutScope, TimeoutScope.WAITS);
+            delivery = Objects.requireNonNullElse(delivery, Delivery.WHOLE);
+        }
+
+        public Options inPages() {
+            return new Options(concurrent, locking, client, purpose, timeoutScope, Delivery.PAGES);
         }
     }
 

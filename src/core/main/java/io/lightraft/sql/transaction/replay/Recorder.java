@@ -38,6 +38,15 @@ public final class Recorder {
         return result;
     }
 
+    /** Returns the next page of a result that is too large for {@link #read}, and so for a replay. */
+    public StatementResult readPage(Statement statement) throws SQLException, TransactionLost {
+        StatementResult page = connection.readPage(now(statement));
+        if (page instanceof StatementResult.Rows) {
+            transcript.makeUnreplayable();
+        }
+        return page;
+    }
+
     /**
      * Runs a read on the committed state. Returns and records nothing if the result may not be the one that a replay would
      * give.

@@ -57,6 +57,10 @@ public final class ReplayBudget {
         replayed += steps;
     }
 
+    void spendAll() {
+        replayed = STEPS + 1;
+    }
+
     public boolean isSpent() {
         return recorded + replayed > STEPS;
     }

@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.apply.CommandExecutor;
+import io.lightraft.sql.apply.PagedQuery;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
@@ -49,6 +50,8 @@ public final class TransactionConnection {
     /** A shorter transaction can't have written enough to matter for the disk. */
     private static final long LARGE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private static final long PAGE_BYTES = 1 << 20;
+
     private static final StatementResult.Failed OUT_OF_MEMORY = new StatementResult.Failed(
             SqlErrors.NO_MEMORY,
             "out of memory: the statement was stopped and its transaction rolled back, because the leader's memory grew"
@@ -71,6 +74,7 @@ public final class TransactionConnection {
 
     private @Nullable RowidInserts inserts;
     private @Nullable ObjLongConsumer<String> onRowWritten;
+    private @Nullable PagedQuery paged;
     private boolean beganAsWriter;
     private PageCache cache = PageCache.LARGE;
     private WorkLimit workLimit = WorkLimit.NONE;
@@ -272,17 +276,40 @@ public final class TransactionConnection {
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
     StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        return watched(() -> readWithinLengthLimit(recorded));
+        return watched(() -> withinLengthLimit(recorded, () -> executor.read(recorded)));
     }
 
-    private StatementResult readWithinLengthLimit(RecordedStatement recorded)
+    /** Returns the next rows of the query that is being read in pages, or the first of this one if there is none. */
+    StatementResult readPage(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+        PagedQuery query = paged == null ? executor.openQuery(recorded) : paged;
+        paged = query;
+        StatementResult page = watched(() -> withinLengthLimit(recorded, () -> query.next(PAGE_BYTES)));
+        if (query.isFinished()) {
+            closePages();
+        }
+        return page;
+    }
+
+    public boolean hasMorePages() {
+        return paged != null;
+    }
+
+    private void closePages() throws SQLException {
+        PagedQuery query = paged;
+        paged = null;
+        if (query != null) {
+            query.close();
+        }
+    }
+
+    private StatementResult withinLengthLimit(RecordedStatement recorded, Execution read)
             throws SQLException, CommandExecutor.TransactionLost {
         QueryCost cost = cost(recorded);
         if (cost.isOrdinary()) {
-            return executor.read(recorded);
+            return read.run();
         }
         try (LengthLimit limit = LengthLimit.forValues(writer.connection(), limits, cost.values())) {
-            StatementResult result = executor.read(recorded);
+            StatementResult result = read.run();
             Optional<StatementResult.Failed> violation = limit.violation(result);
             return violation.isPresent() ? violation.get() : result;
         }
@@ -367,6 +394,7 @@ public final class TransactionConnection {
         stopWhen(WorkLimit.NONE);
         onRowWritten = null;
         try {
+            closePages();
             writer.rollback();
             if (writing && System.nanoTime() - writesSinceNanos > LARGE_NANOS) {
                 WriteAheadLog.discardRolledBack(writer);

@@ -210,6 +210,7 @@ public final class Transcript {
 
     void makeUnreplayable() {
         replayable = false;
+        budget.spendAll();
         steps.clear();
         texts.clear();
     }
