@@ -43,6 +43,7 @@ final class SingleStatement {
     private final BoundStatement statement;
     private final SqlKind kind;
     private final Call call;
+    private boolean repeated;
 
     SingleStatement(DriverSession session, BoundStatement statement, SqlKind kind, Call call) {
         this.session = session;
@@ -69,11 +70,29 @@ final class SingleStatement {
         try {
             ReplyReader reply = send(framing, risk);
             IncomingRows incoming = new IncomingRows(session, reply, mayBeginOrEnd ? kind : null, risk);
-            return reply.columns().isEmpty() ? withoutRows(incoming) : withRows(reply, incoming, rows);
+            if (reply.columns().isEmpty()) {
+                return withoutRows(incoming);
+            }
+            try {
+                return withRows(reply, incoming, rows);
+            } catch (SQLException e) {
+                if (framing != Framing.NONE || !mayRepeatElsewhere(risk, incoming)) {
+                    throw e;
+                }
+                repeated = true;
+                session.sender.stream().failOver();
+                return run(begins, rows);
+            }
         } catch (SQLException e) {
             session.endTransactionIfStreamBroke(risk, e);
             throw e;
         }
+    }
+
+    /** A node may find its file damaged after some rows of a query. The program has seen none of them yet. */
+    private boolean mayRepeatElsewhere(Risk risk, IncomingRows incoming) {
+        ServerError error = incoming.error();
+        return !repeated && risk == Risk.NONE && error != null && error.isNodeUnavailable();
     }
 
     private Framing framing(boolean begins) {
