@@ -748,7 +748,43 @@ paths:
                         nodeId: { $ref: "#/components/schemas/NodeId" }
                         index: { type: integer, format: int64 }
                         hash: { type: [string, "null"] }
-                        equal: { type: [boolean, "null"], description: Whether its hash matches that of a majority. }
+                        equal: { type: [boolean, "null"], description: Whether its hash is the right one; null if nobody can tell. }
+                  differences:
+                    type: array
+                    description: What differs, such as "table account".
+                    items: { type: string }
+        default: { $ref: "#/components/responses/Problem" }
+  /admin/trust:
+    post:
+      tags: [Cluster]
+      operationId: trust
+      summary: Compares all nodes, and rebuilds those that differ from the given voter.
+      parameters:
+        - name: timeout
+          in: query
+          schema: { type: string, default: 60s }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [nodeId]
+              additionalProperties: false
+              properties:
+                nodeId: { $ref: "#/components/schemas/NodeId" }
+            example: { nodeId: 1 }
+      responses:
+        "200":
+          description: The nodes that differ were told to get a new copy.
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  nodeId: { $ref: "#/components/schemas/NodeId" }
+                  rebuilding: { $ref: "#/components/schemas/NodeIds" }
+                  unanswered: { $ref: "#/components/schemas/NodeIds" }
         default: { $ref: "#/components/responses/Problem" }
   /admin/backup:
     get:

@@ -29,6 +29,9 @@ groups:
         expr: lightraft_other_clusters > 0
         annotations:
           summary: "a node with another cluster's data is trying to act as a member; clients may have written to both clusters"
+      - alert: LightraftDataWrong
+        expr: lightraft_data_wrong > 0
+        annotations: {summary: "a node's data is damaged, or differs from another's; /actuator/health/divergence says where"}
       - alert: LightraftCertificateEnds
         expr: lightraft_certificate_left_days < 14
         annotations: {summary: "the certificate in {{ $labels.file }} expires in less than 14 days"}

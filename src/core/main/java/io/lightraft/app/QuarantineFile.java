@@ -2,6 +2,7 @@ package io.lightraft.app;
 
 import io.lightraft.common.Disks;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.health.StateRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,11 +18,11 @@ final class QuarantineFile {
 
     private QuarantineFile() {}
 
-    static Quarantine open(Path file) {
+    static Quarantine open(Path file, StateRecord record) {
         try {
             String kept = Files.exists(file) ? Files.readString(file).strip() : null;
             String told = "".equals(kept) ? "the reason was not recorded" : kept;
-            return new Quarantine(told, reason -> keep(file, reason));
+            return new Quarantine(told, reason -> keep(file, reason), record);
         } catch (IOException e) {
             throw new UncheckedIOException("can't read " + file, e);
         }

@@ -3,6 +3,7 @@ package io.lightraft.app;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.health.StateRecord;
 import io.lightraft.node.snapshot.SnapshotFiles;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.storage.DurableLogOptions;
@@ -61,7 +62,7 @@ class StorageConfiguration {
     }
 
     @Bean
-    Quarantine quarantine(ClusterConfig cluster, NodeConfig node, DurableLog lockHolder) {
-        return QuarantineFile.open(cluster.driver().quarantine(node.index()));
+    Quarantine quarantine(ClusterConfig cluster, NodeConfig node, SnapshotFiles files) {
+        return QuarantineFile.open(cluster.driver().quarantine(node.index()), StateRecord.in(files));
     }
 }

@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ResultSink;
+import io.lightraft.sql.apply.DamageCheck;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Settings;
@@ -258,6 +259,7 @@ final class ReadConnection extends ProgressHandler {
         } else if (SqlErrors.isPrimary(e, SqlErrors.READONLY)) {
             sink.failed(SqlErrors.code(e), WRITE_REFUSED);
         } else {
+            machine.damage().divertIfDamaged(e);
             StatementResult.Failed failure = SqlErrors.failed(e);
             sink.failed(failure.code(), failure.message());
         }
@@ -270,7 +272,12 @@ final class ReadConnection extends ProgressHandler {
 
     /** Returns the result columns of a statement, without running it. */
     List<Column> columns(String sql) throws SQLException {
-        return queries.columns(sql);
+        try {
+            return queries.columns(sql);
+        } catch (SQLException e) {
+            machine.damage().divertIfDamaged(e);
+            throw e;
+        }
     }
 
     /** Runs an integrity check on a separate connection that, unlike a reader, knows the CHECK constraints. */
@@ -280,7 +287,20 @@ final class ReadConnection extends ProgressHandler {
         try {
             setHandler(checker.connection, OPCODES, this); // it shares this reader's lease
             checker.settings.use(sessionSettings);
-            checker.queries.run(statement, sink);
+            checker.queries.run(statement, new ForwardingSink() {
+                @Override
+                protected ResultSink target() {
+                    return sink;
+                }
+
+                @Override
+                public void row(@Nullable Object[] values) throws IOException {
+                    if (DamageCheck.reportsDamagedPages(values)) {
+                        machine.damage().check();
+                    }
+                    sink.row(values);
+                }
+            });
         } finally {
             checker.close();
         }

@@ -21,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.dao.DataAccessException;
 
 /** A bounded number of connections that read the database file, opened as they are needed. Thread-safe. */
 public final class ReaderPool implements FileUser, AutoCloseable {
@@ -113,6 +114,9 @@ public final class ReaderPool implements FileUser, AutoCloseable {
             return use.with(reader);
         } catch (SQLException e) {
             throw unreadable(e);
+        } catch (DataAccessException e) {
+            machine.damage().divertIfDamaged(e);
+            throw e;
         } finally {
             call.session().setCanceller(null);
             giveBack(reader);
@@ -148,6 +152,7 @@ public final class ReaderPool implements FileUser, AutoCloseable {
     }
 
     private ReplicaException unreadable(SQLException e) {
+        machine.damage().notice(e);
         return new ReplicaException.Stopped("This node can't read " + machine.file() + ": " + SqlErrors.message(e)
                 + ". Use another node, and check this node's disk.");
     }

@@ -40,6 +40,8 @@ final class FrameDispatcher<R> {
             core.proposals.received(replies);
         } else if (frame instanceof Frame.Hash hash) {
             core.divergence.received(from, hash, from == core.raft.leaderId());
+        } else if (frame instanceof Frame.Trusted choice) {
+            core.divergence.received(choice);
         } else if (frame instanceof Frame.StateWanted wanted) {
             core.healing.requested(
                     from, wanted.leastIndex(), core.contacts.newestRules(from) >= PoisonEntry.KNOWN_SINCE);

@@ -7,11 +7,14 @@ import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaConfig;
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
+import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.DiskSpace;
+import io.lightraft.node.health.DivergenceDetector;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.membership.MembershipChanges;
 import io.lightraft.node.poison.AttemptFiles;
@@ -97,13 +100,14 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         this.threads = new ReplicaThreads(config.nodeId(), this::fail);
         this.space = new DiskSpace(this::shortageChanged);
         stateMachine.onFullDisk(space);
+        StateFile receiving = new ReceivingStateFile(snapshots.state(), quarantine.record());
         SnapshotInstaller installer = new SnapshotInstaller(
-                snapshots.files(), durableLog, snapshots.state(), stateMachine, config.members(), this::replaceState);
+                snapshots.files(), durableLog, receiving, stateMachine, config.members(), this::replaceState);
         installer.recover();
         StateMachine.AppliedPosition applied = stateMachine.applied();
         StateLogMismatchException.check(applied, durableLog);
         appliedIndex = applied.index();
-        ReplicaEffects effects = new ReplicaEffects(config, transport, snapshots);
+        ReplicaEffects effects = new ReplicaEffects(config, transport, snapshots, receiving);
         this.core = new ReplicaCore<>(
                 config,
                 incarnation,
@@ -167,6 +171,18 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     @Override
     public CompletableFuture<ContentHashes> contentHashes(long index, Duration timeout) {
         return loop.ask("contentHashes", future -> core.divergence.awaitContent(index, future, core.deadline(timeout)));
+    }
+
+    /** Rebuilds the nodes that differed from the chosen one in a comparison; see {@link DivergenceDetector#trust}. */
+    public CompletableFuture<Void> trust(NodeId chosen, long comparedIndex) {
+        return loop.ask("trust", done -> {
+            try {
+                core.divergence.trust(chosen.raftId(), comparedIndex, core.contacts::newestRules);
+                done.complete(null);
+            } catch (ReplicaException.Rejected refusal) {
+                done.completeExceptionally(refusal);
+            }
+        });
     }
 
     @Override

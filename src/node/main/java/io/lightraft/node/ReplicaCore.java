@@ -152,7 +152,13 @@ public final class ReplicaCore<R> {
                 config.tickMillis(),
                 config.electionTimeoutTicks());
         this.runaway = new RunawayEntry(raft, contacts, health, poison, effects, config.tickMillis());
-        this.healing = new Healing(raft, quarantine::reason, this::wantedForPoisonEntry, effects, config.tickMillis());
+        this.healing = new Healing(
+                raft,
+                quarantine::reason,
+                this::wantedForPoisonEntry,
+                poison::pausesApplying,
+                effects,
+                config.tickMillis());
         this.arrivals = new SnapshotArrivals(raft, healing::isReplacing);
         this.catchUp = new FollowerCatchUp(raft, config, effects);
         this.proposals = new ProposalFlow<>(
@@ -247,6 +253,7 @@ public final class ReplicaCore<R> {
     private void forgetFormerState() {
         proposals.snapshotInstalled();
         divergence.stateReplaced();
+        comparisons.stateReplaced();
         poison.stateReplaced();
     }
 
@@ -381,6 +388,7 @@ public final class ReplicaCore<R> {
 
     private void tick() {
         tickCount++;
+        divergence.tick(contacts::isConnected);
         clocks.tick();
         health.tick(proposals.waitingWriters());
         streams.tick();
@@ -416,8 +424,11 @@ public final class ReplicaCore<R> {
             divergence.openRound(raft.appliedIndex());
             upgrade.raiseIfAllKnow();
         }
-        comparisons.tick(nowMillis, raft.role() == Role.LEADER, divergence.takeHealed());
-
+        if (isEvery(COMPARE_INTERVAL_MILLIS)) {
+            divergence.announceDamage(raft.appliedIndex());
+        }
+        comparisons.tick(
+                nowMillis, raft.role() == Role.LEADER, isReady() && divergence.wantsComparison(contacts::isConnected));
         failover.tick();
     }
 

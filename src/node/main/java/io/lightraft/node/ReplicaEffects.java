@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.ApplyActivity;
+import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.WriteBlocker;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.transport.Transport;
@@ -27,15 +28,17 @@ final class ReplicaEffects implements Effects {
     private final Level situationLevel;
     private final Transport transport;
     private final Snapshots snapshots;
+    private final StateFile receiving;
     private @Nullable Workers workers;
     private volatile long keptLogIndex = Long.MAX_VALUE;
 
-    ReplicaEffects(ReplicaConfig config, Transport transport, Snapshots snapshots) {
+    ReplicaEffects(ReplicaConfig config, Transport transport, Snapshots snapshots, StateFile receiving) {
         this.self = config.raftId();
         this.removedNotice = StatusView.removed(config);
         this.situationLevel = config.isStandalone() ? Level.DEBUG : Level.INFO;
         this.transport = transport;
         this.snapshots = snapshots;
+        this.receiving = receiving;
     }
 
     /**
@@ -142,8 +145,6 @@ final class ReplicaEffects implements Effects {
 
     @Override
     public void replaceState(SnapshotMetadata copy) {
-        snapshots.replaceState(
-                copy,
-                received -> workers().apply().runBetween(() -> snapshots.state().replaceWith(received)));
+        snapshots.replaceState(copy, received -> workers().apply().runBetween(() -> receiving.replaceWith(received)));
     }
 }

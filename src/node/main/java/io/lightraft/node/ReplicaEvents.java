@@ -1,7 +1,9 @@
 package io.lightraft.node;
 
+import io.lightraft.node.api.state.StateDamage;
 import io.lightraft.node.health.DiskSpace;
 import io.lightraft.node.health.MathFingerprints;
+import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.LogListener;
 import io.lightraft.node.storage.segment.StorageException;
@@ -20,6 +22,8 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     private final MathFingerprints peerFingerprints;
     private final LongSupplier appliedIndex;
     private final Snapshots snapshots;
+    private final Quarantine quarantine;
+    private final StateDamage damage;
     private final DiskSpace space;
     private final Consumer<Throwable> fail;
 
@@ -45,6 +49,8 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
         peerFingerprints = new MathFingerprints(mathFingerprint, parts.quarantine(), core.health.howTo());
         this.appliedIndex = appliedIndex;
         this.snapshots = parts.snapshots();
+        this.quarantine = parts.quarantine();
+        this.damage = parts.stateMachine().hashes().damage();
         this.space = space;
         this.fail = fail;
     }
@@ -141,6 +147,16 @@ final class ReplicaEvents implements FrameHandler, LogListener, Snapshots.Listen
     @Override
     public void snapshotSent(long to, boolean delivered) {
         post("snapshot sent", to, () -> core.catchUp.sent(to, delivered));
+    }
+
+    @Override
+    public boolean isStateWrong() {
+        return quarantine.reason() != null;
+    }
+
+    @Override
+    public void checkState() {
+        damage.check();
     }
 
     @Override

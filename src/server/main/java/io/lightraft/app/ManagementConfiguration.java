@@ -4,6 +4,7 @@ import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.CertificateMeters;
 import io.lightraft.app.meter.ClientMeters;
 import io.lightraft.app.meter.DivergenceHealth;
+import io.lightraft.app.meter.DivergenceMeters;
 import io.lightraft.app.meter.FeedMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
@@ -92,6 +93,11 @@ class ManagementConfiguration {
     @Bean
     MeterBinder transportMeters(HttpTransport transport) {
         return new TransportMeters(transport::otherClusters);
+    }
+
+    @Bean
+    MeterBinder divergenceMeters(Quarantine quarantine) {
+        return new DivergenceMeters(() -> quarantine);
     }
 
     /** {@code otherClusters} in /actuator/health. Never DOWN, because the side with a quorum keeps serving. */

@@ -39,6 +39,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
             "POST /actuator/lightraft/add",
             "POST /actuator/lightraft/leader",
             "POST /actuator/lightraft/verify",
+            "POST /actuator/lightraft/trust",
             "POST /actuator/lightraft/skip",
             "docs/embedded.md#without-a-majority",
             /* automaticJoin= */ "",

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,15 @@ public final class ClusterAdmin {
     public record SkippedEntry(long index, List<String> refused) {}
 
     /** The result of comparing the nodes. See {@link ContentHashes} for what null means. */
-    public record Verification(long index, @Nullable Boolean equal, List<NodeId> unanswered, List<NodeHash> nodes) {}
+    public record Verification(
+            long index,
+            @Nullable Boolean equal,
+            List<NodeId> unanswered,
+            List<NodeHash> nodes,
+            List<String> differences) {}
+
+    /** The node that an operator trusts, and those that differ from it and are being rebuilt. */
+    public record Trusted(NodeId nodeId, List<NodeId> rebuilding, List<NodeId> unanswered) {}
 
     public record NodeHash(
             NodeId nodeId,
@@ -162,7 +171,22 @@ public final class ClusterAdmin {
                 .filter(node -> node.hash() == null)
                 .map(NodeHash::nodeId)
                 .toList();
-        return new Verification(hashes.index(), hashes.equal(), unanswered, nodes);
+        return new Verification(hashes.index(), hashes.equal(), unanswered, nodes, hashes.differences());
+    }
+
+    /** Compares all nodes, and has those rebuilt that differ from the chosen one. */
+    public Trusted trust(NodeId chosen, Duration timeout) {
+        Verification compared = verify(timeout);
+        await(replica.trust(chosen, compared.index()));
+        List<String> right = compared.nodes().stream()
+                .filter(node -> node.nodeId().equals(chosen))
+                .flatMap(node -> Stream.ofNullable(node.hash()))
+                .toList();
+        List<NodeId> wrong = compared.nodes().stream()
+                .filter(node -> node.hash() != null && !right.contains(node.hash()))
+                .map(NodeHash::nodeId)
+                .toList();
+        return new Trusted(chosen, wrong, compared.unanswered());
     }
 
     public SkippedEntries skipped() {

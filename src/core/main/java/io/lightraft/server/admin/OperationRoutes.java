@@ -53,6 +53,7 @@ final class OperationRoutes {
                 onThisNode(POST, "skip", this::skip),
                 onThisNode(DELETE, "skip/{index}", this::allow),
                 onThisNode(POST, "verify", call -> admin.verify(call.timeoutOr(VERIFY_TIMEOUT))),
+                onThisNode(POST, "trust", call -> admin.trust(call.nodeId(), call.timeoutOr(VERIFY_TIMEOUT))),
                 onThisNode(GET, "changes", call -> admin.changes(call.timeout())),
                 onThisNode(DELETE, "changes/{consumer}", this::removeConsumer),
                 onLeader(GET, "transactions", call -> admin.transactions()),

@@ -1,22 +1,34 @@
 package io.lightraft.node.health;
 
+import io.lightraft.common.Backoff;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * Has the leader start a comparison of all content when there was none for a long time. Every node keeps the time, so
- * that a new leader continues the schedule. Owned by the raft loop.
+ * that a new leader continues the schedule. Any node may also want one, but waits longer each time: a client can cause
+ * signs of damage at will, and must not keep all nodes hashing. Owned by the raft loop.
  */
 public final class ComparisonSchedule {
 
     private static final long RETRY_MILLIS = 60_000;
+    private static final Backoff BETWEEN_WANTED = new Backoff(Duration.ofSeconds(10), Duration.ofHours(6));
 
     private final long intervalMillis;
     private final LongSupplier lastCompared;
     private final Supplier<CompletableFuture<?>> start;
     private long seenIndex = -1;
     private long dueMillis;
+
+    /** When this node may next start a comparison that it wants. */
+    private long allowedMillis = Long.MIN_VALUE;
+
+    private int wantedInARow;
+
+    /** Whether this node has started a comparison, and not hashed its content since. */
+    private boolean underWay;
 
     /**
      * Creates the schedule of one node.
@@ -34,19 +46,41 @@ public final class ComparisonSchedule {
     /**
      * Starts a comparison if one is due.
      *
-     * @param healed whether this node has just left quarantine. The others' alarm lasts until the next comparison
+     * @param wanted whether this node has a reason of its own to compare
      */
-    public void tick(long nowMillis, boolean leads, boolean healed) {
+    public void tick(long nowMillis, boolean leads, boolean wanted) {
         if (lastCompared.getAsLong() != seenIndex) {
             seenIndex = lastCompared.getAsLong();
             dueMillis = nowMillis + intervalMillis;
+            ended(nowMillis);
         }
-        if (intervalMillis > 0 && (healed || leads && nowMillis >= dueMillis)) {
+        boolean isAllowed = wanted && !underWay && nowMillis >= allowedMillis;
+        if (intervalMillis > 0 && (isAllowed || leads && nowMillis >= dueMillis)) {
             dueMillis = nowMillis + intervalMillis;
+            wantedInARow = nowMillis > allowedMillis + pauseMillis() ? 1 : wantedInARow + 1;
+            underWay = true;
             start.get().exceptionally(failure -> {
                 dueMillis = Math.min(dueMillis, nowMillis + RETRY_MILLIS);
+                ended(nowMillis);
                 return null;
             });
         }
+    }
+
+    /** Allows a comparison at once: the earlier ones say nothing about the new state. */
+    public void stateReplaced() {
+        underWay = false;
+        allowedMillis = Long.MIN_VALUE;
+    }
+
+    private void ended(long nowMillis) {
+        if (underWay) {
+            underWay = false;
+            allowedMillis = nowMillis + pauseMillis();
+        }
+    }
+
+    private long pauseMillis() {
+        return BETWEEN_WANTED.pauseAfter(wantedInARow).toMillis();
     }
 }

@@ -3,9 +3,9 @@ package io.lightraft.node.health;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
-import io.lightraft.node.api.ContentHashes.OfNode;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
@@ -15,11 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.function.Predicate;
+import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * index, and each node judges itself:
  *
  * <pre>
- *   a majority of the voters has another hash   this node is wrong, and goes into quarantine
- *   any other difference                        an alarm
+ *   the Comparison proves another hash          this node is wrong, and goes into quarantine
+ *   it proves this node's hash                  an alarm, until the others are rebuilt
+ *   it proves nothing                           a dispute: an alarm, until an operator trusts one node
  * </pre>
  *
  * Nodes with another release of SQLite or another processor may compute different results without being wrong. They
@@ -41,6 +42,11 @@ import org.jspecify.annotations.Nullable;
  * {@link ComparisonSchedule}. Owned by the raft loop; has no clock.
  */
 public final class DivergenceDetector {
+
+    /** The first version of the rules whose releases know {@link Frame.Trusted}. */
+    private static final int TRUST_KNOWN_SINCE = 7;
+
+    private static final int MAX_NAMED_PARTS = 10;
 
     /** How many comparisons of each kind may be under way: a node may take minutes to hash its content. */
     private static final int MAX_COMPARISONS = 32;
@@ -55,49 +61,17 @@ public final class DivergenceDetector {
      */
     private record Subject(boolean content, long index) {}
 
-    private record Report(String hash, String engine) {}
-
     /** An operator's request that waits for the content hashes. */
     private record PendingComparison(CompletableFuture<ContentHashes> future, LoopDeadline deadline) {}
-
-    /** The hashes of one subject, by the raft id of the node that sent them. */
-    private final class Comparison {
-
-        private final Map<Long, Report> reports = new TreeMap<>();
-
-        boolean isComplete() {
-            return reports.keySet().containsAll(membership.get().members());
-        }
-
-        boolean isEqual() {
-            return reports.values().stream().map(Report::hash).distinct().count() <= 1;
-        }
-
-        /**
-         * Returns the hash that a majority of the voters has, or null if there is none. Only {@code counted} reports
-         * count.
-         */
-        @Nullable
-        String majority(Predicate<Report> counted) {
-            List<Long> voters = membership.get().voters();
-            Map<String, Long> counts = voters.stream()
-                    .map(reports::get)
-                    .filter(report -> report != null && counted.test(report))
-                    .collect(Collectors.groupingBy(Report::hash, Collectors.counting()));
-            return counts.entrySet().stream()
-                    .filter(entry -> entry.getValue() > voters.size() / 2)
-                    .map(Map.Entry::getKey)
-                    .findFirst()
-                    .orElse(null);
-        }
-    }
 
     private final long self;
     private final HowTo howTo;
     private final Supplier<ConfState> membership;
     private final StateHashes hashes;
     private final Quarantine quarantine;
-    private final Consumer<Frame.Hash> broadcast;
+    private final Consumer<Frame> broadcast;
+    private final StateRecord record;
+    private final DamageResponse damage;
     private final MemberEngines engines;
 
     /** The latest comparisons, oldest first. */
@@ -106,14 +80,25 @@ public final class DivergenceDetector {
     /** The requests that wait for content hashes, by index. */
     private final Map<Long, PendingComparison> waiting = new HashMap<>();
 
-    /** The subject of the last alarm. Null again once a hash of the same kind is equal on all nodes. */
-    private @Nullable Subject alarm;
+    /** The alarms about each kind of hash. Null again once a hash of that kind is equal on all nodes. */
+    private @Nullable String contentAlarm;
+
+    private @Nullable String runningAlarm;
+
+    /** The {@link StateRecord#generation} that this node's reports are about. */
+    private int generation;
+
+    /** Whether something has happened that calls for a comparison, and this node has not hashed its content since. */
+    private boolean hasDoubt;
+
+    /** The last comparison of content that this node took part in, until all connected members have. */
+    private @Nullable Subject unfinished;
 
     /** The index of the last round, on the leader. */
     private long roundIndex;
 
     private int skippedRounds;
-    private boolean healed;
+
     private long lastContentIndex;
 
     /** On a follower: the leader has asked for the hash at this index, which is not applied here yet; 0 for none. */
@@ -131,7 +116,7 @@ public final class DivergenceDetector {
             Supplier<ConfState> membership,
             StateHashes hashes,
             Quarantine quarantine,
-            Consumer<Frame.Hash> broadcast,
+            Consumer<Frame> broadcast,
             HowTo howTo) {
         this.howTo = howTo;
         this.self = self;
@@ -140,6 +125,85 @@ public final class DivergenceDetector {
         this.quarantine = quarantine;
         this.broadcast = broadcast;
         engines = new MemberEngines(self, hashes.engine(), quarantine);
+        record = quarantine.record();
+        generation = record.generation();
+        damage = new DamageResponse(self, hashes.damage(), quarantine);
+        damage.update(membership.get().voters());
+        contentAlarm = record.dispute.get().orElse(null);
+        quarantine.alarm(contentAlarm);
+        hasDoubt = contentAlarm != null || record.witness() == Frame.Witness.COPY;
+    }
+
+    /** Acts on what the state machine has found, and on a comparison that waits only for nodes that are down. */
+    public void tick(LongPredicate isConnected) {
+        damage.update(membership.get().voters());
+        hasDoubt |=
+                hashes.damage().takeSuspicion() && membership.get().members().size() > 1;
+        Comparison comparison = comparisons.get(unfinished);
+        if (unfinished != null && comparison != null && comparison.hasReportsOf(isConnected)) {
+            judge(unfinished, true);
+            unfinished = null;
+        }
+    }
+
+    /** Tells the others if this node is damaged. Call it every second: without a leader, nobody asks. */
+    public void announceDamage(long appliedIndex) {
+        if (record.witness() == Frame.Witness.DAMAGED) {
+            announceRunningHash(appliedIndex);
+        }
+    }
+
+    /** Whether a comparison of all content could confirm this node's state, or explain a sign of damage. */
+    public boolean wantsComparison(LongPredicate isConnected) {
+        boolean mayBeConfirmed = record.witness() == Frame.Witness.COPY
+                && record.dispute.get().isEmpty()
+                && membership.get().voters().stream().allMatch(id -> id == self || isConnected.test(id));
+        return quarantine.reason() == null && (hasDoubt || mayBeConfirmed);
+    }
+
+    /**
+     * Has every node rebuilt whose content at an index differs from that of the node which an operator has chosen.
+     *
+     * @param newestRules the newest version of the rules that a peer knows; 0 if it has not said so
+     * @throws ReplicaException.Rejected if the others could not be rebuilt from that node
+     */
+    public void trust(long chosen, long index, LongToIntFunction newestRules) {
+        String node = "node " + NodeId.ofRaftId(chosen);
+        Comparison comparison = comparisons.get(new Subject(true, index));
+        Frame.Hash report = comparison == null ? null : comparison.reportOf(chosen);
+        if (!membership.get().voters().contains(chosen)) {
+            throw new ReplicaException.Rejected(
+                    node + " is not a voter, so it can't rebuild the others. Nothing was done.");
+        } else if (comparison == null || report == null) {
+            throw new ReplicaException.Rejected(
+                    node
+                            + " has not reported its content in time. Nothing was done; start it, or retry with a longer timeout.");
+        } else if (report.witness() == Frame.Witness.DAMAGED
+                || !comparison
+                        .proven(other -> other.engine().equals(report.engine()))
+                        .orElse(report.hash())
+                        .equals(report.hash())) {
+            throw new ReplicaException.Rejected(
+                    node + " is damaged, or differs from a majority of independent nodes. It can't be trusted.");
+        } else if (comparison.nodesWith(any -> true).stream()
+                .anyMatch(id -> id != self && newestRules.applyAsInt(id) < TRUST_KNOWN_SINCE)) {
+            throw new ReplicaException.Rejected(
+                    "a node runs an older release. Nothing was done; upgrade all nodes, then retry.");
+        }
+        Frame.Trusted choice = new Frame.Trusted(index, report.hash());
+        broadcast.accept(choice);
+        received(choice);
+    }
+
+    public void received(Frame.Trusted choice) {
+        Comparison comparison = comparisons.get(new Subject(true, choice.index()));
+        Frame.Hash own = comparison == null ? null : comparison.reportOf(self);
+        if (own != null && !own.hash().equals(choice.hash())) {
+            String why = "the content differs from that of the node which an operator trusts, as of index "
+                    + choice.index() + ".";
+            record.dispute.set(Optional.of(why)); // so that the file is kept, in case the choice was wrong
+            quarantine.enter(why);
+        }
     }
 
     /** Lists the members' distinct engines. Returns null while a connected member has not reported its own. */
@@ -167,7 +231,10 @@ public final class DivergenceDetector {
     }
 
     public void received(long from, Frame.Hash frame, boolean fromLeader) {
-        add(from, new Subject(frame.content(), frame.index()), new Report(frame.hash(), frame.engine()));
+        if (!frame.content()) { // a content hash may be an old one, sent again
+            damage.reported(from, frame.witness());
+        }
+        add(from, frame);
         if (fromLeader && !frame.content() && !announceRunningHash(frame.index())) {
             requestedIndex = frame.index();
         }
@@ -182,9 +249,11 @@ public final class DivergenceDetector {
     }
 
     /** Sends this node's content hash to the others, and compares it with theirs. */
-    public void content(long index, String hash) {
+    public void content(long index, ContentDigest digest) {
         lastContentIndex = index;
-        announce(new Subject(true, index), hash);
+        hasDoubt = false;
+        unfinished = new Subject(true, index);
+        announce(unfinished, digest);
     }
 
     /**
@@ -194,9 +263,9 @@ public final class DivergenceDetector {
     public List<Frame.Hash> latestContentHashes() {
         List<Frame.Hash> own = new ArrayList<>();
         comparisons.forEach((subject, comparison) -> {
-            Report report = comparison.reports.get(self);
+            Frame.Hash report = comparison.reportOf(self);
             if (subject.content() && report != null) {
-                own.add(new Frame.Hash(true, subject.index(), report.hash(), report.engine()));
+                own.add(report);
             }
         });
         return own.subList(Math.max(0, own.size() - membership.get().members().size()), own.size());
@@ -230,15 +299,10 @@ public final class DivergenceDetector {
     /** Drops all comparisons and lifts the quarantine, after the state was replaced by another node's. */
     public void stateReplaced() {
         comparisons.clear();
-        healed |= quarantine.reason() != null;
+        generation = record.generation();
+        hasDoubt = record.witness() != Frame.Witness.INDEPENDENT;
+        record.damage.set(Optional.empty());
         quarantine.lift();
-    }
-
-    /** Whether this node has left quarantine since the last call. */
-    public boolean takeHealed() {
-        boolean was = healed;
-        healed = false;
-        return was;
     }
 
     /**
@@ -248,28 +312,30 @@ public final class DivergenceDetector {
     private boolean announceRunningHash(long index) {
         String hash = hashes.runningHash(index);
         if (hash != null) {
-            announce(new Subject(false, index), hash);
+            announce(new Subject(false, index), ContentDigest.of(hash));
         }
         return hash != null;
     }
 
-    private void announce(Subject subject, String hash) {
-        broadcast.accept(new Frame.Hash(subject.content(), subject.index(), hash, hashes.engine()));
-        add(self, subject, new Report(hash, hashes.engine()));
+    private void announce(Subject subject, ContentDigest digest) {
+        Frame.Hash report = new Frame.Hash(
+                subject.content(), subject.index(), digest.hash(), hashes.engine(), record.witness(), digest.parts());
+        broadcast.accept(report);
+        add(self, report);
     }
 
-    private void add(long from, Subject subject, Report report) {
+    private void add(long from, Frame.Hash report) {
+        Subject subject = new Subject(report.content(), report.index());
         engines.reported(from, report.engine(), membership.get().members());
         if (!subject.content() && !comparisons.containsKey(subject)) {
             // A new round has begun, so no more answers are expected to the last one.
             judge(lastRunningHash, true);
             lastRunningHash = subject;
         }
-        Report earlier = comparisons
-                .computeIfAbsent(subject, any -> new Comparison())
-                .reports
-                .put(from, report);
-        if (subject.content() && report.equals(earlier)) {
+        boolean isNews = comparisons
+                .computeIfAbsent(subject, any -> new Comparison(membership))
+                .add(from, report);
+        if (subject.content() && !isNews) {
             return; // sent again; judging it could bring back an old alarm, or end a newer one
         }
         List<Subject> ofKind = comparisons.keySet().stream()
@@ -291,36 +357,77 @@ public final class DivergenceDetector {
      */
     private void judge(Subject subject, boolean last) {
         Comparison comparison = comparisons.get(subject);
-        Report own = comparison == null ? null : comparison.reports.get(self);
+        Frame.Hash own = comparison == null ? null : comparison.reportOf(self);
         if (comparison == null || own == null) {
             return;
         }
+        if (subject.content() && comparison.accepted().equals(Optional.of(own.hash()))) {
+            record.confirm(generation);
+            record.dispute.set(Optional.empty());
+        }
         if (comparison.isEqual()) {
-            if (alarm != null && alarm.content() == subject.content() && comparison.isComplete()) {
-                alarm = null;
-                quarantine.alarm(null);
+            if (comparison.isComplete()) {
+                setAlarm(subject, null);
             }
             return;
         }
-        String what = subject.content() ? "the content" : "the hash of write results";
-        String majority = comparison.majority(report -> report.engine().equals(own.engine()));
-        if (majority != null && !majority.equals(own.hash())) {
-            quarantine.enter(what + " differs from that of a majority of the nodes, as of index " + subject.index()
-                    + " (this node " + own.hash() + ", majority " + majority + ").");
-        } else if (majority != null || last || comparison.isComplete()) {
-            List<String> others = comparison.reports.entrySet().stream()
-                    .filter(entry -> !entry.getValue().hash().equals(own.hash()))
-                    .map(entry -> "node " + NodeId.ofRaftId(entry.getKey()))
-                    .toList();
-            alarm = subject;
-            quarantine.alarm(what + " differs between the nodes as of index " + subject.index() + ": "
-                    + String.join(", ", others) + (others.size() == 1 ? " has" : " have")
-                    + " a different hash from this node"
-                    + (majority != null
-                            ? ", which agrees with the majority. A node that differs is rebuilt from"
-                                    + " the leader's data."
-                            : ". There is no majority to decide which is correct; run " + howTo.verify() + "."));
+        Optional<String> proven = comparison.proven(report -> report.engine().equals(own.engine()));
+        if (proven.isPresent() && !proven.get().equals(own.hash())) {
+            quarantine.enter(name(subject, comparison) + " differs from that of a majority of the nodes, as of index "
+                    + subject.index() + " (this node " + own.hash() + ", majority " + proven.get() + ").");
+        } else if (proven.isPresent()) {
+            setAlarm(
+                    subject,
+                    difference(subject, comparison, own)
+                            + ", which agrees with the majority. A node that differs is rebuilt from the leader's data.");
+        } else if (last || comparison.isComplete()) {
+            dispute(subject, comparison, own);
         }
+    }
+
+    private void dispute(Subject subject, Comparison comparison, Frame.Hash own) {
+        List<Long> copies = comparison.nodesWith(report -> report.witness() == Frame.Witness.COPY);
+        String text = difference(subject, comparison, own) + ". There is no majority to decide which is correct"
+                + (copies.isEmpty() ? "" : " (unconfirmed copies don't count: " + NodeId.namesOfRaftIds(copies) + ")");
+        if (subject.content()) {
+            text += ", so no node is rebuilt. Read the data on each node, then choose the right one with "
+                    + howTo.trust() + ".";
+            record.dispute.set(Optional.of(text));
+        } else {
+            text += "; run " + howTo.verify() + ".";
+            hasDoubt |= runningAlarm == null && contentAlarm == null; // only the content can name the table
+        }
+        setAlarm(subject, text);
+    }
+
+    private static String difference(Subject subject, Comparison comparison, Frame.Hash own) {
+        List<String> others = comparison.nodesWith(report -> !report.hash().equals(own.hash())).stream()
+                .map(id -> "node " + NodeId.ofRaftId(id))
+                .toList();
+        return name(subject, comparison) + " differs between the nodes as of index " + subject.index() + ": "
+                + String.join(", ", others) + (others.size() == 1 ? " has" : " have")
+                + " a different hash from this node";
+    }
+
+    private static String name(Subject subject, Comparison comparison) {
+        List<String> parts = comparison.differences();
+        if (parts.isEmpty()) {
+            return subject.content() ? "the content" : "the hash of write results";
+        }
+        return parts.stream()
+                .limit(MAX_NAMED_PARTS)
+                .collect(Collectors.joining(
+                        ", ", "the content (", parts.size() > MAX_NAMED_PARTS ? ", and more)" : ")"));
+    }
+
+    /** Shows the alarm about the content if there is one, because it says more. */
+    private void setAlarm(Subject subject, @Nullable String text) {
+        if (subject.content()) {
+            contentAlarm = text;
+        } else {
+            runningAlarm = text;
+        }
+        quarantine.alarm(contentAlarm != null ? contentAlarm : runningAlarm);
     }
 
     private void completeIfAllAnswered(long index) {
@@ -331,17 +438,8 @@ public final class DivergenceDetector {
     }
 
     private ContentHashes result(long index) {
-        Comparison comparison = comparisons.getOrDefault(new Subject(true, index), new Comparison());
-        String majority = comparison.majority(any -> true);
-        List<OfNode> nodes = new ArrayList<>();
-        for (long id : membership.get().members()) {
-            Report report = comparison.reports.get(id);
-            nodes.add(new OfNode(
-                    NodeId.ofRaftId(id),
-                    report == null ? null : report.hash(),
-                    report == null || majority == null ? null : (Boolean) majority.equals(report.hash())));
-        }
-        Boolean equal = comparison.isEqual() ? (comparison.isComplete() ? Boolean.TRUE : null) : Boolean.FALSE;
-        return new ContentHashes(index, equal, nodes);
+        return comparisons
+                .getOrDefault(new Subject(true, index), new Comparison(membership))
+                .result(index);
     }
 }

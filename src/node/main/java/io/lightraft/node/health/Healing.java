@@ -8,6 +8,7 @@ import io.lightraft.raft.api.Role;
 import io.lightraft.raft.api.SnapshotMetadata;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,7 @@ public final class Healing {
     private final Raft raft;
     private final Supplier<@Nullable String> quarantine;
     private final Supplier<@Nullable CopyRequest> wanted;
+    private final BooleanSupplier isStuck;
 
     /** The followers that were asked for a copy. A snapshot from one of them does not mean that it leads. */
     private final Set<Long> askedFollowers = new HashSet<>();
@@ -75,16 +77,19 @@ public final class Healing {
      * @param quarantine why this node is in quarantine; null when it is not
      * @param wanted the copy that is needed for a reason other than quarantine, or null. Applying is already paused
      *     while there is one
+     * @param isStuck whether applying must stay paused when a quarantine ends without a copy
      */
     public Healing(
             Raft raft,
             Supplier<@Nullable String> quarantine,
             Supplier<@Nullable CopyRequest> wanted,
+            BooleanSupplier isStuck,
             Effects effects,
             int tickMillis) {
         this.raft = raft;
         this.quarantine = quarantine;
         this.wanted = wanted;
+        this.isStuck = isStuck;
         this.effects = effects;
         requestTicks = Math.max(1, REQUEST_MILLIS / tickMillis);
         pauseTicks = Math.max(1, PAUSE_MILLIS / tickMillis);
@@ -100,7 +105,7 @@ public final class Healing {
         if (quarantined != applyingPaused && !replacing) {
             applyingPaused = quarantined;
             ticksToRequest = Math.max(ticksToRequest, requestTicks); // the running batch is applied by then
-            raft.pauseApplying(quarantined);
+            raft.pauseApplying(quarantined || isStuck.getAsBoolean());
         }
         CopyRequest copy = quarantined ? new CopyRequest(raft.leaderId(), raft.appliedIndex()) : wanted.get();
         if (copy == null || copy.from() == 0 || copy.from() == raft.id() || replacing || ticksToRequest > 0) {

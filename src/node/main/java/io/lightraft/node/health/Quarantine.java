@@ -18,7 +18,15 @@ public final class Quarantine {
     private static final Logger log = LoggerFactory.getLogger(Quarantine.class);
 
     private final Consumer<@Nullable String> saver;
+    private final StateRecord record;
+    private final Object saving = new Object();
+
+    /** Why a comparison or an operator has found the state wrong. Only a copy ends that. */
     private volatile @Nullable String reason;
+
+    /** Describes damage to the file, as long as another node can repair it. */
+    private volatile @Nullable String damage;
+
     private volatile @Nullable String alarm;
     private volatile @Nullable String mathWarning;
     private volatile @Nullable String engineWarning;
@@ -29,7 +37,8 @@ public final class Quarantine {
      * @param saved the reason, if the node was in quarantine when it stopped; else null
      * @param saver saves the reason so that it survives a restart, or clears it when given null; may write a file
      */
-    public Quarantine(@Nullable String saved, Consumer<@Nullable String> saver) {
+    public Quarantine(@Nullable String saved, Consumer<@Nullable String> saver, StateRecord record) {
+        this.record = record;
         this.reason = saved;
         this.saver = saver;
         if (saved != null) {
@@ -37,14 +46,30 @@ public final class Quarantine {
         }
     }
 
+    /** Creates a quarantine whose {@link StateRecord} is not saved. */
+    public Quarantine(@Nullable String saved, Consumer<@Nullable String> saver) {
+        this(saved, saver, StateRecord.inMemory());
+    }
+
+    public StateRecord record() {
+        return record;
+    }
+
+    /** Whether this node knows that its own data or another node's is wrong. */
+    public boolean knowsOfWrongData() {
+        return reason != null || alarm != null || record.damage.get().isPresent();
+    }
+
     /** Why this node is in quarantine; null when it is not. */
     public @Nullable String reason() {
-        return reason;
+        String outvoted = reason;
+        return outvoted != null ? outvoted : damage;
     }
 
     /** A difference between the nodes that does not prove this one wrong; null when there is none. */
     public @Nullable String alarm() {
-        String all = Stream.of(alarm, engineWarning, mathWarning)
+        String unrepaired = damage == null ? record.damage.get().orElse(null) : null;
+        String all = Stream.of(unrepaired, alarm, engineWarning, mathWarning)
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining(" "));
         return all.isEmpty() ? null : all;
@@ -68,18 +93,29 @@ public final class Quarantine {
 
     /** Ends the quarantine, after the state was replaced by another node's. */
     void lift() {
+        setDamage(null);
         if (reason != null) {
             reason = null;
-            save(null);
+            save();
             log.warn("this node was rebuilt and leaves quarantine");
         }
+    }
+
+    /** Begins a quarantine for damage, or ends it if given null. */
+    void setDamage(@Nullable String what) {
+        if (damage == null && what != null) {
+            log.error("this node is quarantined: {}", what);
+        } else if (damage != null && what == null) {
+            log.warn("this node leaves the quarantine for its damaged database");
+        }
+        damage = what;
     }
 
     void enter(String why) {
         if (reason == null) {
             reason = why;
             log.error("this node is quarantined: {}", why);
-            save(why);
+            save();
         }
     }
 
@@ -95,7 +131,12 @@ public final class Quarantine {
     }
 
     /** Saves the reason on a separate thread, because the raft loop must not wait for a disk. */
-    private void save(@Nullable String why) {
-        DaemonThreads.create("quarantine", () -> saver.accept(why)).start();
+    private void save() {
+        DaemonThreads.create("quarantine", () -> {
+                    synchronized (saving) {
+                        saver.accept(reason); // the latest, in whatever order the threads run
+                    }
+                })
+                .start();
     }
 }

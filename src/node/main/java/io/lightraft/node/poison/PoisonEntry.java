@@ -190,6 +190,11 @@ public final class PoisonEntry {
         }
     }
 
+    /** Whether the apply worker drops all entries, so that none may be handed out. */
+    public boolean pausesApplying() {
+        return stuckEntry != null && !retrying;
+    }
+
     public void received(long from, Frame.EntryFate report) {
         boolean asks = report.fate() == Fate.STUCK || report.fate() == Fate.GIVEN_UP;
         if (raft.appliedIndex() >= report.index()) {

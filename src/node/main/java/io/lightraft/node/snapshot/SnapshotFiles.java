@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  *   installing             marker: names the received snapshot that is being installed, see SnapshotInstaller
  *   admission              the log index below which this node may not vote, see ClusterBootstrap
  *   attempt, given-up, machine    entries that this node could not apply, see node.poison.AttemptFiles
+ *   unconfirmed, disputed, damaged, replaced.sqlite    doubts about the state, see node.health.StateRecord
  * </pre>
  */
 public final class SnapshotFiles implements SnapshotStore {
@@ -36,9 +37,14 @@ public final class SnapshotFiles implements SnapshotStore {
     public static final String ATTEMPT = "attempt";
     public static final String GIVEN_UP = "given-up";
     public static final String MACHINE = "machine";
+    public static final String UNCONFIRMED = "unconfirmed";
+    public static final String DISPUTED = "disputed";
+    public static final String DAMAGED = "damaged";
+    public static final String REPLACED = "replaced.sqlite";
 
     /** The files that are kept at startup. All others are snapshots. */
-    private static final Set<String> KEPT = Set.of(MARKER, MIN_INDEX_TO_VOTE, ATTEMPT, GIVEN_UP, MACHINE);
+    private static final Set<String> KEPT =
+            Set.of(MARKER, MIN_INDEX_TO_VOTE, ATTEMPT, GIVEN_UP, MACHINE, UNCONFIRMED, DISPUTED, DAMAGED, REPLACED);
 
     private static final String UNFINISHED = ".part";
     private static final String FORMAT = "1";

@@ -55,6 +55,14 @@ public final class Snapshots implements AutoCloseable {
         /** Called when a {@link #send} has finished. */
         default void snapshotSent(long to, boolean delivered) {}
 
+        /** Whether the state is known to be wrong, so that no snapshot may be sent. */
+        default boolean isStateWrong() {
+            return false;
+        }
+
+        /** Called when the state should be checked for damage, which copying its pages doesn't notice. */
+        default void checkState() {}
+
         /** Called when a {@link #replaceState} has succeeded. */
         default void stateReplaced() {}
 
@@ -153,6 +161,7 @@ public final class Snapshots implements AutoCloseable {
 
     /** Makes a snapshot now. */
     public CompletableFuture<SnapshotMetadata> take() {
+        listener.checkState(); // no receiver will
         return runExclusively(this::make);
     }
 
@@ -214,6 +223,9 @@ public final class Snapshots implements AutoCloseable {
         String what = "can't send a snapshot to node " + NodeId.ofRaftId(message.to());
         SnapshotFile made = acquire(message.snapshot().metadata().index());
         try {
+            if (listener.isStateWrong()) {
+                throw new IOException("this node is in quarantine");
+            }
             if (made != null) {
                 sender.send(message.to(), message, made.file());
                 delivered = true;
@@ -228,6 +240,7 @@ public final class Snapshots implements AutoCloseable {
             if (e instanceof SnapshotSender.UnusableException) {
                 // The file may be damaged on this disk. A new one is made when the follower asks again.
                 withdraw(each -> each.equals(made));
+                listener.checkState();
             }
             pause();
         } finally {

@@ -54,6 +54,20 @@ class ComparisonScheduleTests {
     }
 
     @Test
+    void aNodeThatKeepsWantingComparisonsWaitsLongerEachTimeUntilItsStateIsReplaced() {
+        ComparisonSchedule schedule = schedule(24 * HOUR);
+        for (long now = 0; now < HOUR; now += 1000) {
+            schedule.tick(now, /* leads= */ false, /* wanted= */ true);
+            lastCompared = started.size();
+        }
+        assertThat(started).hasSize(9);
+
+        schedule.stateReplaced();
+        schedule.tick(HOUR, /* leads= */ false, /* wanted= */ true);
+        assertThat(started).hasSize(10);
+    }
+
+    @Test
     void zeroTurnsItOff() {
         schedule(0).tick(1000 * HOUR, true, false);
         assertThat(started).isEmpty();

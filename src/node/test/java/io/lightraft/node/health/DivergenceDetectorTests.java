@@ -6,6 +6,7 @@ import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.LoopDeadline;
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
@@ -23,7 +24,7 @@ class DivergenceDetectorTests {
 
     private static final String ENGINE = "3.53 amd64";
 
-    private final List<Frame.Hash> sent = new ArrayList<>();
+    private final List<Frame> sent = new ArrayList<>();
     private final Map<Long, String> own = new HashMap<>();
     private final Quarantine quarantine = new Quarantine(null, reason -> {});
     private List<Long> voters = List.of(1L, 2L, 3L);
@@ -45,7 +46,7 @@ class DivergenceDetectorTests {
                     }
 
                     @Override
-                    public void onContent(BiConsumer<Long, String> listener) {}
+                    public void onContent(BiConsumer<Long, ContentDigest> listener) {}
                 },
                 quarantine,
                 sent::add,
@@ -79,7 +80,7 @@ class DivergenceDetectorTests {
     void theContentOfANodeThatHashesForMinutesIsComparedAllTheSame() {
         CompletableFuture<ContentHashes> asked = new CompletableFuture<>();
         detector.awaitContent(5, asked, new LoopDeadline(1));
-        detector.content(5, "x");
+        detector.content(5, ContentDigest.of("x"));
         detector.received(2, new Frame.Hash(true, 5, "x", ENGINE), false);
         for (int index = 6; index < 106; index++) {
             lead(index, "a");
@@ -92,7 +93,7 @@ class DivergenceDetectorTests {
     void theLatestContentHashesCanBeSentAgain() {
         lead(4, "running");
         for (int index = 5; index <= 8; index++) {
-            detector.content(index, "x" + index);
+            detector.content(index, ContentDigest.of("x" + index));
         }
         detector.received(2, new Frame.Hash(true, 9, "not computed here yet", ENGINE), false);
 
@@ -102,10 +103,10 @@ class DivergenceDetectorTests {
     @Test
     void anOldContentHashThatIsSentAgainEndsNoAlarm() {
         Frame.Hash old = new Frame.Hash(true, 5, "x", ENGINE);
-        detector.content(5, "x");
+        detector.content(5, ContentDigest.of("x"));
         detector.received(2, old, false);
         detector.received(3, old, false);
-        detector.content(6, "y");
+        detector.content(6, ContentDigest.of("y"));
         detector.received(2, new Frame.Hash(true, 6, "y", ENGINE), false);
         detector.received(3, new Frame.Hash(true, 6, "z", ENGINE), false);
 
@@ -184,7 +185,7 @@ class DivergenceDetectorTests {
     void contentHashesAreReportedWhenAllHaveAnsweredOrAtTheDeadline() {
         CompletableFuture<ContentHashes> all = new CompletableFuture<>();
         detector.awaitContent(5, all, new LoopDeadline(1000));
-        detector.content(5, "a");
+        detector.content(5, ContentDigest.of("a"));
         detector.received(2, new Frame.Hash(true, 5, "a", ENGINE), false);
         assertThat(all).isNotDone();
         detector.received(3, new Frame.Hash(true, 5, "b", ENGINE), false);
@@ -195,11 +196,12 @@ class DivergenceDetectorTests {
                         List.of(
                                 new ContentHashes.OfNode(NodeId.of(0), "a", true),
                                 new ContentHashes.OfNode(NodeId.of(1), "a", true),
-                                new ContentHashes.OfNode(NodeId.of(2), "b", false))));
+                                new ContentHashes.OfNode(NodeId.of(2), "b", false)),
+                        List.of()));
 
         CompletableFuture<ContentHashes> some = new CompletableFuture<>();
         detector.awaitContent(6, some, new LoopDeadline(1000));
-        detector.content(6, "a");
+        detector.content(6, ContentDigest.of("a"));
         detector.expire(999);
         assertThat(some).isNotDone();
         detector.expire(1000);
@@ -208,7 +210,7 @@ class DivergenceDetectorTests {
 
         CompletableFuture<ContentHashes> two = new CompletableFuture<>();
         detector.awaitContent(7, two, new LoopDeadline(1000));
-        detector.content(7, "a");
+        detector.content(7, ContentDigest.of("a"));
         detector.received(2, new Frame.Hash(true, 7, "b", ENGINE), false);
         detector.expire(1000);
         assertThat(two.join().equal())

@@ -1,5 +1,6 @@
 package io.lightraft.node.transport;
 
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;
@@ -38,6 +39,14 @@ public final class RandomFrames {
             () -> new Frame.NotMember(n()),
             () -> new Frame.StateWanted(n()),
             () -> new Frame.Hash(bool(), n(), text(), text()),
+            () -> new Frame.Hash(
+                    bool(),
+                    n(),
+                    text(),
+                    text(),
+                    bool() ? Frame.Witness.COPY : Frame.Witness.DAMAGED,
+                    List.of(new ContentDigest.Part(text(), text()))),
+            () -> new Frame.Trusted(n(), text()),
             () -> new Frame.Presence(standing()),
             () -> new Frame.Join(uuid()),
             () -> new Frame.Admission(uuid(), bool(), n(), n()),

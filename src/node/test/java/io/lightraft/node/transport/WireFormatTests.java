@@ -60,6 +60,7 @@ class WireFormatTests {
             new Frame.Proposals(RUN, 5, 7, 6, List.of(1000L, 2000L), List.of(new byte[] {1}, new byte[] {2, 3})),
             new Frame.ProposalReplies(RUN, 5, 7, List.of(Frame.ProposalReply.values())),
             new Frame.Hash(true, 9, "5d7c", "3.53 amd64"),
+            new Frame.Trusted(9, "5d7c"),
             new Frame.StateWanted(9),
             new Frame.NotMember(9),
             new Frame.Presence(Frame.Standing.FORMED),

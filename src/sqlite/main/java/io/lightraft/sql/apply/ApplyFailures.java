@@ -62,9 +62,8 @@ final class ApplyFailures {
      */
     private static String advice(SQLException e) {
         return SqlErrors.isDamagedFile(e)
-                ? "The file is damaged, by the disk or by another program. Check the disk, then"
-                        + " restart this node. If it fails at this index again, it requests a copy of the data"
-                        + " from the other nodes."
+                ? "The file is damaged, by the disk or by another program. No other voter has a sound"
+                        + " copy. Check the disk, then restart this node, or restore a backup."
                 : "Check the disk and the file's permissions, then restart this node. If every node"
                         + " fails at this index, see docs/recovery.md.";
     }

@@ -157,10 +157,15 @@ final class BatchApplier {
 
     /** Rolls back, discards the connection's state if the node can go on, and returns the exception to throw. */
     private RuntimeException rollBackAfter(Throwable cause, long index) {
-        RuntimeException failure = ApplyFailures.of(cause, index, database.file());
+        DamageCheck damage = hashes.damage();
+        boolean awaitsRepair = damage.notice(cause) && damage.isRepairable();
+        RuntimeException failure = awaitsRepair
+                ? new FailedEntryException(index, "SQLite reports damage in " + database.file(), cause)
+                : ApplyFailures.of(cause, index, database.file());
         try {
             database.writer().rollback();
-            if (failure instanceof FailedEntryException) {
+            // A damaged file may not open again, and is about to be replaced.
+            if (failure instanceof FailedEntryException && (!awaitsRepair || damage.isFoundSound())) {
                 database.reopen();
                 WriteAheadLog.discardRolledBack(database.writer());
             }

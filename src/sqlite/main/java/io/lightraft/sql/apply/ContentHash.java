@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -13,7 +14,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
@@ -24,6 +29,7 @@ import org.sqlite.SQLiteConnection;
  * integrity check go into the hash. Lightraft's own tables are left out.
  *
  * <p>The text of each query is hashed too, and backups store the hash. So no query may change, nor use the catalog.
+ * Each query's rows also get a hash of their own, which is not stored, and names what differs.
  */
 final class ContentHash {
 
@@ -48,10 +54,18 @@ final class ContentHash {
     private static final String DAMAGE = "SELECT integrity_check FROM pragma_integrity_check"
             + " WHERE integrity_check <> 'ok' AND integrity_check NOT LIKE 'CHECK constraint failed%'";
 
+    /** Finds the name in a query that {@link #TABLES} has built. */
+    private static final Pattern TABLE_NAME = Pattern.compile("FROM (?:\"(.*)\"|(\\w+))", Pattern.DOTALL);
+
+    private static final int MAX_NAME_CHARS = 200;
+
     private final Connection connection;
+    private final Runnable onDamage;
+    private final List<ContentDigest.Part> parts = new ArrayList<>();
     private long hash;
 
-    private ContentHash(Connection connection) {
+    private ContentHash(Connection connection, Runnable onDamage) {
+        this.onDamage = onDamage;
         this.connection = connection;
     }
 
@@ -74,22 +88,68 @@ final class ContentHash {
      * @return 16 hexadecimal digits; an unreadable database gets a different hash than a readable one
      */
     static String of(Connection connection) throws SQLException {
-        ContentHash content = new ContentHash(connection);
-        content.add(SCHEMA, row -> {});
+        return digest(connection, () -> {}).hash();
+    }
+
+    /**
+     * Like {@link #of}, with the hashes of the parts.
+     *
+     * @param onDamage called at each sign of damaged pages
+     */
+    static ContentDigest digest(Connection connection, Runnable onDamage) throws SQLException {
+        ContentHash content = new ContentHash(connection, onDamage);
+        content.addPart("the schema", SCHEMA, row -> true);
         TableList.learnViews(connection);
         List<String> tables = new ArrayList<>();
         content.add(TABLES, row -> tables.add(String.valueOf(row[0])));
         for (String table : tables) {
-            content.add(table, row -> {});
+            content.addTable(table);
         }
-        content.add(DAMAGE, row -> {});
-        return String.format("%016x", content.hash);
+        content.addPart("the integrity check", DAMAGE, row -> {
+            if (DamageCheck.reportsDamagedPages(row)) {
+                onDamage.run();
+            }
+            return true;
+        });
+        return new ContentDigest(hex(content.hash), List.copyOf(content.parts));
+    }
+
+    private static String hex(long hash) {
+        return String.format("%016x", hash);
+    }
+
+    private void addTable(String query) throws SQLException {
+        Matcher name = TABLE_NAME.matcher(query);
+        if (!name.find()) {
+            throw new IllegalStateException("no table is named in " + query);
+        }
+        String statistics = name.group(2);
+        if (statistics == null) {
+            addPart("table " + name.group(1).replace("\"\"", "\""), query, row -> true);
+        } else {
+            // ANALYZE also counts the cluster's members, which a restore doesn't replay.
+            addPart("table " + statistics, query, row -> !String.valueOf(row[0]).startsWith("_lightraft_"));
+        }
+    }
+
+    private void addPart(String name, String query, Predicate<@Nullable Object[]> belongs) throws SQLException {
+        long[] ofPart = {0};
+        Optional<String> error = add(query, row -> {
+            if (belongs.test(row)) {
+                ofPart[0] = RunningHash.foldValues(ofPart[0] + 1, row);
+            }
+        });
+        parts.add(new ContentDigest.Part(
+                name.substring(0, Math.min(name.length(), MAX_NAME_CHARS)),
+                hex(RunningHash.foldValues(ofPart[0], error.orElse("")))));
     }
 
     /**
      * Adds a query's rows to the hash. An error is hashed too, except an interrupt, which says nothing about the data.
+     *
+     * @return the error that was hashed
      */
-    private void add(String query, Consumer<@Nullable Object[]> reader) throws SQLException {
+    private Optional<String> add(String query, Consumer<@Nullable Object[]> reader) throws SQLException {
         hash = RunningHash.foldValues(hash, query);
         try (Prepared select = Prepared.once(connection.unwrap(SQLiteConnection.class), query);
                 Cursor cursor = new Cursor(select)) {
@@ -97,11 +157,16 @@ final class ContentHash {
                 hash = RunningHash.foldValues(hash, row);
                 reader.accept(row);
             }
+            return Optional.empty();
         } catch (SQLException e) {
             if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
                 throw e;
             }
+            if (SqlErrors.isDamagedFile(e)) {
+                onDamage.run();
+            }
             hash = RunningHash.foldValues(hash, SqlErrors.message(e));
+            return Optional.of(SqlErrors.message(e));
         }
     }
 }

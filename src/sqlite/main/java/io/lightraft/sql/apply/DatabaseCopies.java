@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /** Makes, inspects and installs whole copies of a database file, also while it is being written. Thread-safe. */
 public final class DatabaseCopies {
@@ -34,7 +36,7 @@ public final class DatabaseCopies {
     private static final long MIN_FREE_DISK_BYTES = 16 << 20;
 
     /** The start of SQLite's message about damaged pages. It comes before any messages about rows. */
-    private static final String DAMAGED_PAGES = "*** in database";
+    static final String DAMAGED_PAGES = "*** in database";
 
     /** The argument with which {@code quick_check} checks the whole file, up to its first finding. */
     private static final String FIRST_FINDING = "1";
@@ -56,8 +58,9 @@ public final class DatabaseCopies {
             // No progress observer, and no pauses or retries for a busy database.
             int code = source.getDatabase().backup("main", target.toString(), null, 0, 0, WHOLE_FILE);
             if (code != SQLiteErrorCode.SQLITE_OK.code) {
-                throw new IOException(
-                        "SQLite could not copy " + file + " to " + target + " (result code " + code + ")");
+                throw new SQLiteException(
+                        "SQLite could not copy it to " + target + " (result code " + code + ")",
+                        SQLiteErrorCode.getErrorCode(code));
             }
         } catch (SQLException e) {
             throw new IOException("can't copy " + file + ": " + SqlErrors.message(e), e);
@@ -178,19 +181,20 @@ public final class DatabaseCopies {
     }
 
     /**
-     * Checks a copy for damaged pages only. Other findings don't matter, because the source has the same rows. For
+     * Describes the first damaged page of a database. Other findings don't count, because clients can cause them. For
      * example, SQLite calls a full-text index malformed if it hasn't been built yet.
      */
-    private static void checkPages(SQLiteConnection connection) throws IOException, SQLException {
+    static Optional<String> findDamagedPages(SQLiteConnection connection) throws SQLException {
         JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
         String verdict;
         try {
             verdict = quickCheck(jdbc, FIRST_FINDING);
         } catch (DataAccessException e) {
-            if (!(e.getCause() instanceof SQLException sql) || !SqlErrors.isPrimary(sql, SqlErrors.ERROR)) {
+            if (!(e.getCause() instanceof SQLException sql)
+                    || !(SqlErrors.isPrimary(sql, SqlErrors.ERROR) || SqlErrors.isPrimary(sql, SqlErrors.CORRUPT))) {
                 throw e;
             }
-            // A virtual table can't be opened, because the table it reads from is gone. Check the others one by one.
+            // A virtual table may be to blame, as when the table it reads from is gone. Check the others one by one.
             verdict = SchemaReader.of(connection).objects().stream()
                     .filter(SchemaObject::isStoredTable)
                     .map(table -> quickCheck(jdbc, Token.quoted(table.name())))
@@ -198,9 +202,9 @@ public final class DatabaseCopies {
                     .findFirst()
                     .orElse("ok");
         }
-        if (verdict.startsWith(DAMAGED_PAGES)) {
-            throw new IOException("it is damaged: " + verdict);
-        }
+        return verdict.startsWith(DAMAGED_PAGES)
+                ? Optional.of(verdict.lines().skip(1).findFirst().orElse(verdict))
+                : Optional.empty();
     }
 
     private static String quickCheck(JdbcTemplate jdbc, String what) {
@@ -221,7 +225,10 @@ public final class DatabaseCopies {
         try (SQLiteConnection connection = SqliteConnections.openCopy(copy)) {
             JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
             if (check == Check.FORMAT_AND_PAGES) {
-                checkPages(connection);
+                Optional<String> damage = findDamagedPages(connection);
+                if (damage.isPresent()) {
+                    throw new IOException("it is damaged: " + damage.get());
+                }
             }
             InternalTables.checkFormat(jdbc);
             return InternalTables.applied(jdbc);

@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.api.state.UnappliableEntryException;
@@ -114,10 +115,15 @@ public final class DetachedState implements AutoCloseable {
      * Returns a hash of everything that users can see in a copy. Equal copies have equal hashes. Reads the whole file.
      */
     public static String contentHash(Path copy) throws IOException {
+        return contentDigest(copy).hash();
+    }
+
+    /** Like {@link #contentHash}, with the hashes of the parts. */
+    public static ContentDigest contentDigest(Path copy) throws IOException {
         try (SQLiteConnection connection = SqliteConnections.openReader(copy, ClusterLimits.DEFAULT)) {
             Rules rules = new Rules(InternalTables.version(SqliteConnections.jdbc(connection)));
             ContentHash.prepare(connection, ClusterLimits.DEFAULT, rules);
-            return ContentHash.of(connection);
+            return ContentHash.digest(connection, () -> {});
         } catch (SQLException | DataAccessException e) {
             throw new IOException("can't read " + copy + ": " + NodeFault.reason(e), e);
         }

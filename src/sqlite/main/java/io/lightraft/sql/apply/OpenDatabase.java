@@ -5,6 +5,7 @@ import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
@@ -35,6 +36,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -81,7 +83,12 @@ final class OpenDatabase {
             return new OpenDatabase(writer);
         } catch (IOException | SQLException | IllegalStateException | DataAccessException e) {
             JdbcUtils.closeConnection(writer == null ? null : writer.connection());
-            throw new NodeFault("can't open the database " + file + ": " + NodeFault.reason(e), e);
+            boolean isDamaged = NestedExceptionUtils.getMostSpecificCause(e) instanceof SQLException sql
+                    && SqlErrors.isDamagedFile(sql);
+            String advice = isDamaged
+                    ? ". If the other nodes work, move this node's files away, and it is rebuilt from them: docs/members.md#replacing-a-lost-disk"
+                    : "";
+            throw new NodeFault("can't open the database " + file + ": " + NodeFault.reason(e) + advice, e);
         }
     }
 

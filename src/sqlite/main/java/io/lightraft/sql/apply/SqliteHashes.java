@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -48,17 +49,19 @@ public final class SqliteHashes implements StateHashes, FileUser {
     private static final long NO_INDEX = 0;
 
     private final OpenDatabase database;
+    private final DamageCheck damage;
     /** The most recent indexes, each at its {@link #slot}; {@link #NO_INDEX} where there is none. */
     private final long[] indexes = new long[MAX_KEPT_HASHES];
 
     private final long[] runningHashes = new long[MAX_KEPT_HASHES];
 
-    private final List<BiConsumer<Long, String>> listeners = new CopyOnWriteArrayList<>();
+    private final List<BiConsumer<Long, ContentDigest>> listeners = new CopyOnWriteArrayList<>();
     private final Set<SQLiteConnection> snapshots = new HashSet<>();
     private boolean suspended;
 
     SqliteHashes(OpenDatabase database) {
         this.database = database;
+        damage = new DamageCheck(database);
         applied(List.of(database.state()));
     }
 
@@ -68,6 +71,11 @@ public final class SqliteHashes implements StateHashes, FileUser {
     @Override
     public String engine() {
         return SQLiteJDBCLoader.getVersion() + " " + System.getProperty("os.arch");
+    }
+
+    @Override
+    public DamageCheck damage() {
+        return damage;
     }
 
     @Override
@@ -94,7 +102,7 @@ public final class SqliteHashes implements StateHashes, FileUser {
     }
 
     @Override
-    public void onContent(BiConsumer<Long, String> listener) {
+    public void onContent(BiConsumer<Long, ContentDigest> listener) {
         listeners.add(listener);
     }
 
@@ -102,7 +110,17 @@ public final class SqliteHashes implements StateHashes, FileUser {
      * Hashes the content as it is between two transactions. Does nothing while suspended, or when too many others are still
      * being hashed.
      */
-    synchronized void hashContent() throws SQLException {
+    void hashContent() throws SQLException {
+        try {
+            openSnapshotAndHash();
+        } catch (SQLException e) {
+            if (!damage.notice(e)) {
+                throw e;
+            }
+        }
+    }
+
+    private synchronized void openSnapshotAndHash() throws SQLException {
         if (suspended) {
             return;
         }
@@ -148,10 +166,14 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     private void hash(SQLiteConnection snapshot, long index) {
         try {
-            String hash = ContentHash.of(snapshot);
-            log.info("Content hash at index {}: {}", index, hash);
-            listeners.forEach(listener -> listener.accept(index, hash));
+            if (damage.finding().isPresent()) {
+                damage.check(); // the damaged table may have been dropped since
+            }
+            ContentDigest digest = ContentHash.digest(snapshot, damage::check);
+            log.info("Content hash at index {}: {}", index, digest.hash());
+            listeners.forEach(listener -> listener.accept(index, digest));
         } catch (SQLException e) {
+            damage.notice(e);
             log.warn("Can't compute the content hash at index {}: {}", index, SqlErrors.message(e));
         } finally {
             discard(snapshot);

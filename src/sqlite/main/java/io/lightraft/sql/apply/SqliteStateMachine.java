@@ -65,6 +65,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(gate); // first, so that the others resume in the new file's generation
         database.addUser(analyzer);
         database.addUser(hashes);
+        database.addUser(hashes.damage());
         applier = new BatchApplier(database, hashes, gate, running);
     }
 
@@ -230,6 +231,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return hashes;
     }
 
+    /** Returns the check that every user of the file tells of its errors. */
+    public DamageCheck damage() {
+        return hashes.damage();
+    }
+
     @Override
     public String mathFingerprint() {
         try {
@@ -344,7 +350,12 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     @Override
     public AppliedPosition copyTo(Path target) throws IOException {
-        return database.copyTo(target);
+        try {
+            return database.copyTo(target);
+        } catch (IOException e) {
+            damage().notice(e);
+            throw e;
+        }
     }
 
     /**
@@ -355,6 +366,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      */
     public void exportTo(Path target) throws IOException {
         copyTo(target);
+        damage().checkCopy(target);
         DatabaseCopies.removeInternalTables(target);
     }
 
@@ -376,7 +388,12 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     @Override
     public long rewriteTo(Path target) throws IOException {
-        return DatabaseCopies.rewrite(file(), target);
+        try {
+            return DatabaseCopies.rewrite(file(), target);
+        } catch (IOException e) {
+            damage().notice(e);
+            throw e;
+        }
     }
 
     @Override
@@ -396,6 +413,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     public void close() {
         try {
             analyzer.close();
+            damage().suspend();
             hashes.suspend();
             database.close();
         } catch (SQLException e) {

@@ -168,6 +168,11 @@ public final class SqlErrors {
         return isPrimary(e, NOT_A_DATABASE) || hasCorruptPages;
     }
 
+    /** Whether a code says that an index or a virtual table doesn't match its rows. Damage or a client may be the cause. */
+    public static boolean isMismatchedIndex(int code) {
+        return code == CORRUPT_VTAB || code == CORRUPT_INDEX;
+    }
+
     public static StatementResult.Failed failed(SQLException e) {
         String advice = code(e) == CORRUPT_INDEX
                 ? ": an index doesn't fit its table. REINDEX; makes all indexes anew, and no row is lost by it"

@@ -145,7 +145,7 @@ class ContentHashTests {
     void writesGoOnWhileTheContentAsOfAnEntryIsHashed() throws Exception {
         Map<Long, String> told = new ConcurrentHashMap<>();
         try (SqliteStateMachine machine = open("db")) {
-            machine.hashes().onContent(told::put);
+            machine.hashes().onContent((index, digest) -> told.put(index, digest.hash()));
             Log log = new Log(0);
             CommittedEntry create = log.entry("CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
             CommittedEntry fill =
@@ -178,7 +178,7 @@ class ContentHashTests {
     void longTextsInAnIndexHoldNobodyUp() throws Exception {
         Map<Long, String> told = new ConcurrentHashMap<>();
         try (SqliteStateMachine machine = open("db")) {
-            machine.hashes().onContent(told::put);
+            machine.hashes().onContent((index, digest) -> told.put(index, digest.hash()));
             Log log = new Log(0);
             List<List<StatementResult>> results = Log.apply(
                     machine,

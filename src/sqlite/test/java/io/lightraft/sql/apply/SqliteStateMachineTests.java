@@ -199,7 +199,7 @@ class SqliteStateMachineTests {
         run(create.formatted("a", "b"), create.formatted("b", "a"));
         run("INSERT INTO a(rowid, c) VALUES(1, 'x')", "SELECT * FROM a WHERE rowid = 1", "SELECT * FROM b");
         CompletableFuture<String> hash = new CompletableFuture<>();
-        machine.hashes().onContent((index, content) -> hash.complete(content));
+        machine.hashes().onContent((index, content) -> hash.complete(content.hash()));
         Log.apply(machine, new Log(machine.applied().index()).entry(new Command.HashContent()));
         hash.get(10, TimeUnit.SECONDS);
         run("CREATE TABLE t(a)");

@@ -2,6 +2,7 @@ package io.lightraft.embedded.actuator;
 
 import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.DivergenceHealth;
+import io.lightraft.app.meter.DivergenceMeters;
 import io.lightraft.app.meter.FeedMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
@@ -128,6 +129,11 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
         @Bean
         MeterBinder lightraftTransportMeters(EmbeddedNode node) {
             return new TransportMeters(() -> otherClusters(node));
+        }
+
+        @Bean
+        MeterBinder lightraftDivergenceMeters(EmbeddedNode node) {
+            return new DivergenceMeters(() -> node.part(Quarantine.class));
         }
 
         private static @Nullable String otherClusters(EmbeddedNode node) {

@@ -41,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  * GET  /actuator/lightraft/changes                the change feed and its consumers
  * POST /actuator/lightraft/forget   {"consumer": "mail"}   removes a consumer
  * POST /actuator/lightraft/verify                 compares the content of all nodes
+ * POST /actuator/lightraft/trust    {"nodeId": 1}   rebuilds the nodes that differ from it
  * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
  * POST /actuator/lightraft/remove   {"nodeId": 2}   removes a node
  * POST /actuator/lightraft/add      {"nodeId": 2}   adds a node listed in lightraft.nodes
@@ -109,7 +110,7 @@ public final class LightraftEndpoint {
         return attempt(() -> switch (operation) {
             case "verify" -> reply(200, part(ClusterAdmin.class).verify(TIMEOUT));
             case "backups" -> backups(true);
-            case "leader", "remove", "add" ->
+            case "leader", "remove", "add", "trust" ->
                 nodeId == null
                         ? refusal(400, "the node id is missing. Send {\"nodeId\": 1}")
                         : reply(200, onNode(operation, nodeId), new Done(operation, nodeId, null));
@@ -126,7 +127,7 @@ public final class LightraftEndpoint {
             default ->
                 refusal(
                         404,
-                        "unknown operation. Use verify, backups, leader, add, remove, skip, allow, rollback or forget.");
+                        "unknown operation. Use verify, trust, backups, leader, add, remove, skip, allow, rollback or forget.");
         });
     }
 
@@ -150,6 +151,7 @@ public final class LightraftEndpoint {
         EmbeddedAdmin admin = part(EmbeddedAdmin.class);
         return switch (operation) {
             case "add" -> admin.add(nodeId, TIMEOUT);
+            case "trust" -> part(ClusterAdmin.class).trust(NodeId.of(nodeId), TIMEOUT);
             case "remove" -> admin.remove(nodeId, TIMEOUT);
             default -> admin.lead(nodeId, TIMEOUT);
         };

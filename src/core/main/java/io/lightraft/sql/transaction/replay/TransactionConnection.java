@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -98,6 +99,9 @@ public final class TransactionConnection {
         machine.openingLock().lock();
         try {
             writer = new WriteConnection(machine.file(), limits);
+        } catch (SQLException e) {
+            machine.damage().notice(e);
+            throw e;
         } finally {
             machine.openingLock().unlock();
         }
@@ -200,7 +204,12 @@ public final class TransactionConnection {
 
     /** The results of an earlier write with that key, null if there was none. */
     public @Nullable List<StatementResult> known(IdempotencyKey key) throws SQLException {
-        return IdempotencyStore.find(writer, key, rules);
+        try {
+            return IdempotencyStore.find(writer, key, rules);
+        } catch (SQLException | DataAccessException e) {
+            machine.damage().notice(e);
+            throw e;
+        }
     }
 
     /** Checks a write against the transaction's schema. Returns why it is refused, or null if it may run. */
@@ -328,7 +337,14 @@ public final class TransactionConnection {
         steps.addAndGet(ReplayBudget.STEPS_PER_STATEMENT);
         watch.begin(writing);
         try {
-            return statement.run();
+            StatementResult result = statement.run();
+            if (result instanceof StatementResult.Failed failed) {
+                machine.damage().noticeCode(failed.code());
+            }
+            return result;
+        } catch (SQLException | DataAccessException e) {
+            machine.damage().notice(e);
+            throw e;
         } finally {
             watch.end();
             checkNotStopped();

@@ -19,7 +19,7 @@ public interface StateHashes {
         }
 
         @Override
-        public void onContent(BiConsumer<Long, String> listener) {}
+        public void onContent(BiConsumer<Long, ContentDigest> listener) {}
     };
 
     /**
@@ -37,7 +37,12 @@ public interface StateHashes {
      *
      * @param listener gets an index and the hash of all content as of that index, on a thread of the state machine
      */
-    void onContent(BiConsumer<Long, String> listener);
+    void onContent(BiConsumer<Long, ContentDigest> listener);
+
+    /** Returns the check that finds damage without a comparison. */
+    default StateDamage damage() {
+        return StateDamage.NONE;
+    }
 
     /** Returns the command that makes every node hash its content; empty if there is none. */
     default byte[] contentCommand() {

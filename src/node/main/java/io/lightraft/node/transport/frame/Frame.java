@@ -1,6 +1,7 @@
 package io.lightraft.node.transport.frame;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.raft.api.Message;
 import java.util.List;
 import java.util.UUID;
@@ -70,8 +71,36 @@ public sealed interface Frame {
      *
      * @param content true for a hash of the whole content, false for a running hash over the effects of all entries
      * @param engine the sender's SQLite release and processor type; different ones may compute different results
+     * @param witness whether the hash counts as a vote
+     * @param parts the hashes of the content's parts
      */
-    record Hash(boolean content, long index, String hash, String engine) implements Frame {}
+    record Hash(
+            boolean content, long index, String hash, String engine, Witness witness, List<ContentDigest.Part> parts)
+            implements Frame {
+
+        /** Creates the frame as older releases send it. */
+        public Hash(boolean content, long index, String hash, String engine) {
+            this(content, index, hash, engine, Witness.INDEPENDENT, List.of());
+        }
+    }
+
+    /** What a node's state is worth as evidence. */
+    enum Witness {
+        /** It was built from the log, or confirmed by other nodes. Only such a state has a vote. */
+        @JsonProperty("i")
+        INDEPENDENT,
+        /** It is an unconfirmed copy of another node's state, and has whatever damage that had. */
+        @JsonProperty("c")
+        COPY,
+        /** The node has found it damaged. */
+        @JsonProperty("d")
+        DAMAGED
+    }
+
+    /**
+     * An operator has declared which content hash at an index is right. Sent only to peers whose release knows this frame.
+     */
+    record Trusted(long index, String hash) implements Frame {}
 
     /**
      * The sender's state is wrong, and it asks the leader for a copy.

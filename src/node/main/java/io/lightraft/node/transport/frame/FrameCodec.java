@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Snapshot;
@@ -68,6 +69,8 @@ public final class FrameCodec {
                 .addMixIn(Record.class, WithKind.class)
                 .addMixIn(Entry.class, WithoutKind.class)
                 .addMixIn(Snapshot.class, WithoutKind.class)
+                .addMixIn(ContentDigest.Part.class, WithoutKind.class)
+                .addMixIn(Frame.Hash.class, HashLine.Format.class)
                 .addMixIn(Message.AppendEntries.class, CommitBeforeEntries.class)
                 .addModule(new RaftDataModule());
         WireNames.KINDS.forEach((type, kind) -> builder.registerSubtypes(new NamedType(type, kind)));

@@ -28,6 +28,7 @@ public final class WireNames {
             entry(Frame.Proposals.class, "cmds"),
             entry(Frame.ProposalReplies.class, "verd"),
             entry(Frame.Hash.class, "hash"),
+            entry(Frame.Trusted.class, "trust"),
             entry(Frame.StateWanted.class, "want"),
             entry(Frame.NotMember.class, "out"),
             entry(Frame.Presence.class, "pres"),
