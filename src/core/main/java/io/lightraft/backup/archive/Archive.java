@@ -27,6 +27,7 @@ public final class Archive {
         private final List<PieceName> pieces = new ArrayList<>();
         private final List<CopyName> copies = new ArrayList<>();
         private final List<Proof> proofs = new ArrayList<>();
+        private final List<CopyVerdict> verdicts = new ArrayList<>();
         private long bytes;
 
         private Folder(FolderName name) {
@@ -39,6 +40,7 @@ public final class Archive {
                 case "log" -> addIfAny(pieces, PieceName.parse(folder, file));
                 case "copies" -> addIfAny(copies, CopyName.parse(folder, file));
                 case "proofs" -> addIfAny(proofs, Proof.parse(folder, file));
+                case "verdicts" -> addIfAny(verdicts, CopyVerdict.parse(folder, file));
                 default -> false;
             };
         }
@@ -163,6 +165,7 @@ public final class Archive {
                 all(parts, Branch::pieces),
                 all(parts, Branch::copies),
                 all(parts, Branch::proofs),
+                all(parts, Branch::verdicts),
                 parts.stream().mapToLong(Branch::bytes).sum());
     }
 
@@ -176,6 +179,7 @@ public final class Archive {
                 folder.pieces.stream().filter(piece -> piece.last() <= upTo).toList(),
                 folder.copies.stream().filter(copy -> copy.index() <= upTo).toList(),
                 folder.proofs.stream().filter(proof -> proof.index() <= upTo).toList(),
+                folder.verdicts,
                 folder.bytes);
     }
 

@@ -16,12 +16,30 @@ import org.jspecify.annotations.Nullable;
  * @param folder the folder in which the history ends; earlier parts may be in other folders
  * @param bytes the total size of its folders' files
  */
-public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> copies, List<Proof> proofs, long bytes) {
+public record Branch(
+        FolderName folder,
+        List<PieceName> pieces,
+        List<CopyName> copies,
+        List<Proof> proofs,
+        List<CopyVerdict> verdicts,
+        long bytes) {
 
     public Branch {
         pieces = List.copyOf(pieces);
         copies = List.copyOf(copies);
         proofs = List.copyOf(proofs);
+        verdicts = List.copyOf(verdicts);
+    }
+
+    /** Creates a branch in which no copy is in doubt. */
+    public Branch(FolderName folder, List<PieceName> pieces, List<CopyName> copies, List<Proof> proofs, long bytes) {
+        this(folder, pieces, copies, proofs, List.of(), bytes);
+    }
+
+    /** Whether a copy probably has wrong content, and is only a last resort. */
+    public boolean isRefuted(CopyName copy) {
+        return verdicts.contains(new CopyVerdict(copy, CopyVerdict.Kind.REFUTED))
+                && !verdicts.contains(new CopyVerdict(copy, CopyVerdict.Kind.UPHELD));
     }
 
     /** Returns the branch of a folder that has no files yet. */
@@ -43,12 +61,12 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
 
     /** Returns this branch without its list of pieces, which may have hundreds of thousands of names. */
     public Branch withoutPieces() {
-        return new Branch(folder, List.of(), copies, proofs, bytes);
+        return new Branch(folder, List.of(), copies, proofs, verdicts, bytes);
     }
 
     /** This branch, continued in another folder. */
     public Branch continuedIn(FolderName next) {
-        return new Branch(next, pieces, copies, proofs, bytes);
+        return new Branch(next, pieces, copies, proofs, verdicts, bytes);
     }
 
     /** Returns the last index that can be read without a gap from {@code first} on, or {@code first - 1}. */
@@ -149,6 +167,7 @@ public record Branch(FolderName folder, List<PieceName> pieces, List<CopyName> c
                 pieces.stream().filter(piece -> !paths.contains(piece.path())).toList(),
                 copies.stream().filter(copy -> !paths.contains(copy.path())).toList(),
                 proofs,
+                verdicts,
                 bytes);
     }
 

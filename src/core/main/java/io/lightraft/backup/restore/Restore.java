@@ -22,11 +22,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +71,7 @@ public final class Restore {
     public RestoredState run(@Nullable String branchId, Target target, Path file) throws IOException {
         BranchChoice choice = BranchChoice.of(place, Archive.read(place), branchId, here.cluster(), target);
         remarks.addAll(choice.remarks());
-        List<CopyName> copies = choice.branch().copies().stream()
-                .filter(target::includes)
-                .sorted(target.newestLast().reversed())
-                .toList();
+        List<CopyName> copies = startingPoints(choice.branch(), target);
         String failures = "";
         for (CopyName name : copies) {
             Copy copy;
@@ -87,9 +86,34 @@ public final class Restore {
             if (!failures.isEmpty()) {
                 remarks.add(failures + ". An earlier database copy was used instead.");
             }
+            noteRefuted(choice.branch(), copies, name);
             return apply(new Start(choice.branch(), name), copy, target, file);
         }
         throw new IOException(failures);
+    }
+
+    /** Returns the copies to start from, best first. A refuted copy comes last, if the log leads past it from another. */
+    private static List<CopyName> startingPoints(Branch branch, Target target) {
+        List<CopyName> copies =
+                branch.copies().stream().filter(target::includes).toList();
+        Predicate<CopyName> isAvoided = copy -> branch.isRefuted(copy)
+                && copies.stream()
+                        .anyMatch(other -> !branch.isRefuted(other)
+                                && branch.lastContiguousIndex(other.index() + 1) >= copy.index());
+        return copies.stream()
+                .sorted(Comparator.comparing(isAvoided::test)
+                        .thenComparing(target.newestLast().reversed()))
+                .toList();
+    }
+
+    private void noteRefuted(Branch branch, List<CopyName> copies, CopyName used) {
+        for (CopyName copy : copies) {
+            if (branch.isRefuted(copy) && copy.index() >= used.index()) {
+                remarks.add("The database copy at index " + copy.index()
+                        + " has failed a test restore, and may come from a damaged node. "
+                        + (copy.equals(used) ? "No other could be used; check the data." : "It was not used."));
+            }
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.archive.Proof;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
+import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.apply.DetachedState;
 import java.io.IOException;
@@ -32,6 +33,21 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
     public record Result(
             Branch branch, CopyName copy, @Nullable CopyName from) {}
 
+    /** The log contradicts a copy, and nothing but damage explains that. */
+    public static final class RefutedException extends IOException {
+
+        private final transient CopyName copy;
+
+        private RefutedException(CopyName copy, String message) {
+            super(message);
+            this.copy = copy;
+        }
+
+        public CopyName copy() {
+            return copy;
+        }
+    }
+
     /**
      * Runs the trial on the newest copy of a branch.
      *
@@ -40,18 +56,23 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
     public Result run(Branch branch) throws IOException {
         CopyName copy = branch.newestCopy()
                 .orElseThrow(() -> new IOException("there is no database copy in " + branch.id() + " at " + place));
+        return run(branch, copy);
+    }
+
+    /** Runs the trial on the given copy. An idle cluster may have several at its newest index. */
+    public Result run(Branch branch, CopyName copy) throws IOException {
         CopyName from = previous(branch, copy);
         try {
-            if (from != null) {
-                RestoredState restored =
-                        new Restore(place, here, progress).run(from, branch, Target.index(copy.index()), file);
-                String how = "rebuilt from the copy at index " + from.index();
-                requireEqual(copy, DetachedState.contentHash(file), how, restored.remarks());
-                DatabaseCopies.delete(file);
-            }
+            Rebuilt rebuilt = from == null ? null : rebuild(branch, from, copy.index());
             Restore restore = new Restore(place, here, progress);
             Copy head = restore.fetch(copy, file);
-            requireEqual(copy, DetachedState.contentHash(file), "as stored", List.of());
+            ContentDigest stored = DetachedState.contentDigest(file);
+            if (!stored.hash().equals(copy.contentHash())) {
+                throw new IOException(mismatch(copy, stored, "as stored"));
+            }
+            if (rebuilt != null) {
+                rebuilt.requireEqual(copy, stored);
+            }
             restore.applyLog(branch, copy, head, file);
             return new Result(branch, copy, from);
         } finally {
@@ -59,15 +80,22 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
         }
     }
 
+    private Rebuilt rebuild(Branch branch, CopyName from, long index) throws IOException {
+        RestoredState restored = new Restore(place, here, progress).run(from, branch, Target.index(index), file);
+        ContentDigest content = DetachedState.contentDigest(file);
+        DatabaseCopies.delete(file);
+        return new Rebuilt(from, content, restored.remarks());
+    }
+
     /**
      * Returns the copy before the given one, or null. A link doesn't count, because users may delete the folders that
-     * it refers to. Nor does a copy that a node made with its own key during a key change.
+     * it refers to. Nor does a copy that a node made with its own key during a key change, or a refuted one.
      */
     private @Nullable CopyName previous(Branch branch, CopyName copy) throws IOException {
         for (int i = branch.copies().size() - 1; i >= 0; i--) {
             CopyName each = branch.copies().get(i);
             try {
-                if (each.index() < copy.index() && !each.isLink()) {
+                if (each.index() < copy.index() && !each.isLink() && !branch.isRefuted(each)) {
                     each.readHead(place);
                     return each;
                 }
@@ -87,15 +115,28 @@ public record RestoreTrial(Place place, BackupOrigin here, RestoreProgress progr
     }
 
     /**
-     * Throws if the hash differs from the one recorded with the copy.
+     * The content that an earlier copy and the log give.
      *
      * @param remarks remarks of the restore that may explain a difference
      */
-    private static void requireEqual(CopyName copy, String hash, String how, List<String> remarks) throws IOException {
-        if (!hash.equals(copy.contentHash())) {
-            throw new IOException("the database copy at index " + copy.index() + ", " + how
-                    + ", has a different content hash (" + hash + ") than it had on its node (" + copy.contentHash()
-                    + "). " + String.join(" ", remarks));
+    private record Rebuilt(CopyName from, ContentDigest content, List<String> remarks) {
+
+        /** Compares part by part: the whole hash also covers statistics on Lightraft's own tables, which may differ. */
+        void requireEqual(CopyName copy, ContentDigest stored) throws IOException {
+            List<String> differences = ContentDigest.differences(List.of(content, stored));
+            if (differences.isEmpty()) {
+                return;
+            }
+            String message = mismatch(copy, content, "rebuilt from the copy at index " + from.index())
+                    + " They differ in " + String.join(", ", differences) + ".";
+            throw remarks.isEmpty()
+                    ? new RefutedException(copy, message)
+                    : new IOException(message + " " + String.join(" ", remarks));
         }
+    }
+
+    private static String mismatch(CopyName copy, ContentDigest found, String how) {
+        return "the database copy at index " + copy.index() + ", " + how + ", has a different content hash ("
+                + found.hash() + ") than it had on its node (" + copy.contentHash() + ").";
     }
 }

@@ -14,11 +14,13 @@ import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.LineageTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -61,7 +63,7 @@ public final class ContinuousBackup implements AutoCloseable {
 
     private record Answer(@Nullable CopyReport copy) {}
 
-    private final Replica<?> replica;
+    private final Replica<List<StatementResult>> replica;
     private final SqliteStateMachine state;
     private final BackupLag lag;
     private final Path disk;
@@ -89,7 +91,12 @@ public final class ContinuousBackup implements AutoCloseable {
 
     /** The node whose log and database are saved. */
     public record Node(
-            String cluster, NodeId id, Replica<?> replica, SqliteStateMachine state, DurableLog log, PeerCalls peers) {}
+            String cluster,
+            NodeId id,
+            Replica<List<StatementResult>> replica,
+            SqliteStateMachine state,
+            DurableLog log,
+            PeerCalls peers) {}
 
     /**
      * Creates a node's part in the backup; {@link #start} starts it.
@@ -110,7 +117,7 @@ public final class ContinuousBackup implements AutoCloseable {
         this.copies = new CopyDispatcher(nodeId);
         Supplier<BackupOrigin> origin = () -> BackupOrigin.here(node.cluster(), state.lineage());
         this.maker = new CopyMaker(
-                new CopyMaker.Source(state, state.file(), log, replica::quarantine, origin),
+                new CopyMaker.Source(state, log, replica::quarantine, origin, () -> new SecondOpinion(replica, nodeId)),
                 place,
                 options.place(),
                 directory,

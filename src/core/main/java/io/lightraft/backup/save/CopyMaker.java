@@ -1,19 +1,22 @@
 package io.lightraft.backup.save;
 
+import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.CopyName;
+import io.lightraft.backup.archive.CopyVerdict;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceSettings;
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
-import io.lightraft.node.api.state.StateFile;
 import io.lightraft.sql.apply.DatabaseCopies;
+import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -39,11 +42,11 @@ final class CopyMaker implements AutoCloseable {
 
     /** The parts of this node that are needed to make a copy. */
     record Source(
-            StateFile state,
-            Path file,
+            SqliteStateMachine state,
             AppliedLog log,
             Supplier<@Nullable String> quarantine,
-            Supplier<BackupOrigin> origin) {}
+            Supplier<BackupOrigin> origin,
+            Supplier<Supplier<SecondOpinion.Answer>> opinionOnPresentState) {}
 
     private final Source source;
     private final Place place;
@@ -89,7 +92,16 @@ final class CopyMaker implements AutoCloseable {
     private void run(CopyOrder order) {
         Path file = directory.resolve("backup-" + UUID.randomUUID());
         try {
-            upload(order.folder(), file, order.provenIndex() > 0 ? 0 : copy(order.leastIndex(), file));
+            if (order.provenIndex() > 0) {
+                upload(order.folder(), file, 0);
+            } else {
+                Supplier<SecondOpinion.Answer> opinion =
+                        source.opinionOnPresentState().get();
+                upload(order.folder(), file, copy(order.leastIndex(), file));
+                if (report().doubt() != null) {
+                    appealIfRefuted(order, opinion);
+                }
+            }
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             note(report().failed(String.valueOf(e.getMessage())));
         } finally {
@@ -99,11 +111,30 @@ final class CopyMaker implements AutoCloseable {
         }
     }
 
+    /** A trial can't tell whether the new copy is damaged or the previous one. The other nodes can, and repair this one. */
+    private void appealIfRefuted(CopyOrder order, Supplier<SecondOpinion.Answer> opinion) throws IOException {
+        CopyReport made = report();
+        Optional<CopyName> refuted = Archive.read(place).find(order.folder()).stream()
+                .flatMap(branch -> branch.copies().stream().filter(branch::isRefuted))
+                .filter(copy -> copy.index() == made.index())
+                .findFirst();
+        if (refuted.isEmpty()) {
+            return;
+        }
+        SecondOpinion.Answer answer = opinion.get();
+        if (answer == SecondOpinion.Answer.RIGHT) {
+            new CopyVerdict(refuted.get(), CopyVerdict.Kind.UPHELD).writeTo(place);
+        } else if (answer == SecondOpinion.Answer.REPLACED) { // as a failure, so that the leader orders another copy
+            note(CopyReport.begun(order).failed(made.doubt() + " Its node gets new data, and the copy is made again"));
+        }
+    }
+
     /** Copies the database to the file, and returns the timestamp of the last write in it. */
     private long copy(long leastIndex, Path file) throws IOException {
         awaitApplied(leastIndex);
-        new SpareDiskSpace(directory).checkFor(Files.size(source.file()));
+        new SpareDiskSpace(directory).checkFor(Files.size(source.state().file()));
         long index = source.state().copyTo(file).index();
+        source.state().damage().checkCopy(file);
         note(report().taken(index));
         long clockMillis = source.log().clockMillis(index);
         pause(COMPARISON_MILLIS);
@@ -147,7 +178,11 @@ final class CopyMaker implements AutoCloseable {
             logger.info(
                     "can't start a child process; uploading and verifying the database copy in this process: {}",
                     lastOutput);
-            CopyProcess.run(job, place, this::processSaid);
+            try {
+                CopyProcess.run(job, place, this::processSaid);
+            } catch (IOException e) {
+                note(report().failed(String.valueOf(e.getMessage())));
+            }
         }
         CopyReport end = report();
         if (end.provenMillis() == 0 && end.failure() == null && end.doubt() == null) {

@@ -148,13 +148,14 @@ public final class CopyProcess {
     /** Stores the copy, runs a trial restore, and reports the outcome as lines. */
     static void run(Job job, Place place, Consumer<String> report) throws IOException {
         CopyUpload upload = new CopyUpload(place, job.origin(), job.folder());
+        CopyName name = null;
         if (job.clockMillis() > 0) {
-            CopyName name = upload.store(job.file(), job.clockMillis());
+            name = upload.store(job.file(), job.clockMillis());
             report.accept(STORED + name.index() + " " + name.clockMillis());
             DatabaseCopies.delete(job.file());
             upload.awaitLog(name);
         }
-        upload.prove(scratchOf(job.file()));
+        upload.prove(name, scratchOf(job.file()));
         report.accept(PROVEN + System.currentTimeMillis());
     }
 

@@ -5,6 +5,7 @@ import io.lightraft.backup.archive.BackupOrigin;
 import io.lightraft.backup.archive.Branch;
 import io.lightraft.backup.archive.Copy;
 import io.lightraft.backup.archive.CopyName;
+import io.lightraft.backup.archive.CopyVerdict;
 import io.lightraft.backup.restore.RestoreTrial;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.common.Backoff;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a copy of the database in the backup: hashes, compresses and uploads it, then runs a trial restore. This takes
@@ -56,14 +58,25 @@ public final class CopyUpload {
         return name;
     }
 
-    /** Runs a trial restore up to the newest copy, and stores the proof at the place. */
-    public void prove(Path scratch) throws IOException {
+    /**
+     * Runs a trial restore, and stores the proof or the refutation at the place.
+     *
+     * @param copy null for the newest
+     */
+    public void prove(@Nullable CopyName copy, Path scratch) throws IOException {
         SpareDiskSpace room = new SpareDiskSpace(Disks.directoryOf(scratch));
         RestoreTrial trial = new RestoreTrial(place, origin, (what, done, of) -> room.check(), scratch);
         Branch branch = Archive.read(place)
                 .find(folder)
                 .orElseThrow(() -> new IOException("there is no folder " + folder + " at " + place));
-        trial.record(trial.run(branch), System.currentTimeMillis());
+        try {
+            trial.record(copy == null ? trial.run(branch) : trial.run(branch, copy), System.currentTimeMillis());
+        } catch (RestoreTrial.RefutedException e) {
+            if (branch.verdicts().stream().noneMatch(verdict -> verdict.copy().equals(e.copy()))) {
+                new CopyVerdict(e.copy(), CopyVerdict.Kind.REFUTED).writeTo(place);
+            }
+            throw e;
+        }
     }
 
     /**

@@ -79,7 +79,8 @@ final class Retention {
                 .orElse(null);
         Map<String, Long> firsts = new HashMap<>();
         for (Branch branch : branches) {
-            long first = branch.id().equals(own.id()) ? limit.index() : first(branch, limit.millis());
+            long first = withSoundStart(
+                    branch, branch.id().equals(own.id()) ? limit.index() : first(branch, limit.millis()));
             Stream.concat(
                             branch.pieces().stream().map(PieceName::folder),
                             branch.copies().stream().map(CopyName::folder))
@@ -91,6 +92,9 @@ final class Retention {
                     .filter(copy -> copy.index() < firsts.getOrDefault(copy.folder(), 0L) && !copy.equals(proven))
                     .forEach(copy -> {
                         obsolete.add(copy.path());
+                        branch.verdicts().stream()
+                                .filter(verdict -> verdict.copy().equals(copy))
+                                .forEach(verdict -> obsolete.add(verdict.path()));
                         branch.proofs().stream()
                                 .filter(proof -> proof.isOf(copy))
                                 .forEach(proof -> obsolete.add(proof.path()));
@@ -100,6 +104,18 @@ final class Retention {
                     .forEach(piece -> obsolete.add(piece.path()));
         }
         return List.copyOf(obsolete);
+    }
+
+    /** Moves the first index that is kept from a refuted copy back to the one that a restore starts from instead. */
+    private static long withSoundStart(Branch branch, long first) {
+        if (branch.copies().stream().noneMatch(copy -> copy.index() == first && branch.isRefuted(copy))) {
+            return first;
+        }
+        return branch.copies().stream()
+                .filter(copy -> copy.index() <= first && !branch.isRefuted(copy))
+                .mapToLong(CopyName::index)
+                .max()
+                .orElse(first);
     }
 
     /** Returns the index of the oldest copy that another branch still needs. Everything before it can go. */

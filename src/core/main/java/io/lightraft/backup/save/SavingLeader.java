@@ -257,10 +257,10 @@ final class SavingLeader {
         return branch.id().equals(knownBranch);
     }
 
-    /** Reads the branch's newest copy into the schedule. An unreadable copy counts as no copy. */
+    /** Reads the branch's newest copy into the schedule. An unreadable or refuted copy counts as no copy. */
     private void readNewestCopy(Branch branch) throws IOException {
         CopyName newest = branch.newestCopy()
-                .filter(copy -> !copy.isEmptyState() && !copy.isLink())
+                .filter(copy -> !copy.isEmptyState() && !copy.isLink() && !branch.isRefuted(copy))
                 .orElse(null);
         NewestCopy copy = null;
         if (newest != null) {

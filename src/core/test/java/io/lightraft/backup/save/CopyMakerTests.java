@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests making copies with the real helper process that runs beside a node. */
 @Tag("thorough")
@@ -71,6 +73,24 @@ class CopyMakerTests {
         });
         assertThat(saved.proofs()).hasSize(1);
         assertThat(scratch).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RIGHT", "REPLACED"})
+    void theOtherNodesDecideAboutACopyThatTheLogContradicts(SecondOpinion.Answer answer) throws Exception {
+        String folder = cluster.save().folder().toString();
+        cluster.write("INSERT INTO t VALUES(1)");
+        cluster.saveLog();
+        cluster.changeFile("UPDATE t SET a = 9");
+        boolean isWrong = answer == SecondOpinion.Answer.REPLACED;
+
+        try (CopyMaker maker = new CopyMaker(cluster.source(answer), cluster.place, settings, scratch, NodeId.of(0))) {
+            CopyReport report = make(maker, new CopyOrder(1, folder, 0, 0));
+            assertThat(isWrong ? report.failure() : report.doubt()).contains("table t");
+        }
+
+        Branch saved = Archive.read(cluster.place).branches().get(0);
+        assertThat(saved.isRefuted(saved.newestCopy().orElseThrow())).isEqualTo(isWrong);
     }
 
     @Test

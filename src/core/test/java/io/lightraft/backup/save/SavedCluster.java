@@ -20,12 +20,16 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Sha256;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.SqliteConnections;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -177,7 +181,18 @@ public final class SavedCluster implements AutoCloseable, AppliedLog {
     }
 
     CopyMaker.Source source() {
-        return new CopyMaker.Source(state, state.file(), this, () -> null, this::origin);
+        return source(SecondOpinion.Answer.UNKNOWN);
+    }
+
+    CopyMaker.Source source(SecondOpinion.Answer ofOtherNodes) {
+        return new CopyMaker.Source(state, this, () -> null, this::origin, () -> () -> ofOtherNodes);
+    }
+
+    /** Changes the database in a way that replaying the log does not. */
+    void changeFile(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + state.file())) {
+            SqliteConnections.execute(connection, sql);
+        }
     }
 
     LogSaver saver() {
