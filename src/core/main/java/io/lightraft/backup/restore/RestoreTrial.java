@@ -7,7 +7,7 @@ import io.lightraft.backup.archive.CopyName;
 import io.lightraft.backup.archive.Proof;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.backup.store.api.PlaceException;
-import io.lightraft.node.api.state.ContentDigest;
+import io.lightraft.common.ContentDigest;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.apply.DetachedState;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.lightraft.node.health;
 
+import io.lightraft.common.ContentDigest;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
-import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.lightraft.node.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.common.ContentDigest;
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.LoopDeadline;
-import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.Seeds;
+import io.lightraft.common.ContentDigest;
 import io.lightraft.common.HowTo;
-import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.StateDamage;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.transport.frame.Frame;

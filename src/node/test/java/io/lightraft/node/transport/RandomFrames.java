@@ -1,6 +1,6 @@
 package io.lightraft.node.transport;
 
-import io.lightraft.node.api.state.ContentDigest;
+import io.lightraft.common.ContentDigest;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import io.lightraft.raft.api.Entry;

@@ -1,6 +1,6 @@
 package io.lightraft.sql.apply;
 
-import io.lightraft.node.api.state.ContentDigest;
+import io.lightraft.common.ContentDigest;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;

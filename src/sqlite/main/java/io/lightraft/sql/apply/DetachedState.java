@@ -1,7 +1,7 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.ContentDigest;
 import io.lightraft.node.api.state.CommittedEntry;
-import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.api.state.UnappliableEntryException;

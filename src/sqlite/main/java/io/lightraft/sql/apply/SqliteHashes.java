@@ -1,7 +1,7 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.common.ContentDigest;
 import io.lightraft.common.DaemonThreads;
-import io.lightraft.node.api.state.ContentDigest;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;

@@ -1,5 +1,6 @@
 package io.lightraft.node.api.state;
 
+import io.lightraft.common.ContentDigest;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.lightraft.node.transport.frame;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.lightraft.node.api.state.ContentDigest;
+import io.lightraft.common.ContentDigest;
 import io.lightraft.raft.api.Message;
 import java.util.List;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.lightraft.node.api.state.ContentDigest;
+import io.lightraft.common.ContentDigest;
 import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Snapshot;

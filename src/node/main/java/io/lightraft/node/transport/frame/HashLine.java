@@ -3,7 +3,7 @@ package io.lightraft.node.transport.frame;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.lightraft.node.api.state.ContentDigest;
+import io.lightraft.common.ContentDigest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonDeserialize;

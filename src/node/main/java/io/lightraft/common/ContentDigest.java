@@ -1,4 +1,4 @@
-package io.lightraft.node.api.state;
+package io.lightraft.common;
 
 import java.util.List;
 import java.util.Set;
