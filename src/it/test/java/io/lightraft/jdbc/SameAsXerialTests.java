@@ -148,10 +148,11 @@ class SameAsXerialTests {
             }
         }
         assertThat(different)
-                .as("xerial's driver cuts what is too large, and ignores the exponent in a text")
+                .as("xerial's driver cuts what is too large, ignores the exponent in a text, and adds digits")
                 .containsExactlyInAnyOrder(
                         "getLong of 1e20: fails, not Long 9223372036854775807",
                         "getLong of 9e999: fails, not Long 9223372036854775807",
+                        "getBigDecimal of 123456789012345.6: BigDecimal 123456789012345.6, not BigDecimal 123456789012345.59",
                         "getLong of '1e3': Long 1000, not Long 1",
                         "getInt of '1e3': Integer 1000, not Integer 1",
                         "getShort of '1e3': Short 1000, not Short 1");

@@ -8,6 +8,7 @@ import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.keys.TableKey;
+import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
 import io.lightraft.jdbc.metadata.SchemaNames;
@@ -16,6 +17,7 @@ import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.TimeZoneSource;
+import io.lightraft.jdbc.value.TypeMode;
 import java.sql.ClientInfoStatus;
 import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
@@ -43,7 +45,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     private final DateTimes dateTimes;
     final SequenceTables sequences;
     final ColumnOrigins origins;
-    final UuidParameters uuids;
+    final ColumnForms forms;
     private int isolation = TRANSACTION_SERIALIZABLE;
     private int savepoints;
 
@@ -52,8 +54,9 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
         this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)));
-        this.uuids = new UuidParameters(session.tableKeys, this::query);
         this.dateTimes = new DateTimes(url.zone(), url.writesMillis());
+        TypeMode types = url.get(Property.TYPES).equals("declared") ? TypeMode.DECLARED : TypeMode.SQLITE;
+        this.forms = new ColumnForms(types, session.tableKeys, dateTimes);
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
@@ -76,10 +79,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     TableKey keyOf(String table, Call call) throws SQLException {
-        return session.tableKeys.get(
-                table,
-                (sql, names) -> session.query(new BoundStatement(sql, Arrays.asList(names)), call)
-                        .drain());
+        return session.tableKeys.get(table, queries(call));
+    }
+
+    /** Runs the driver's own queries as part of a call. */
+    TableKeys.Query queries(Call call) {
+        return (sql, values) -> session.query(new BoundStatement(sql, Arrays.asList(values)), call)
+                .drain();
     }
 
     @Override
@@ -368,18 +374,20 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         }
     }
 
-    /** Also gives the cluster's {@link Changes}, and to the Hibernate dialect its {@link SchemaNames}. */
+    /** Also gives the cluster's {@link Changes}, and to the Hibernate dialect its {@link SchemaNames} and {@link TypeMode}. */
     @Override
     public <T> T unwrap(Class<T> type) throws SQLException {
         if (type == SchemaNames.class) {
             return type.cast(schemaNames());
+        } else if (type == TypeMode.class) {
+            return type.cast(forms.mode);
         }
         return type == Changes.class ? type.cast(new Changes(() -> open(url), dateTimes)) : super.unwrap(type);
     }
 
     @Override
     public boolean isWrapperFor(Class<?> type) {
-        return type == Changes.class || type == SchemaNames.class || super.isWrapperFor(type);
+        return type == Changes.class || type == SchemaNames.class || type == TypeMode.class || super.isWrapperFor(type);
     }
 
     /** Describes the connection without its credentials. */

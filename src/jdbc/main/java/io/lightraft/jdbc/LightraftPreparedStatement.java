@@ -4,17 +4,15 @@ import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData;
 import io.lightraft.jdbc.metadata.ParametersMetaData;
-import io.lightraft.jdbc.text.Comparisons;
-import io.lightraft.jdbc.text.Comparisons.Kind;
 import io.lightraft.jdbc.text.ParsedSql;
-import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.DecimalScales;
+import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.Parameters;
 import io.lightraft.jdbc.value.TargetTypes;
 import io.lightraft.jdbc.value.Values;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.net.URL;
 import java.sql.Array;
 import java.sql.Blob;
@@ -33,57 +31,60 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** A prepared statement. Its SQL and parameters are sent together each time; the node caches what it has prepared. */
-final class LightraftPreparedStatement extends LightraftStatement implements PreparedStatement {
-
-    private static final Object UNSET = new Object();
-    private static final int MAX_REWRITTEN = 64;
-    private static final String ZERO_MILLIS = ".000";
+final class LightraftPreparedStatement extends LightraftStatement implements PreparedStatement, DecimalScales {
 
     private final ParsedSql sql;
     private final GeneratedKeys keys;
     private final ParametersMetaData parameters;
-    private final @Nullable Object[] values;
-    private final Kind[] kinds;
 
-    /** The SQL with its comparisons rewritten, by the kinds of the parameters. */
-    private final Map<List<Kind>, ParsedSql> rewritten = new HashMap<>();
+    /** Null for a parameter that is not set. */
+    private final @Nullable Argument[] arguments;
+
+    /** The types that the next result gives to its computed columns. */
+    private final Map<Integer, DeclaredType> resultTypes = new HashMap<>();
 
     LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys, boolean scrolls) {
         super(connection, scrolls);
         this.sql = ParsedSql.ofProgram(sql);
         this.keys = keys;
         this.parameters = new ParametersMetaData(this.sql.parameterCount());
-        this.values = new Object[parameters.getParameterCount()];
-        this.kinds = new Kind[values.length];
-        Arrays.fill(values, UNSET);
+        this.arguments = new Argument[parameters.getParameterCount()];
     }
 
     private BoundStatement bound() throws SQLException {
         checkOpen();
-        boolean plain = true;
-        for (int i = 0; i < values.length; i++) {
-            if (values[i] == UNSET) {
-                throw new SQLException("Parameter " + (i + 1) + " is not set.", SqlStates.WRONG_PARAMETERS);
+        List<Argument> given = new ArrayList<>(arguments.length);
+        for (Argument argument : arguments) {
+            if (argument == null) {
+                throw new SQLException("Parameter " + (given.size() + 1) + " is not set.", SqlStates.WRONG_PARAMETERS);
             }
-            plain &= kinds[i] == Kind.PLAIN;
+            given.add(argument);
         }
-        return new BoundStatement(plain ? sql : withRewrittenComparisons(), Arrays.asList(values.clone()));
+        return connection.forms.bind(sql, given, this::querySchema);
     }
 
-    private ParsedSql withRewrittenComparisons() {
-        if (rewritten.size() > MAX_REWRITTEN) {
-            rewritten.clear();
-        }
-        return rewritten.computeIfAbsent(List.of(kinds), all -> ParsedSql.of(Comparisons.rewrite(sql.text(), all)));
+    private List<@Nullable Object[]> querySchema(String query, Object... values) throws SQLException {
+        return connection.queries(connection.session().call(getQueryTimeout())).run(query, values);
+    }
+
+    @Override
+    public OptionalInt declaredScale(String query) throws SQLException {
+        return connection.forms.declaredScale(query, this::querySchema);
+    }
+
+    @Override
+    public void setResultScale(int column, int scale) {
+        resultTypes.put(column, DeclaredType.ofScale(scale));
     }
 
     @Override
@@ -93,7 +94,12 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     @Override
     public ResultSet executeQuery() throws SQLException {
-        return query(bound());
+        ResultSet rows = query(bound());
+        if (!resultTypes.isEmpty()) {
+            rows.unwrap(LightraftResultSet.class).declare(Map.copyOf(resultTypes));
+            resultTypes.clear();
+        }
+        return rows;
     }
 
     @Override
@@ -119,7 +125,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     @Override
     public void clearParameters() throws SQLException {
         checkOpen();
-        Arrays.fill(values, UNSET);
+        Arrays.fill(arguments, null);
     }
 
     @Override
@@ -152,20 +158,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
     private void set(int parameter, @Nullable Object value, @Nullable Calendar calendar) throws SQLException {
         checkOpen();
         parameters.checkIndex(parameter);
-        Object sent = value instanceof UUID id
-                ? connection.uuids.form(sql, parameter).write(id)
-                : Parameters.toSqlite(value, connection.dateTimes(), calendar);
-        values[parameter - 1] = sent;
-        kinds[parameter - 1] = kindOf(value, sent);
-    }
-
-    private static Kind kindOf(@Nullable Object given, @Nullable Object sent) {
-        if (given instanceof BigDecimal || given instanceof BigInteger) {
-            return Kind.DECIMAL;
-        } else if (DateTimes.isDateOrTime(given) && sent instanceof String text && text.endsWith(ZERO_MILLIS)) {
-            return Kind.WHOLE_SECOND;
-        }
-        return Kind.PLAIN;
+        arguments[parameter - 1] = Argument.of(value, connection.dateTimes(), calendar);
     }
 
     @Override

@@ -50,6 +50,7 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     private final Runnable whenClosed;
     private @Nullable Map<String, Integer> labels;
     private final Map<Integer, @Nullable Object> samples = new HashMap<>();
+    private Map<Integer, DeclaredType> computedTypes = Map.of();
     private boolean wasNull;
     private boolean closed;
 
@@ -158,6 +159,9 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable String getString(int column) throws SQLException {
         Object value = value(column);
+        if (value instanceof Double && declaredType(column).isDecimal()) {
+            return Values.shortestText(value);
+        }
         return value == null ? null : Values.text(value);
     }
 
@@ -207,8 +211,16 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
         return value == null ? null : declaredType(column).decimal(value);
     }
 
+    /** Gives types to computed columns, for which SQLite reports none. */
+    void declare(Map<Integer, DeclaredType> byColumn) {
+        computedTypes = byColumn;
+    }
+
     private DeclaredType declaredType(int column) {
-        return DeclaredType.of(rows.columns().get(column - 1).declaredType());
+        DeclaredType computed = computedTypes.get(column);
+        return computed != null
+                ? computed
+                : DeclaredType.of(rows.columns().get(column - 1).declaredType());
     }
 
     @Deprecated

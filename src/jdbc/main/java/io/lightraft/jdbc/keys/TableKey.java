@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.keys;
 
 import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,15 +27,26 @@ public record TableKey(
      */
     static final String QUERY = """
             SELECT name, pk, hidden > 1, EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'),
-              EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ?1 COLLATE NOCASE AND type <> 'trigger' AND rootpage = 0)
+              EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ?1 COLLATE NOCASE AND type <> 'trigger' AND rootpage = 0),
+              type
             FROM pragma_table_xinfo(?1) WHERE hidden <> 1 ORDER BY cid""";
 
-    // The columns of QUERY. The last two are the same in all rows.
+    // The columns of QUERY. KEY_HAS_INDEX and IS_VIRTUAL are the same in all rows.
     private static final int NAME = 0;
     private static final int IN_PRIMARY_KEY = 1;
     private static final int IS_GENERATED = 2;
     private static final int KEY_HAS_INDEX = 3;
     private static final int IS_VIRTUAL = 4;
+    private static final int DECLARED_TYPE = 5;
+
+    static List<TableColumn> columnsOf(String table, List<@Nullable Object[]> rows) {
+        List<TableColumn> columns = new ArrayList<>();
+        for (@Nullable Object[] row : rows) {
+            DeclaredType type = DeclaredType.of((String) row[DECLARED_TYPE]);
+            columns.add(new TableColumn(table, String.valueOf(row[NAME]), type, isTrue(row[IS_GENERATED])));
+        }
+        return List.copyOf(columns);
+    }
 
     static TableKey of(List<@Nullable Object[]> rows) {
         List<String> columns = new ArrayList<>();
@@ -55,6 +68,10 @@ public record TableKey(
 
     static boolean isTrue(@Nullable Object flag) {
         return flag instanceof Number number && number.longValue() != 0;
+    }
+
+    boolean hasColumn(String name) {
+        return columns.stream().anyMatch(column -> SqlNames.same(column, name)) || isRowid(name);
     }
 
     /** Whether this name means the rowid. */

@@ -2,8 +2,11 @@ package io.lightraft.jdbc.keys;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection's view of a cache of {@link TableKey}s that all connections share. A schema change in this JVM
- * invalidates the cache at once. One by another program is noticed when the entry expires.
+ * One connection's view of a cache that all connections share: of tables, and of what is derived from them. A schema
+ * change in this JVM invalidates the cache at once. One by another program is noticed when the entry expires.
  */
 public final class TableKeys {
 
@@ -21,6 +24,18 @@ public final class TableKeys {
         List<@Nullable Object[]> run(String sql, Object... values) throws SQLException;
     }
 
+    /** Work on an SQL text that gives the same result until the schema changes. It is its own key in the cache. */
+    public interface Derivation<T> {
+        ParsedSql sql();
+
+        T from(TableColumn.Catalog catalog) throws SQLException;
+    }
+
+    private static final long MAX_DERIVED_CHARS = 2 << 20;
+
+    /** What a derived result counts for besides its text. */
+    private static final int CHARS_PER_DERIVED = 200;
+
     private static final long LIFETIME_MILLIS = 60_000;
     private static final int MAX_ENTRIES = 10_000;
     private static final int UUID_SAMPLE_SIZE = 1;
@@ -28,7 +43,32 @@ public final class TableKeys {
     private record Name(List<Host> cluster, String table) {}
 
     /** @param uuidForms by column, for those that have had a UUID parameter */
-    private record Entry(TableKey key, Map<String, UuidForm> uuidForms, long generation, Deadline expiry) {}
+    private record Entry(
+            TableKey key,
+            List<TableColumn> columns,
+            Map<String, UuidForm> uuidForms,
+            long generation,
+            Deadline expiry) {
+        boolean isCurrent() {
+            return generation == GENERATION.get() && !expiry.hasPassed() && !columns.isEmpty();
+        }
+    }
+
+    private record DerivedName(List<Host> cluster, Derivation<?> derivation) {}
+
+    private record Derived(Object result, List<Entry> tables) {
+        boolean isCurrent() {
+            for (Entry table : tables) {
+                if (!table.isCurrent()) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    private static final Map<DerivedName, Derived> DERIVED = new ConcurrentHashMap<>();
+    private static final AtomicLong DERIVED_CHARS = new AtomicLong();
 
     private static final Map<Name, Entry> SHARED = new ConcurrentHashMap<>();
 
@@ -48,17 +88,78 @@ public final class TableKeys {
         return entry(table, query).key;
     }
 
-    /** Returns the form in which a column holds UUIDs. */
-    public UuidForm uuidForm(String table, String column, Query query) throws SQLException {
-        Map<String, UuidForm> known = entry(table, query).uuidForms;
-        UuidForm form = known.get(column);
-        if (form == null) {
-            form = UuidColumn.read(query, table, column, UUID_SAMPLE_SIZE)
-                    .map(UuidColumn::form)
-                    .orElse(UuidForm.TEXT);
-            known.put(column, form);
+    public TableColumn.Catalog catalog(Query query) {
+        return new Lookups(query);
+    }
+
+    /** Returns the result of a derivation, which is kept for as long as the tables that it has looked up. */
+    @SuppressWarnings("unchecked") // equal derivations have results of one type
+    public <T> T derive(Derivation<T> derivation, Query query) throws SQLException {
+        int chars = derivation.sql().text().length() + CHARS_PER_DERIVED;
+        if (hasUncommittedSchema() || chars > MAX_DERIVED_CHARS) {
+            return derivation.from(catalog(query));
         }
-        return form;
+        DerivedName name = new DerivedName(cluster, derivation);
+        Derived known = DERIVED.get(name);
+        if (known != null && known.isCurrent()) {
+            return (T) known.result;
+        }
+        Lookups lookups = new Lookups(query);
+        T result = derivation.from(lookups);
+        if (known == null && DERIVED_CHARS.addAndGet(chars) > MAX_DERIVED_CHARS) {
+            DERIVED_CHARS.set(chars);
+            DERIVED.clear();
+        }
+        DERIVED.put(name, new Derived(result, List.copyOf(lookups.used.values())));
+        return result;
+    }
+
+    /** Answers from the cache, and remembers which entries it has used. */
+    private final class Lookups implements TableColumn.Catalog {
+        private final Query query;
+        private final Map<String, Entry> used = new HashMap<>();
+
+        Lookups(Query query) {
+            this.query = query;
+        }
+
+        private Entry use(String table) throws SQLException {
+            Entry entry = used.get(table);
+            if (entry == null) {
+                entry = entry(table, query);
+                used.put(table, entry);
+            }
+            return entry;
+        }
+
+        @Override
+        public List<TableColumn> columns(String table) throws SQLException {
+            return use(table).columns;
+        }
+
+        @Override
+        public List<TableColumn> columnsIncluding(String table, List<String> names) throws SQLException {
+            TableKey key = use(table).key;
+            // A virtual table has hidden columns too.
+            if (!key.isVirtual() && !names.stream().allMatch(key::hasColumn)) {
+                entries.remove(new Name(cluster, table));
+                used.remove(table);
+            }
+            return columns(table);
+        }
+
+        @Override
+        public UuidForm uuidForm(TableColumn column) throws SQLException {
+            Map<String, UuidForm> known = use(column.table()).uuidForms;
+            UuidForm form = known.get(column.name());
+            if (form == null) {
+                form = UuidColumn.read(query, column.table(), column.name(), UUID_SAMPLE_SIZE)
+                        .map(UuidColumn::form)
+                        .orElse(UuidForm.TEXT);
+                known.put(column.name(), form);
+            }
+            return form;
+        }
     }
 
     private Entry entry(String table, Query query) throws SQLException {
@@ -66,14 +167,20 @@ public final class TableKeys {
         Name name = new Name(cluster, table);
         long generation = GENERATION.get();
         Entry known = cache.get(name);
-        if (known != null && known.generation == generation && !known.expiry.hasPassed()) {
+        if (known != null && known.isCurrent()) {
             return known;
         }
-        TableKey key = TableKey.of(query.run(TableKey.QUERY, table));
+        List<@Nullable Object[]> rows = query.run(TableKey.QUERY, table);
+        TableKey key = TableKey.of(rows);
         if (cache.size() >= MAX_ENTRIES) {
             cache.clear();
         }
-        Entry entry = new Entry(key, new ConcurrentHashMap<>(), generation, Deadline.in(LIFETIME_MILLIS));
+        Entry entry = new Entry(
+                key,
+                TableKey.columnsOf(table, rows),
+                new ConcurrentHashMap<>(),
+                generation,
+                Deadline.in(LIFETIME_MILLIS));
         if (!key.columns().isEmpty()) {
             cache.put(name, entry);
         }

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.text;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Rewrites comparisons with values that are sent as text, but have another spelling in the database. Only comparisons
@@ -13,6 +14,7 @@ import java.util.Set;
  *                v = ?        v IN (?1, CAST(?1 AS NUMERIC))
  * whole second   at &gt;= ?      at &gt;= replace(?1, '.000', '')
  *                at = ?       at IN (replace(?1, '.000', ''), ?1)
+ * UUID           id = ?       id IN (?1, unhex(?1, '-'))
  * </pre>
  */
 public final class Comparisons {
@@ -23,10 +25,12 @@ public final class Comparisons {
         /** SQLite converts the text to a number only next to a numeric column. Elsewhere any text is above any number. */
         DECIMAL,
         /** The driver writes {@code 10:11:12.000}, and SQLite's {@code CURRENT_TIMESTAMP} writes {@code 10:11:12}. */
-        WHOLE_SECOND
+        WHOLE_SECOND,
+        /** The text of a UUID, where the other side may hold either text or 16 bytes. */
+        UUID
     }
 
-    private static final Set<String> OPERATORS =
+    static final Set<String> OPERATORS =
             Set.of("+", "-", "*", "/", "%", "||", "&", "|", "~", "<<", ">>", "->", "->>", ".", "COLLATE");
     private static final String[] EQUALITY = {"=", "==", "<>", "!="};
 
@@ -40,10 +44,10 @@ public final class Comparisons {
     private final String highest;
     private final String all;
 
-    private Comparisons(Tokens tokens, Range value, boolean decimal, String lowest, String highest, String all) {
+    private Comparisons(Tokens tokens, Range value, Kind kind, String lowest, String highest, String all) {
         this.tokens = tokens;
         this.value = value;
-        this.decimal = decimal;
+        this.decimal = kind == Kind.DECIMAL;
         this.lowest = lowest;
         this.highest = highest;
         this.all = all;
@@ -55,20 +59,33 @@ public final class Comparisons {
         for (int i = 0; i < tokens.size(); i++) {
             int number = tokens.parameter(i);
             Kind kind = number == 0 || number > parameters.size() ? Kind.PLAIN : parameters.get(number - 1);
-            String parameter = "?" + number;
-            if (kind == Kind.DECIMAL) {
-                String cast = "CAST(" + parameter + " AS NUMERIC)";
-                new Comparisons(tokens, new Range(i, i), true, cast, cast, parameter + ", " + cast).rewrite();
-            } else if (kind == Kind.WHOLE_SECOND) {
-                rewriteTime(tokens, new Range(i, i), "replace(" + parameter + ", '.000', '')", parameter);
-            }
+            rewrite(tokens, new Range(i, i), "?" + number, kind);
         }
         return tokens.output();
     }
 
+    /** Rewrites the comparison with a parameter or literal, if it is in one. */
+    static void rewrite(Tokens tokens, Range value, String sql, Kind kind) {
+        switch (kind) {
+            case PLAIN -> {}
+            case DECIMAL -> {
+                String cast = "CAST(" + sql + " AS NUMERIC)";
+                new Comparisons(tokens, value, kind, cast, cast, sql + ", " + cast).rewrite();
+            }
+            case WHOLE_SECOND -> rewriteTime(tokens, value, "replace(" + sql + ", '.000', '')", sql);
+            case UUID -> new Comparisons(tokens, value, kind, sql, sql, sql + ", unhex(" + sql + ", '-')").rewrite();
+        }
+    }
+
     /** Rewrites the comparison with a time of a whole second, if it is in one. */
     static void rewriteTime(Tokens tokens, Range value, String withoutFraction, String withFraction) {
-        new Comparisons(tokens, value, false, withoutFraction, withFraction, withoutFraction + ", " + withFraction)
+        new Comparisons(
+                        tokens,
+                        value,
+                        Kind.WHOLE_SECOND,
+                        withoutFraction,
+                        withFraction,
+                        withoutFraction + ", " + withFraction)
                 .rewrite();
     }
 

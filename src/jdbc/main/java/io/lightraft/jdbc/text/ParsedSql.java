@@ -2,6 +2,7 @@ package io.lightraft.jdbc.text;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class ParsedSql {
     /** What an entry counts for in the cache besides its text. */
     private static final int CHARS_PER_ENTRY = 200;
 
+    private static final int MAX_REWRITTEN = 16;
     private static final int NOT_COUNTED = -1;
 
     private static final Map<String, ParsedSql> CACHE = new ConcurrentHashMap<>();
@@ -31,7 +33,10 @@ public final class ParsedSql {
     private volatile int parameterCount = NOT_COUNTED;
     private volatile @Nullable List<String> statements;
     private volatile @Nullable InsertOrNot insert;
-    private volatile @Nullable Map<Integer, ParameterTarget> targets;
+    private volatile @Nullable Set<String> tables;
+
+    /** The text with its comparisons rewritten, by the kinds of the parameters. */
+    private final Map<List<Comparisons.Kind>, String> comparing = new ConcurrentHashMap<>();
 
     /** Not volatile: a second check does no harm. */
     private boolean castsChecked;
@@ -117,14 +122,30 @@ public final class ParsedSql {
         return known;
     }
 
-    /** The column of a parameter, or null if the text doesn't show one. */
-    public @Nullable ParameterTarget target(int parameter) {
-        Map<Integer, ParameterTarget> known = targets;
+    /** Whether it begins as a query or a change of rows. */
+    public boolean isDataStatement() {
+        return switch (firstWord) {
+            case "SELECT", "VALUES", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE", "EXPLAIN" -> true;
+            default -> false;
+        };
+    }
+
+    /** The tables and views that the text names. */
+    public Set<String> tables() {
+        Set<String> known = tables;
         if (known == null) {
-            known = ParameterTargets.of(text);
-            targets = known;
+            known = Set.copyOf(new Scopes(new Tokens(text)).tables());
+            tables = known;
         }
-        return known.get(parameter);
+        return known;
+    }
+
+    /** The statement for parameters of these kinds; see {@link Comparisons}. */
+    public ParsedSql comparing(List<Comparisons.Kind> parameters) {
+        if (comparing.size() > MAX_REWRITTEN) {
+            comparing.clear();
+        }
+        return of(comparing.computeIfAbsent(parameters, kinds -> Comparisons.rewrite(text, kinds)));
     }
 
     /** What the text says about generated keys, or null if it is not one INSERT or REPLACE. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The tokens of a statement, for rewriting it. Edits change the output, but not the words and brackets that were found.
@@ -188,6 +189,13 @@ final class Tokens {
         if (last + 1 < size() && get(last + 1).spaceBefore.isEmpty() && !is(last + 1, ")", ",")) {
             tokens.get(last + 1).spaceBefore = " ";
         }
+    }
+
+    /** Replaces some tokens by a text that is made from their output so far. */
+    void wrap(Range range, UnaryOperator<String> wrapper) {
+        String wrapped = wrapper.apply(output(range));
+        tokens.get(range.last).suffix = "";
+        replace(range.first, range.last, wrapped);
     }
 
     /** Adds text after a token. It stays if the token is replaced later. */

@@ -23,6 +23,10 @@ public enum Property {
             "When a transaction takes the write lock: at BEGIN (immediate), at its first write (deferred),"
                     + " as predicted from earlier transactions (auto), or only when needed (concurrent)"),
     DATES("text", "text|millis", "Storage format of dates and times. millis is compatible with org.xerial:sqlite-jdbc"),
+    TYPES(
+            "sqlite",
+            "sqlite|declared",
+            "declared gives decimals, timestamps, times and UUIDs the form of their column. sqlite stores them as given"),
     ZONE("UTC", "", "Time zone in which timestamps are stored as text"),
     LEVEL(
             "linearizable",

@@ -19,6 +19,8 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,14 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
 
     private static final Pattern TEXT = Pattern.compile("(?:(\\d{4}-\\d{2}-\\d{2})(?:[ T]+|$))?"
             + "(?:(\\d{2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?)\\d*\\s*(Z|[+-]\\d{2}(?::?\\d{2}){0,2})?)?");
+
+    /** A month, day, hour, minute or second that lacks its leading zero. */
+    private static final Pattern SINGLE_DIGIT = Pattern.compile("(?<![\\d.])\\d(?!\\d)");
+
+    private static final Pattern UTC_BY_NAME = Pattern.compile("(UTC|GMT)$");
+
+    /** MySQL's TIME also holds durations, and PostgreSQL's 24:00:00. */
+    private static final Pattern DURATION = Pattern.compile("-?\\d{2,3}(:[0-5]\\d){2}(\\.\\d+)?");
 
     private static final double JULIAN_DAY_OF_1970 = 2440587.5;
     private static final double MILLIS_OF_DAY = 86_400_000;
@@ -149,9 +159,36 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
         return Instant.ofEpochMilli(Math.round((days - JULIAN_DAY_OF_1970) * MILLIS_OF_DAY));
     }
 
+    /** Returns what is written for the timestamp that a text spells. A date is its midnight. */
+    public Optional<Object> timestampForm(String text) {
+        return parseLeniently(text).filter(DateTimeText::hasDate).map(parsed -> {
+            ZoneOffset offset = parsed.offset();
+            return write(offset == null ? parsed.local() : parsed.local().toInstant(offset), null);
+        });
+    }
+
+    /** Returns what is written for the time that a text spells. */
+    public Optional<Object> timeForm(String text) {
+        Optional<Object> timeOfDay = parseLeniently(text).map(parsed -> {
+            LocalTime time = parsed.local().toLocalTime();
+            ZoneOffset offset = parsed.offset();
+            return write(offset == null ? time : time.atOffset(offset), null);
+        });
+        return timeOfDay.isEmpty() && DURATION.matcher(text).matches() ? Optional.of(text) : timeOfDay;
+    }
+
+    private static Optional<DateTimeText> parseLeniently(String text) {
+        String padded = SINGLE_DIGIT.matcher(text.toUpperCase(Locale.ROOT)).replaceAll("0$0");
+        try {
+            return Optional.of(parse(UTC_BY_NAME.matcher(padded).replaceFirst("Z")));
+        } catch (SQLException e) {
+            return Optional.empty();
+        }
+    }
+
     /** What a text says. The offset is null if it has none. */
     private record DateTimeText(
-            LocalDateTime local, @Nullable ZoneOffset offset) {}
+            LocalDateTime local, @Nullable ZoneOffset offset, boolean hasDate) {}
 
     private static DateTimeText parse(Object value) throws SQLException {
         String text = Values.text(value).strip();
@@ -161,7 +198,8 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
                 LocalDateTime local = LocalDateTime.of(
                         parts.group(1) == null ? LocalDate.EPOCH : LocalDate.parse(parts.group(1)),
                         parts.group(2) == null ? LocalTime.MIDNIGHT : LocalTime.parse(parts.group(2)));
-                return new DateTimeText(local, parts.group(3) == null ? null : ZoneOffset.of(parts.group(3)));
+                return new DateTimeText(
+                        local, parts.group(3) == null ? null : ZoneOffset.of(parts.group(3)), parts.group(1) != null);
             }
         } catch (DateTimeException e) {
             // reported below

@@ -31,6 +31,9 @@ public record DeclaredType(String name, int precision, int scale) {
 
     private static final int MAX_SCALE = 1_000;
 
+    /** The largest power of ten that is a double. */
+    private static final int MAX_ROUNDED_SCALE = 308;
+
     /** A rounding error fills a double's digits, and is at least this many places behind the declared scale. */
     private static final int NOISE_PLACES = 3;
 
@@ -115,6 +118,42 @@ public record DeclaredType(String name, int precision, int scale) {
             return Types.BLOB;
         }
         return value == null ? Types.NUMERIC : Types.VARCHAR;
+    }
+
+    /** Returns the type of a computed decimal. */
+    public static DeclaredType ofScale(int scale) {
+        return new DeclaredType("NUMERIC", Math.max(Decimals.DIGITS, scale), scale);
+    }
+
+    public boolean isDecimal() {
+        return name.equals("DECIMAL") || name.equals("NUMERIC") || name.equals("DEC") || name.equals("NUMBER");
+    }
+
+    /** Whether it is a decimal with a fixed number of places. {@code DECIMAL(10)} has none, and {@code DECIMAL} any. */
+    public boolean hasScale() {
+        return isDecimal() && precision > 0 && scale <= MAX_ROUNDED_SCALE;
+    }
+
+    public boolean isTimestamp() {
+        return name.startsWith("TIMESTAMP") || name.startsWith("DATETIME");
+    }
+
+    public boolean isTime() {
+        return name.equals("TIME") || name.equals("TIMETZ") || name.startsWith("TIME ");
+    }
+
+    public boolean isUuid() {
+        return name.equals("UUID") || name.startsWith("UUID ");
+    }
+
+    /** Rounds a number half up to the declared scale, if there is one. */
+    public BigDecimal round(BigDecimal number) {
+        if (!hasScale() || number.scale() <= scale) {
+            return number;
+        }
+        // With an extreme exponent, setScale would take minutes.
+        boolean vanishes = number.scale() - number.precision() > scale;
+        return vanishes ? BigDecimal.ZERO : number.setScale(scale, RoundingMode.HALF_UP);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.value;
 import java.nio.ByteBuffer;
 import java.sql.Types;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,23 @@ public enum UuidForm {
     BYTES;
 
     private static final int BYTE_COUNT = 16;
+    private static final int TEXT_LENGTH = 36;
+
+    /** Whether a text is a UUID with its four dashes. */
+    public static boolean isText(String text) {
+        return text.length() == TEXT_LENGTH && parse(text).isPresent();
+    }
+
+    /** Reads 32 hexadecimal digits in either case, with or without dashes and braces. */
+    public static Optional<UUID> parse(String text) {
+        boolean hasBraces = text.startsWith("{") && text.endsWith("}");
+        String digits = (hasBraces ? text.substring(1, text.length() - 1) : text).replace("-", "");
+        if (digits.length() != 2 * BYTE_COUNT || !digits.chars().allMatch(HexFormat::isHexDigit)) {
+            return Optional.empty();
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(digits));
+        return Optional.of(new UUID(bytes.getLong(), bytes.getLong()));
+    }
 
     /** Returns the form for a column that has no values yet. */
     public static UuidForm ofDeclaredType(@Nullable String type) {

@@ -50,13 +50,22 @@ public final class Values {
             BigDecimal shorter = shown.round(FEWER_DIGITS);
             shown = shorter.doubleValue() == number ? shorter : shown;
         }
-        shown = shown.stripTrailingZeros();
+        return formatted(shown.stripTrailingZeros());
+    }
+
+    /** Like {@link #text}, but without the digits that SQLite adds to a decimal: 9999999999999.99 has no 02 behind it. */
+    public static String shortestText(Object value) {
+        return value instanceof Double real && Double.isFinite(real) ? formatted(Decimals.shortest(real)) : text(value);
+    }
+
+    private static String formatted(BigDecimal shown) {
         int exponent = shown.precision() - shown.scale() - 1;
         if (exponent >= -4 && exponent < DIGITS.getPrecision()) {
             return shown.scale() <= 0 ? shown.toPlainString() + ".0" : shown.toPlainString();
         }
         String digits = shown.unscaledValue().abs().toString();
-        return (number < 0 ? "-" : "") + digits.charAt(0) + "." + (digits.length() == 1 ? "0" : digits.substring(1))
+        return (shown.signum() < 0 ? "-" : "") + digits.charAt(0) + "."
+                + (digits.length() == 1 ? "0" : digits.substring(1))
                 + String.format("e%s%02d", exponent < 0 ? "-" : "+", Math.abs(exponent));
     }
 
@@ -124,7 +133,7 @@ public final class Values {
      */
     public static BigDecimal decimal(Object value) throws SQLException {
         try {
-            return value instanceof Long number ? BigDecimal.valueOf(number) : new BigDecimal(text(value));
+            return value instanceof Long number ? BigDecimal.valueOf(number) : new BigDecimal(shortestText(value));
         } catch (NumberFormatException e) {
             throw new SQLDataException(
                     "Bad value for type BigDecimal: '" + text(value) + "' is not a number.", "22018", e);

@@ -1,0 +1,258 @@
+package io.lightraft.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.Seeds;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** With {@code types=declared}, a value takes the form of the column that it goes into. */
+class DeclaredTypesTests extends StatementFixture {
+
+    private static final UUID ID = UUID.fromString("0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d");
+
+    private static final List<String> WAYS_TO_STORE = List.of(
+            "REPLACE INTO t VALUES (1, ?)",
+            "INSERT OR REPLACE INTO main.T(\"V\", id) VALUES (NULL, 1), (?, 1)",
+            "REPLACE INTO t SELECT id, ? AS w FROM t ORDER BY id",
+            "WITH given(a, b) AS (VALUES (1, ?)) REPLACE INTO t SELECT * FROM given",
+            "INSERT INTO t VALUES (1, NULL) ON CONFLICT(id) DO UPDATE SET v = ?",
+            "INSERT INTO t SELECT 1, ? WHERE true ON CONFLICT DO UPDATE SET v = excluded.v RETURNING id",
+            "UPDATE t AS x SET v=? WHERE x.id = 1;",
+            "UPDATE t SET v = coalesce(?, v) -- keep it",
+            "UPDATE t SET v = CASE WHEN id = 1 THEN ? END, id = 1",
+            "UPDATE t SET (id, v) = (1, ?)",
+            "UPDATE t SET (id, v) = (SELECT t.id, ?)",
+            "UPDATE t SET v = s.w FROM (SELECT ? w) s");
+
+    private static final List<String> WAYS_TO_FIND = List.of(
+            "t WHERE v = ?",
+            "t WHERE ? = t.v",
+            "t WHERE v IN (?, ?)",
+            "t WHERE v BETWEEN ? AND ?",
+            "t WHERE ? BETWEEN v AND v",
+            "t WHERE v >= ? AND v <= ? AND NOT (v > ? OR v < ? OR v <> ?)",
+            "(SELECT v AS k FROM t) WHERE k = ?");
+
+    private static final List<String> INDIRECT_WAYS_TO_FIND =
+            List.of("t WHERE v = coalesce(?, v)", "t WHERE (id, v) = (1, ?)", "t WHERE v IS ?");
+
+    private void create(String properties, String type) throws SQLException {
+        connection.close();
+        connection = node.connect(properties);
+        statement = connection.createStatement();
+        statement.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, v " + type + "); INSERT INTO t(id) VALUES (1)");
+    }
+
+    private void create(String type) throws SQLException {
+        create("?types=declared", type);
+    }
+
+    private static List<String> withParameterAndLiteral(List<String> statements, String text) {
+        return statements.stream()
+                .flatMap(sql -> Stream.of(sql, sql.replace("?", "'" + text + "'")))
+                .toList();
+    }
+
+    private void assertFinds(List<String> ways, Object value) throws SQLException {
+        for (String from : ways) {
+            assertThat(run("SELECT count(*) FROM " + from, value)).as(from).isEqualTo("1");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NUMERIC(19, 2)           | 2.675                                | 2.68
+            decimal(19,2)            | -1.005                               | -1.01
+            DECIMAL(10)              | 2.5                                  | 3
+            DECIMAL                  | 2.675                                | 2.675
+            NUMERIC(19, 2)           | 9999999999999.99                     | 9999999999999.99
+            NUMERIC(38, 2)           | 123456789012345678.00                | 123456789012345678
+            NUMERIC(19, 2)           | unknown                              | unknown
+            TEXT                     | 2026-03-01T10:00                     | 2026-03-01T10:00
+            TIMESTAMP                | 2026-03-01T10:00                     | 2026-03-01 10:00:00.000
+            DATETIME(6)              | 2026-3-1 9:00:00.123450              | 2026-03-01 09:00:00.12345
+            timestamp with time zone | 2026-03-01 00:30:00.5+01             | 2026-02-28 23:30:00.500
+            TIMESTAMP                | 2026-03-01                           | 2026-03-01 00:00:00.000
+            TIME                     | 9:30                                 | 09:30:00.000
+            TIME                     | 24:00:00                             | 24:00:00
+            UUID                     | 0A1B2C3D-4E5F-4A6B-8C7D-9E0F1A2B3C4D | 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+            UUID TEXT                | {0a1b2c3d4e5f4a6b8c7d9e0f1a2b3c4d}   | 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+            """)
+    void everyWayToStoreGivesTheColumnsForm(String type, String given, String stored) throws SQLException {
+        create(type);
+        connection.setAutoCommit(false);
+        for (String sql : withParameterAndLiteral(WAYS_TO_STORE, given)) {
+            run(sql, given);
+
+            assertThat(query("SELECT v FROM t")).as(sql).isEqualTo(stored);
+            connection.rollback();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TIMESTAMP, 2026-03-01T10:00:00Z, 2026-03-01 10:00:00.0",
+        "TIME, 10:00:00.000000, 10:00",
+        "UUID, 0a1b2c3d4e5f4a6b8c7d9e0f1a2b3c4d, 0A1B2C3D-4E5F-4A6B-8C7D-9E0F1A2B3C4D"
+    })
+    void oneSpellingFindsAnother(String type, String stored, String sought) throws SQLException {
+        create(type);
+        run("UPDATE t SET v = ?", stored);
+
+        assertFinds(withParameterAndLiteral(WAYS_TO_FIND, sought), sought);
+        assertFinds(withParameterAndLiteral(INDIRECT_WAYS_TO_FIND, sought), sought);
+    }
+
+    @Test
+    void aTextFindsTheWholeSecondsThatSqlitesFunctionsWrite() throws SQLException {
+        create("TIMESTAMP");
+        statement.execute("UPDATE t SET v = datetime('2026-03-01')");
+
+        assertFinds(withParameterAndLiteral(WAYS_TO_FIND, "2026-03-01T00:00"), LocalDate.of(2026, 3, 1));
+        assertThat(query("SELECT id FROM t WHERE v > '2026-03' AND date(v) = '2026-03-01'"))
+                .isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?types=declared"})
+    void aUuidFindsItsBytes(String properties) throws SQLException {
+        create(properties, "BLOB");
+        run("UPDATE t SET v = coalesce(?, v)", ID);
+
+        assertThat(query("SELECT typeof(v) FROM t")).isEqualTo("blob");
+        assertFinds(WAYS_TO_FIND, ID);
+        assertFinds(INDIRECT_WAYS_TO_FIND, ID);
+        assertFinds(List.of("t WHERE +v = ?"), ID);
+    }
+
+    @Test
+    void theTextOfAUuidFindsEitherFormInABlobColumn() throws SQLException {
+        create("", "BLOB");
+        run("INSERT INTO t VALUES (2, ?)", ID);
+        run("INSERT INTO t VALUES (3, ?)", ID.toString());
+
+        assertThat(run("SELECT typeof(v) FROM t WHERE v = ? ORDER BY id", ID.toString()))
+                .isEqualTo("blob text");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NUMERIC(19, 2) | 12345678901234567.89 | 22003
+            NUMERIC(19, 2) | 1e999999999          | 22003
+            NUMERIC        | 0.12345678901234567891 | 22003
+            TIMESTAMP      | 2026-02-30 10:00:00  | 22007
+            TIME           | noon                 | 22007
+            UUID           | 1-2-3-4-5            | 22018
+            """)
+    void aValueThatTheColumnCannotKeepIsRefused(String type, String value, String state) throws SQLException {
+        create(type);
+
+        assertThatThrownBy(() -> run("UPDATE t SET v = ?", value))
+                .isInstanceOfSatisfying(
+                        SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state))
+                .hasMessageContaining("t.v");
+        assertThat(run("SELECT count(*) FROM t WHERE v = ?", value)).isEqualTo("0");
+    }
+
+    @Test
+    void aComparedDecimalIsNotRoundedEvenIfItIsAlsoStored() throws SQLException {
+        create("NUMERIC(19, 2)");
+        statement.execute("UPDATE t SET v = 3.7981");
+
+        assertThat(run("SELECT count(*) FROM t WHERE v = ? OR v = 3.7981", new BigDecimal("3.7981")))
+                .isEqualTo("0");
+        assertThat(run("UPDATE t SET v = ?1 WHERE v > ?1 RETURNING v", new BigDecimal("3.7981")))
+                .isEqualTo("3.8");
+    }
+
+    @Test
+    void withoutTheOptionValuesAreStoredAsGivenAndKeepFifteenDigits() throws SQLException {
+        create("", "NUMERIC(19, 2)");
+        for (String amount : List.of("3.7981", "9999999999999.99", "-8796093022208.03")) {
+            run("UPDATE t SET v = ?", new BigDecimal(amount));
+
+            assertThat(firstRow("SELECT v FROM t").getBigDecimal(1)).isEqualTo(amount);
+            assertThat(firstRow("SELECT max(v) FROM t").getBigDecimal(1)).isEqualTo(amount);
+        }
+    }
+
+    @Test
+    void aScriptOrBatchSeesTheTablesThatItCreates() throws SQLException {
+        create("TEXT");
+        statement.execute("DROP TABLE t; CREATE TABLE t(v DECIMAL(9, 1)); INSERT INTO t VALUES (1.255)");
+        assertThat(query("SELECT v FROM t")).isEqualTo("1.3");
+
+        batch("DROP TABLE t", "CREATE TABLE t(v DECIMAL(9, 2))", "INSERT INTO t VALUES (1.255)");
+        assertThat(query("SELECT v FROM t")).isEqualTo("1.26");
+
+        assertThatThrownBy(() -> batch("DROP TABLE t", "INSERT INTO t VALUES (1)"))
+                .hasMessageContaining("no such table");
+        assertThat(query("SELECT v FROM t")).isEqualTo("1.26");
+        assertThat(connection.getAutoCommit()).isTrue();
+    }
+
+    private void batch(String... statements) throws SQLException {
+        for (String sql : statements) {
+            statement.addBatch(sql);
+        }
+        assertThat(statement.executeBatch()).hasSameSizeAs(statements);
+    }
+
+    @Test
+    void generatedAmountsAreComputedLikeBigDecimals() throws SQLException {
+        create("DECIMAL(19, 2), result DECIMAL(19, 2)");
+        long seed = Seeds.fresh();
+        Random random = new Random(seed);
+        BigDecimal rate = new BigDecimal("0.95");
+        assertComputes(seed, amounts(random, 15), "v + 0", amount -> amount);
+        assertComputes(seed, amounts(random, 14), "v - 0.95", amount -> amount.subtract(rate));
+        assertComputes(seed, amounts(random, 13), "v * 0.95", amount -> amount.multiply(rate));
+        assertComputes(
+                seed,
+                amounts(random, 13),
+                "v / 12.0",
+                amount -> amount.divide(BigDecimal.valueOf(12), MathContext.DECIMAL128));
+        assertComputes(seed, amounts(random, 9), "v - v * 0.95", amount -> amount.subtract(amount.multiply(rate)));
+    }
+
+    private static List<BigDecimal> amounts(Random random, int maxDigits) {
+        return random.ints(2_000, 1, maxDigits + 1)
+                .mapToObj(digits -> BigDecimal.valueOf(random.nextLong() % (long) Math.pow(10, digits), 2))
+                .toList();
+    }
+
+    private void assertComputes(long seed, List<BigDecimal> amounts, String expression, UnaryOperator<BigDecimal> exact)
+            throws SQLException {
+        statement.execute("DELETE FROM t");
+        statement.execute(amounts.stream()
+                .map(BigDecimal::toString)
+                .collect(Collectors.joining("), (", "INSERT INTO t(v) VALUES (", ")")));
+        statement.execute("UPDATE t SET result = " + expression);
+
+        ResultSet rows = statement.executeQuery("SELECT result FROM t ORDER BY id");
+        for (BigDecimal amount : amounts) {
+            rows.next();
+            assertThat(rows.getDouble(1))
+                    .as("seed %d: %s for %s", seed, expression, amount)
+                    .isEqualTo(exact.apply(amount)
+                            .setScale(2, RoundingMode.HALF_UP)
+                            .doubleValue());
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.lightraft.jdbc;
+
+import io.lightraft.jdbc.text.Comparisons.Kind;
+import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.Parameters;
+import io.lightraft.jdbc.value.UuidForm;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.Calendar;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of a parameter.
+ *
+ * @param given the program's object. Only its class counts if it is mutable.
+ * @param value the Long, Double, String, byte[] or null that is sent
+ */
+record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
+
+    private static final String ZERO_MILLIS = ".000";
+
+    static Argument of(@Nullable Object given, DateTimes dateTimes, @Nullable Calendar calendar) throws SQLException {
+        Object value = Parameters.toSqlite(given, dateTimes, calendar);
+        return new Argument(given, value, kindOf(given, value));
+    }
+
+    private static Kind kindOf(@Nullable Object given, @Nullable Object value) {
+        if (given instanceof BigDecimal || given instanceof BigInteger) {
+            return Kind.DECIMAL;
+        } else if (DateTimes.isDateOrTime(given) && value instanceof String text && text.endsWith(ZERO_MILLIS)) {
+            return Kind.WHOLE_SECOND;
+        }
+        return given instanceof UUID ? Kind.UUID : Kind.PLAIN;
+    }
+
+    /** Whether it is a UUID, or the text of one. */
+    boolean isUuid() {
+        return value instanceof String text && UuidForm.isText(text);
+    }
+
+    boolean hasTimeOfDay() {
+        return DateTimes.isDateOrTime(given) && !(given instanceof LocalDate || given instanceof java.sql.Date);
+    }
+}

@@ -1,0 +1,133 @@
+package io.lightraft.jdbc;
+
+import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.text.Comparisons.Kind;
+import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.text.TypedSql;
+import io.lightraft.jdbc.text.ValueTarget;
+import io.lightraft.jdbc.text.ValueUse;
+import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.TypeMode;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a statement's values the form of their columns. A UUID always gets it, so that JDBC finds and writes what
+ * Hibernate does. Decimals and texts get it with {@code types=declared}.
+ */
+final class ColumnForms {
+
+    /** What a {@link TypedSql} depends on, besides the schema. */
+    private record Typing(ParsedSql sql, TypeMode mode, DateTimes dateTimes) implements TableKeys.Derivation<TypedSql> {
+        @Override
+        public TypedSql from(TableColumn.Catalog catalog) throws SQLException {
+            return mode == TypeMode.DECLARED
+                    ? TypedSql.declared(sql, catalog, dateTimes)
+                    : TypedSql.asWritten(sql, catalog);
+        }
+    }
+
+    private record Scale(ParsedSql sql) implements TableKeys.Derivation<OptionalInt> {
+        @Override
+        public OptionalInt from(TableColumn.Catalog catalog) throws SQLException {
+            return TypedSql.scaleOfResult(sql.text(), catalog);
+        }
+    }
+
+    final TypeMode mode;
+    private final TableKeys tables;
+    private final DateTimes dateTimes;
+
+    ColumnForms(TypeMode mode, TableKeys tables, DateTimes dateTimes) {
+        this.mode = mode;
+        this.tables = tables;
+        this.dateTimes = dateTimes;
+    }
+
+    /** Whether the text that is sent for a statement depends on the schema. */
+    boolean rewrites(ParsedSql sql) {
+        return mode == TypeMode.DECLARED && sql.isDataStatement();
+    }
+
+    /** Converts the literals and computed values of a statement without parameters. */
+    BoundStatement rewrite(ParsedSql sql, TableKeys.Query query) throws SQLException {
+        return new BoundStatement(typed(sql, query).sql(), List.of());
+    }
+
+    OptionalInt declaredScale(String select, TableKeys.Query query) throws SQLException {
+        return tables.derive(new Scale(ParsedSql.of(select)), query);
+    }
+
+    private TypedSql typed(ParsedSql sql, TableKeys.Query query) throws SQLException {
+        return tables.derive(new Typing(sql, mode, dateTimes), query);
+    }
+
+    /** Returns a prepared statement as it is sent. One without parameters may be a script, and is left for later. */
+    BoundStatement bind(ParsedSql sql, List<Argument> given, TableKeys.Query query) throws SQLException {
+        if (!needsColumns(sql, given)) {
+            return withComparisons(sql, given);
+        }
+        TypedSql typed = typed(sql, query);
+        TableColumn.Catalog catalog = tables.catalog(query);
+        List<Argument> sent = new ArrayList<>(given);
+        for (TypedSql.Parameter parameter : typed.parameters()) {
+            Argument converted = convert(given.get(parameter.given()), parameter.target(), catalog);
+            if (parameter.sent() < sent.size()) {
+                sent.set(parameter.sent(), converted);
+            } else {
+                sent.add(converted);
+            }
+        }
+        return withComparisons(typed.sql(), sent);
+    }
+
+    private boolean needsColumns(ParsedSql sql, List<Argument> arguments) {
+        for (Argument argument : arguments) {
+            if (mode == TypeMode.DECLARED || argument.isUuid()) {
+                return sql.isDataStatement();
+            }
+        }
+        return false;
+    }
+
+    private Argument convert(Argument argument, ValueTarget target, TableColumn.Catalog catalog) throws SQLException {
+        Object given = argument.given();
+        Object value = argument.value();
+        if (value == null || value instanceof Long) {
+            return argument;
+        } else if (given instanceof UUID id) {
+            return new Argument(id, catalog.uuidForm(target.column()).write(id), Kind.PLAIN);
+        } else if (mode == TypeMode.SQLITE) {
+            return argument.isUuid() ? new Argument(given, value, target.kindOf(value)) : argument;
+        } else if (argument.hasTimeOfDay()) {
+            return argument; // the driver has written it in its one form
+        }
+        // As a double, 2.675f is 2.67499995.
+        boolean keepsFloatDigits = given instanceof Float real
+                && Float.isFinite(real)
+                && target.use() == ValueUse.STORED
+                && target.column().type().isDecimal();
+        Object converted = target.convert(keepsFloatDigits ? String.valueOf(given) : value, dateTimes, catalog);
+        boolean isDecimalText = argument.kind() == Kind.DECIMAL && converted instanceof String;
+        return new Argument(given, converted, isDecimalText ? Kind.DECIMAL : target.kindOf(converted));
+    }
+
+    private static BoundStatement withComparisons(ParsedSql sql, List<Argument> arguments) {
+        List<@Nullable Object> values = new ArrayList<>(arguments.size());
+        boolean plain = true;
+        for (Argument argument : arguments) {
+            values.add(argument.value());
+            plain &= argument.kind() == Kind.PLAIN;
+        }
+        return new BoundStatement(
+                plain
+                        ? sql
+                        : sql.comparing(arguments.stream().map(Argument::kind).toList()),
+                values);
+    }
+}
