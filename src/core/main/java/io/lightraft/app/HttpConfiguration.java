@@ -27,6 +27,7 @@ import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -73,8 +74,13 @@ class HttpConfiguration {
     }
 
     @Bean
-    HranaApi.Node hranaNode(NodeConfig node, Supplier<ReplicaStatus> status, Replicator<?> replicator) {
-        return new HranaApi.Node(node.id(), status, replicator::leadership);
+    HranaApi.Node hranaNode(
+            ClusterConfig cluster, NodeConfig node, Supplier<ReplicaStatus> status, Replicator<?> replicator) {
+        return new HranaApi.Node(
+                node.id(),
+                status,
+                replicator::leadership,
+                Duration.ofMillis(cluster.limits().transactionIdleContendedMs()));
     }
 
     @Bean

@@ -45,7 +45,7 @@ final class ReadOnlyTransactions {
             end(open);
             return;
         }
-        session.setCanceller(reader.lease::expire);
+        session.readsOn(reader.lease);
         try {
             for (ParsedStatement statement : step.statements()) {
                 Settings settings = session.settings(readers.limits().settings());
@@ -61,7 +61,7 @@ final class ReadOnlyTransactions {
                 }
             }
         } finally {
-            session.setCanceller(null);
+            session.readsOn(null);
             reader.lease.markIdle(idle);
         }
     }

@@ -110,7 +110,7 @@ public final class ReaderPool implements FileUser, AutoCloseable {
     <T> T read(RequestContext call, Use<T> use) throws IOException {
         ReadConnection reader = borrow(call);
         try {
-            call.session().setCanceller(reader.lease::expire);
+            call.session().readsOn(reader.lease);
             return use.with(reader);
         } catch (SQLException e) {
             throw unreadable(e);
@@ -118,7 +118,7 @@ public final class ReaderPool implements FileUser, AutoCloseable {
             machine.damage().divertIfDamaged(e);
             throw e;
         } finally {
-            call.session().setCanceller(null);
+            call.session().readsOn(null);
             giveBack(reader);
         }
     }

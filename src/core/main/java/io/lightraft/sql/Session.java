@@ -56,6 +56,7 @@ public final class Session {
     /** Lets other threads cancel the running statement; null if none runs. */
     private volatile @Nullable Runnable canceller;
 
+    private volatile @Nullable ReaderLease reading;
     private volatile boolean abandoned;
 
     private Supplier<String> user = () -> "this node";
@@ -306,6 +307,18 @@ public final class Session {
         if (abandoned) {
             cancel();
         }
+    }
+
+    /** Notes the reader on which a query runs, which {@link #cancel} interrupts; null once it has ended. */
+    void readsOn(@Nullable ReaderLease lease) {
+        reading = lease;
+        setCanceller(lease == null ? null : lease::expire);
+    }
+
+    /** Whether a query is running on this node's own file, and has time left. May be called by any thread. */
+    public boolean isReading() {
+        ReaderLease lease = reading;
+        return lease != null && !lease.isOver();
     }
 
     /** Cancels the running statement, and those that have yet to start. May be called by any thread. */

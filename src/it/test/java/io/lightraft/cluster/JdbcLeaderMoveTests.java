@@ -205,7 +205,7 @@ class JdbcLeaderMoveTests {
         runTransactions(connection, MANY);
 
         assertThat(isAt(follower, connection)).isTrue();
-        assertThat(follower.connections()).isOne();
+        assertThat(follower.connectionsWithQueries()).isOne();
     }
 
     @Test
@@ -215,7 +215,7 @@ class JdbcLeaderMoveTests {
 
         runTransactions(connect(balancer), MANY);
 
-        assertThat(balancer.connections()).isOne();
+        assertThat(balancer.connectionsWithQueries()).isOne();
     }
 
     @Test
@@ -282,7 +282,7 @@ class JdbcLeaderMoveTests {
 
         runTransactions(connection, MANY);
 
-        assertThat(leader.connections()).isZero();
+        assertThat(leader.connectionsWithQueries()).isZero();
     }
 
     private NodeProxy proxy(IntSupplier port) throws IOException {

@@ -9,6 +9,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
@@ -23,6 +26,13 @@ final class NodeProxy implements Closeable {
     /** While set, connections are accepted and all their traffic is dropped. */
     volatile boolean frozen;
 
+    /** A new connection is closed when its client sends nothing for this long. 0 means never. */
+    volatile int idleMillis;
+
+    private final Set<Socket> forgotten = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> withQueries = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
     volatile UnaryOperator<String> rewritesRequests = UnaryOperator.identity();
 
     /**
@@ -33,8 +43,9 @@ final class NodeProxy implements Closeable {
             while (true) {
                 Socket client = server.accept();
                 clients.add(client);
+                client.setSoTimeout(idleMillis);
                 Socket node = new Socket(InetAddress.getLoopbackAddress(), port.getAsInt());
-                inBackground(() -> copy(client, node, this::record));
+                inBackground(() -> copy(client, node, request -> record(client, request)));
                 inBackground(() -> copy(node, client, UnaryOperator.identity()));
             }
         });
@@ -48,6 +59,16 @@ final class NodeProxy implements Closeable {
         return clients.size();
     }
 
+    /** Leaves out the connections that only asked about a node or a request. */
+    int connectionsWithQueries() {
+        return withQueries.size();
+    }
+
+    /** Acts like a firewall that has lost its table: open connections are no longer read, and new ones work. */
+    void forgetConnections() {
+        forgotten.addAll(clients);
+    }
+
     boolean hasOpenConnections() {
         return clients.stream().anyMatch(client -> !client.isClosed());
     }
@@ -57,7 +78,10 @@ final class NodeProxy implements Closeable {
     }
 
     /** The driver sends a small request in one write, so it arrives in one piece. */
-    private String record(String request) {
+    private String record(Socket client, String request) {
+        if (request.contains("SELECT")) {
+            withQueries.add(client);
+        }
         requests.add(request);
         return rewritesRequests.apply(request);
     }
@@ -67,7 +91,9 @@ final class NodeProxy implements Closeable {
                 to) {
             byte[] bytes = new byte[1 << 16];
             for (int count; (count = from.getInputStream().read(bytes)) >= 0; ) {
-                if (!frozen) {
+                if (forgotten.contains(from) || forgotten.contains(to)) {
+                    closed.join();
+                } else if (!frozen) {
                     String text = filter.apply(new String(bytes, 0, count, ISO_8859_1));
                     to.getOutputStream().write(text.getBytes(ISO_8859_1));
                 }
@@ -96,6 +122,7 @@ final class NodeProxy implements Closeable {
     @Override
     public void close() throws IOException {
         server.close();
+        closed.complete(null);
         disconnectClients();
     }
 

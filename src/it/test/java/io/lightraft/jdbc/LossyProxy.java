@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** A proxy between the driver and a node. It drops the answer to one request that the node has executed. */
 final class LossyProxy implements Closeable {
@@ -52,6 +53,11 @@ final class LossyProxy implements Closeable {
 
     /** Whether the proxy refuses all connections after it has dropped the answer. */
     volatile boolean dies;
+
+    /** The answer to every other request, as from a load balancer with one dead node of two. Null passes all on. */
+    volatile @Nullable String forDeadNode;
+
+    private final AtomicInteger turn = new AtomicInteger();
 
     LossyProxy(String nodeUrl) throws IOException {
         node = Integer.parseInt(nodeUrl.replaceAll(".*:(\\d+)/", "$1"));
@@ -104,6 +110,11 @@ final class LossyProxy implements Closeable {
             boolean upgraded = false;
             for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
                 String request = new String(bytes, 0, count, ISO_8859_1);
+                String dead = forDeadNode;
+                if (dead != null && turn.getAndIncrement() % 2 == 0) {
+                    client.getOutputStream().write(dead.getBytes(ISO_8859_1));
+                    continue;
+                }
                 if (request.contains("Upgrade: lightraft")) {
                     upgrades.incrementAndGet();
                     switch (upgrade) {

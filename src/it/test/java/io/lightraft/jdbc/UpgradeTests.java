@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -113,6 +114,48 @@ class UpgradeTests {
                         .isOne();
                 assertThat(proxy.upgrades).hasValue(1);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"502", "503"})
+    void everythingRunsOnceBehindALoadBalancerWithADeadNode(String status) throws Exception {
+        try (LossyProxy proxy = new LossyProxy(node.url)) {
+            proxy.upgrade = LossyProxy.Upgrade.STRIPS;
+            proxy.forDeadNode = LossyProxy.BAD_GATEWAY.replace("502", status);
+            try (Connection connection = DriverManager.getConnection(proxy.url() + ADMIN)) {
+                String count = "SELECT count(*) FROM t WHERE x = " + status;
+                assertThat(number(connection, count)).isZero();
+                connection.createStatement().execute("INSERT INTO t VALUES(" + status + ")");
+                connection.setAutoCommit(false);
+                connection.createStatement().execute("INSERT INTO t VALUES(" + status + ")");
+                assertThat(connection.prepareStatement(count).getMetaData().getColumnCount())
+                        .isOne();
+                connection.commit();
+
+                assertThat(number(connection, count)).isEqualTo(2);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"auto, refusal", "http, refusal", "auto, unread rows", "http, unread rows"})
+    void aRollbackReleasesTheLockWhateverCameBefore(String protocol, String before) throws Exception {
+        try (Connection connection = node.connect(ADMIN + "&protocol=" + protocol)) {
+            connection.setAutoCommit(false);
+            Statement statement = connection.createStatement();
+            statement.execute("INSERT INTO t SELECT 1 AS forsaken");
+            if (before.equals("refusal")) {
+                assertThatThrownBy(() -> statement.execute("SELECT '" + "x".repeat(200_000) + "'"))
+                        .hasMessageContaining("requestBytes");
+            } else {
+                statement.setFetchSize(1);
+                statement.executeQuery("VALUES (1), (2), (3)");
+            }
+
+            connection.rollback();
+
+            await().atMost(Duration.ofSeconds(20)).until(() -> !hasTransaction("forsaken"));
         }
     }
 

@@ -319,6 +319,7 @@ final class DriverSession {
         try {
             if (transaction.isOpen() && unread.occupyStream()) {
                 unread.cutOff();
+                endStream();
             } else if (transaction.isOpen()) {
                 execute(new BoundStatement("ROLLBACK"), 0, call(0));
             }
@@ -330,6 +331,17 @@ final class DriverSession {
         }
     }
 
+    /** Ends the stream, and with it the open transaction. */
+    private void endStream() {
+        try {
+            sender.stream().end(new Call(Deadline.in(CLOSE_TIMEOUT_MILLIS)));
+        } catch (IOException e) {
+            // The node will end the transaction by itself.
+        } finally {
+            sender.stream().close();
+        }
+    }
+
     boolean isClosed() {
         return closed;
     }
@@ -338,11 +350,9 @@ final class DriverSession {
         enter();
         try {
             deferredCommit.send();
-            if (transaction.isOpen() && !unread.occupyStream()) {
-                sender.stream().end(new Call(Deadline.in(CLOSE_TIMEOUT_MILLIS)));
+            if (transaction.isOpen()) {
+                endStream();
             }
-        } catch (IOException e) {
-            // The node will end the transaction by itself.
         } finally {
             closed = true;
             transaction.end();

@@ -89,7 +89,7 @@ final class Sender {
         willRun(call);
         stream.connect(continuesTransaction, call);
         if (stream.isNew() && !settings.isEmpty()) {
-            ReplyReader reply = stream.run(settings.steps(), true, null, call);
+            ReplyReader reply = stream.run(settings.steps(), false, null, call);
             while (reply.nextStep()) {
                 // Errors are not checked: these PRAGMAs have succeeded before.
             }

@@ -44,12 +44,11 @@ final class UnreadResults {
         current = null;
     }
 
-    /** Closes the current stream in the middle of its result, which ends an open transaction. */
+    /** Drops the rest of the current result. The caller ends its stream. */
     void cutOff() {
         if (current != null) {
             current.cutOff();
         }
-        sender.stream().close();
     }
 
     void closeOldStreams() {

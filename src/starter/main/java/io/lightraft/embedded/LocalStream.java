@@ -3,6 +3,7 @@ package io.lightraft.embedded;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.Features;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.jdbc.hrana.NodeException;
@@ -65,6 +66,11 @@ final class LocalStream implements HranaStream {
     }
 
     @Override
+    public Features features() {
+        return Features.ALL;
+    }
+
+    @Override
     public void check(boolean continuesTransaction, Call call) throws IOException {
         awaitReady(call);
         call.markAnswered();
@@ -118,6 +124,7 @@ final class LocalStream implements HranaStream {
 
     @Override
     public void end(Call call) throws IOException {
+        cancel(); // the node may be waiting for the program to take more rows
         LocalSession current = session;
         session = null;
         if (current != null) {

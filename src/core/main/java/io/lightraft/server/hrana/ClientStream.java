@@ -162,6 +162,16 @@ public final class ClientStream {
         return session.isInTransaction();
     }
 
+    /** Whether other writers may have to wait for the open transaction. */
+    boolean mayBlockOthers() {
+        return session.isInLeaderTransaction() && !session.hasOnlyRead();
+    }
+
+    /** Whether a query is running on this node's own file. May be called from any thread. */
+    boolean isReading() {
+        return session.isReading();
+    }
+
     /** Stores an SQL text, so that later statements can refer to it by this id. */
     void store(int id, String sql) {
         texts.put(id, sql);

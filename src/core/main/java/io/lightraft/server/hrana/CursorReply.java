@@ -1,11 +1,9 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.node.api.Leadership;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -21,7 +19,7 @@ final class CursorReply implements ReplyWriter, StepSink {
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
     private final ClientStream stream;
-    private final Supplier<Leadership> leadership;
+    private final NodeStanding node;
     private @Nullable String portableBaton;
     private boolean mayDeferCommit;
 
@@ -30,9 +28,9 @@ final class CursorReply implements ReplyWriter, StepSink {
             ClientStream stream,
             @Nullable String nextBaton,
             JsonGenerator json,
-            Supplier<Leadership> leadership) {
+            NodeStanding node) {
         this.stream = stream;
-        this.leadership = leadership;
+        this.node = node;
         batch = new BatchRun(stream, body.batch(), this);
         this.nextBaton = nextBaton;
         this.json = json;
@@ -44,7 +42,7 @@ final class CursorReply implements ReplyWriter, StepSink {
         json.writeStringProperty("baton", nextBaton);
         json.writeNullProperty("base_url");
         json.writeEndObject();
-        DriverHints hints = new DriverHints(stream, leadership);
+        DriverHints hints = new DriverHints(stream, node);
         batch.runSteps();
         if (stream.options().driver()) {
             portableBaton = hints.portableBaton();

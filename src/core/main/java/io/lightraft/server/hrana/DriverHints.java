@@ -1,28 +1,26 @@
 package io.lightraft.server.hrana;
 
-import io.lightraft.node.api.Leadership;
 import io.lightraft.sql.Session;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the end of a reply tells the driver, to save it a hop or a round trip. Created before the request runs. */
 final class DriverHints {
 
     private final ClientStream stream;
-    private final Supplier<Leadership> leadership;
+    private final NodeStanding node;
     private final boolean usedLeader;
 
-    DriverHints(ClientStream stream, Supplier<Leadership> leadership) {
+    DriverHints(ClientStream stream, NodeStanding node) {
         this.stream = stream;
-        this.leadership = leadership;
+        this.node = node;
         usedLeader = stream.session.isInLeaderTransaction();
     }
 
-    /** Returns the baton for a move to the leader, if the request has ended a transaction that ran there. */
+    /** Returns the baton for a move to the leader, if the request has ended a transaction that ran there, or this node lags. */
     @Nullable
     String portableBaton() {
         boolean moves =
-                usedLeader && !stream.isInTransaction() && !leadership.get().isLeader();
+                (usedLeader || node.lags()) && !stream.isExpired() && !stream.isInTransaction() && !node.leads();
         return moves ? PortableBaton.of(stream.session.state()) : null;
     }
 
@@ -30,7 +28,6 @@ final class DriverHints {
     boolean mayDeferCommit() {
         Session session = stream.session;
         // On a follower the COMMIT is needed, to offer the move.
-        return session.hasOnlyRead()
-                && (!session.isInLeaderTransaction() || leadership.get().isLeader());
+        return session.hasOnlyRead() && (!session.isInLeaderTransaction() || node.leads());
     }
 }

@@ -1,7 +1,6 @@
 package io.lightraft.server.hrana;
 
 import io.lightraft.common.tomcat.UpgradedConnection;
-import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
@@ -11,6 +10,7 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.springframework.web.HttpRequestHandler;
@@ -22,22 +22,20 @@ final class FrameEndpoint implements HttpRequestHandler {
 
     final ClientStreams streams;
     final Supplier<ReplicaStatus> status;
-    final Supplier<Leadership> leadership;
+    final NodeStanding standing;
     final BodyReader bodies;
     final ClientWatch clients;
     final Login login;
+    final FrameHeartbeats heartbeats;
+    final Duration maxClientSilence;
     private final AtomicInteger openSessions = new AtomicInteger();
 
-    FrameEndpoint(
-            ClientStreams streams,
-            Supplier<ReplicaStatus> status,
-            Supplier<Leadership> leadership,
-            BodyReader bodies,
-            ClientWatch clients,
-            Login login) {
+    FrameEndpoint(ClientStreams streams, HranaApi.Node node, BodyReader bodies, ClientWatch clients, Login login) {
         this.streams = streams;
-        this.status = status;
-        this.leadership = leadership;
+        status = node.status();
+        standing = new NodeStanding(node);
+        maxClientSilence = node.maxClientSilence();
+        heartbeats = new FrameHeartbeats(node.id(), status, standing);
         this.bodies = bodies;
         this.clients = clients;
         this.login = login;

@@ -113,6 +113,11 @@ final class FrameReader {
         throw invalid("a number is too long");
     }
 
+    /** Whether fields follow that older clients don't send. */
+    boolean hasMore() {
+        return at < body.length;
+    }
+
     boolean flag() {
         return nextByte() != 0;
     }

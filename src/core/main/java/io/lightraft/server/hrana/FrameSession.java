@@ -3,6 +3,7 @@ package io.lightraft.server.hrana;
 import io.lightraft.common.tomcat.UpgradedConnection;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.BodyReader;
+import io.lightraft.server.DriverFeatures;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Credentials;
 import io.lightraft.server.access.LoginRefusedException;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,8 @@ final class FrameSession implements UpgradedConnection.Handler {
     /** The longest timeout that JDBC can express. */
     private static final long MAX_TIMEOUT_MILLIS = Integer.MAX_VALUE * 1_000L;
 
+    private static final int MAX_FEATURES = 100;
+
     private final FrameEndpoint endpoint;
     private final UpgradedConnection connection;
     private final Credentials credentials;
@@ -41,6 +45,12 @@ final class FrameSession implements UpgradedConnection.Handler {
 
     private ReadLevel level = ReadLevel.LINEARIZABLE;
 
+    /** The features that the client has named. */
+    private List<String> features = List.of();
+
+    /** Null between requests. */
+    private volatile @Nullable RunningRequest running;
+
     FrameSession(FrameEndpoint endpoint, UpgradedConnection connection, Credentials credentials) {
         this.endpoint = endpoint;
         this.connection = connection;
@@ -49,7 +59,31 @@ final class FrameSession implements UpgradedConnection.Handler {
     }
 
     @Override
+    public boolean isHeartbeat(byte next) {
+        return next == Frames.HEARTBEAT;
+    }
+
+    @Nullable
+    RunningRequest running() {
+        return running;
+    }
+
+    /** Tells the client whether its request is worth waiting for. Called by another thread. */
+    void sendHeartbeat(ReplicaStatus node) {
+        RunningRequest request = running;
+        try {
+            if (request != null) {
+                reply.heartbeat(request.canProgress(node));
+            }
+        } catch (IOException e) {
+            // The client is gone, which the request finds out by itself.
+        }
+    }
+
+    @Override
     public boolean answer(byte type) throws IOException {
+        reply.begin();
+        running = new RunningRequest();
         try (RequestMemory.Share memory = endpoint.bodies.share(ReadOptions.DEFAULT.timeout())) {
             FrameReader request = read(memory);
             ClientStream opened = stream;
@@ -67,6 +101,8 @@ final class FrameSession implements UpgradedConnection.Handler {
                 throw e;
             }
             reply.refuse(HranaError.of(e));
+        } finally {
+            running = null;
         }
         return false;
     }
@@ -90,7 +126,15 @@ final class FrameSession implements UpgradedConnection.Handler {
         }
         stream = endpoint.streams.take(baton);
         endpoint.sessionOpened();
-        reply.confirm(true);
+        if (!request.hasMore()) {
+            reply.confirm(true);
+            return;
+        }
+        features = List.of(request.text().split(",", MAX_FEATURES));
+        reply.welcome(DriverFeatures.ALL);
+        if (features.contains(DriverFeatures.HEARTBEAT)) {
+            endpoint.heartbeats.add(this);
+        }
     }
 
     /** Answers a frame of an open session. Returns whether the connection stays open. */
@@ -160,14 +204,30 @@ final class FrameSession implements UpgradedConnection.Handler {
     }
 
     private void run(ClientStream opened, Work work) throws IOException {
-        DriverHints hints = new DriverHints(opened, endpoint.leadership);
-        Runnable stopWatching = endpoint.clients.watch(connection::isClientGone, opened::cancel);
+        DriverHints hints = new DriverHints(opened, endpoint.standing);
+        RunningRequest request = Objects.requireNonNull(running);
+        request.runsOn(opened);
+        Runnable stopWatching =
+                endpoint.clients.watch(() -> connection.isClientGone(request::heardFromClient), opened::cancel);
         try {
             work.run();
         } finally {
             stopWatching.run(); // before the client can send its next request
         }
+        if (hasClientVanished(request)) {
+            throw new IOException("the client is silent, and its open transaction would block other writers");
+        }
         reply.end(opened.hasOpenTransaction(), hints.mayDeferCommit(), hints.portableBaton());
+    }
+
+    private boolean hasClientVanished(RunningRequest request) {
+        if (!request.leavesLocksToSilentClient(endpoint.maxClientSilence)
+                || !features.contains(DriverFeatures.HEARTBEAT)) {
+            return false;
+        }
+        // If this node has paused, the client's heartbeats are still unread.
+        return connection.isClientGone(request::heardFromClient)
+                || request.leavesLocksToSilentClient(endpoint.maxClientSilence);
     }
 
     private void ping(ClientStream opened) throws IOException {
@@ -195,6 +255,7 @@ final class FrameSession implements UpgradedConnection.Handler {
         if (opened != null) {
             opened.end();
             endpoint.sessionClosed();
+            endpoint.heartbeats.remove(this);
         }
     }
 }

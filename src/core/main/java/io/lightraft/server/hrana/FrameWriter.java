@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Column;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the replies of one connection. A long reply is sent whenever the buffer is full. See {@link Frames}. */
@@ -18,61 +19,132 @@ final class FrameWriter implements StepSink {
     private int length;
     private boolean partlySent;
 
+    /** Held while a part is written, so that a heartbeat comes only between parts. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    private volatile boolean replying;
+
     FrameWriter(UpgradedConnection connection) {
         this.connection = connection;
     }
 
+    /** Notes that a request has begun to arrive. Heartbeats are allowed until the end of its reply. */
+    void begin() {
+        replying = true;
+    }
+
+    /** Sends a heartbeat, unless a part is being written anyway. May be called from any thread. */
+    void heartbeat(boolean canProgress) throws IOException {
+        if (!lock.tryLock()) {
+            return;
+        }
+        try {
+            if (!replying) {
+                return;
+            }
+            if (partlySent) {
+                send(); // the client may have half a row
+            }
+            byte[] heartbeat = {Frames.HEARTBEAT, (byte) (canProgress ? 1 : 0)};
+            connection.write(heartbeat, heartbeat.length);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @Override
     public void columns(int step, List<Column> columns) throws IOException {
-        put(Frames.COLUMNS);
-        number(step);
-        number(columns.size());
-        for (Column column : columns) {
-            text(column.name());
-            optionalText(column.declaredType());
-            optionalText(column.table());
+        lock.lock();
+        try {
+            put(Frames.COLUMNS);
+            number(step);
+            number(columns.size());
+            for (Column column : columns) {
+                text(column.name());
+                optionalText(column.declaredType());
+                optionalText(column.table());
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     @Override
     public void row(@Nullable Object[] values) throws IOException {
-        put(Frames.ROW);
-        for (Object value : values) {
-            value(value);
+        lock.lock();
+        try {
+            put(Frames.ROW);
+            for (Object value : values) {
+                value(value);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     @Override
     public void done(long rowsAffected, @Nullable Long insertedRowid) throws IOException {
-        put(Frames.DONE);
-        number(rowsAffected);
-        flag(insertedRowid != null);
-        if (insertedRowid != null) {
-            number(insertedRowid);
+        lock.lock();
+        try {
+            put(Frames.DONE);
+            number(rowsAffected);
+            flag(insertedRowid != null);
+            if (insertedRowid != null) {
+                number(insertedRowid);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     @Override
     public void failed(int step, HranaError error) throws IOException {
-        put(Frames.FAILED);
-        number(step);
-        error(error);
+        lock.lock();
+        try {
+            put(Frames.FAILED);
+            number(step);
+            error(error);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Ends the reply with the state of the session, and sends it. */
     void end(boolean inTransaction, boolean mayDeferCommit, @Nullable String portableBaton) throws IOException {
-        put(Frames.END);
-        flag(inTransaction);
-        flag(mayDeferCommit);
-        optionalText(portableBaton);
-        finish();
+        lock.lock();
+        try {
+            put(Frames.END);
+            flag(inTransaction);
+            flag(mayDeferCommit);
+            optionalText(portableBaton);
+            finish();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Sends the reply to a request without statements. */
     void confirm(boolean yes) throws IOException {
-        put(Frames.CONFIRMATION);
-        flag(yes);
-        finish();
+        lock.lock();
+        try {
+            put(Frames.CONFIRMATION);
+            flag(yes);
+            finish();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Answers the handshake with this node's features. */
+    void welcome(String features) throws IOException {
+        lock.lock();
+        try {
+            put(Frames.WELCOME);
+            text(features);
+            finish();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Whether some of the reply has left, so that it can't be replaced by a refusal. */
@@ -82,16 +154,26 @@ final class FrameWriter implements StepSink {
 
     /** Sends an error in the place of the whole reply. */
     void refuse(HranaError error) throws IOException {
-        length = 0;
-        put(Frames.REFUSED);
-        error(error);
-        finish();
+        lock.lock();
+        try {
+            length = 0;
+            put(Frames.REFUSED);
+            error(error);
+            finish();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Tells the client that its request was not run, and that it should use another node. */
     void goAway() throws IOException {
-        put(Frames.GO_AWAY);
-        finish();
+        lock.lock();
+        try {
+            put(Frames.GO_AWAY);
+            finish();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void error(HranaError error) throws IOException {
@@ -171,6 +253,7 @@ final class FrameWriter implements StepSink {
     }
 
     private void finish() throws IOException {
+        replying = false;
         send();
         partlySent = false;
     }

@@ -32,6 +32,12 @@ final class Frames {
     /** The whole reply to a request without statements. */
     static final byte CONFIRMATION = 'Y';
 
+    /** The reply to an {@link #OPEN} that names the client's features. */
+    static final byte WELCOME = 'W';
+
+    /** Sent by both sides, between requests and between the parts of a reply. It gets no answer. */
+    static final byte HEARTBEAT = 'H';
+
     // The types of values
     static final byte NULL = 0;
     static final byte INTEGER = 1;

@@ -10,6 +10,8 @@ import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.SqlEngine;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.springframework.web.HttpRequestHandler;
@@ -20,6 +22,7 @@ public final class HranaApi implements AutoCloseable {
     private final ClientStreams streams;
     private final FrameEndpoint frames;
     private final StreamForwarding forwarding;
+    private final HttpHeartbeats heartbeats;
     private final BodyReader bodies;
     private final ClientWatch clients;
     private final List<Route> routes;
@@ -28,8 +31,22 @@ public final class HranaApi implements AutoCloseable {
      * This node, and its view of the cluster.
      *
      * @param leadership called after every transaction, so unlike {@code status} it must be cheap
+     * @param contendedIdle how long a transaction may be idle while others wait for it
      */
-    public record Node(NodeId id, Supplier<ReplicaStatus> status, Supplier<Leadership> leadership) {}
+    public record Node(
+            NodeId id, Supplier<ReplicaStatus> status, Supplier<Leadership> leadership, Duration contendedIdle) {
+
+        private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+        private static final int MISSED_HEARTBEATS = 4;
+
+        /**
+         * How long a client may have been silent when its request gets a lock. It is a little less than the limit of a
+         * holder, so that a vanished client's waiters end together with its holder.
+         */
+        Duration maxClientSilence() {
+            return Collections.max(List.of(contendedIdle.minus(HEARTBEAT), HEARTBEAT.multipliedBy(MISSED_HEARTBEATS)));
+        }
+    }
 
     /**
      * Creates the routes of a node.
@@ -41,15 +58,17 @@ public final class HranaApi implements AutoCloseable {
         this.bodies = bodies;
         this.clients = clients;
         streams = new ClientStreams(engine, node.id());
-        frames = new FrameEndpoint(streams, node.status(), node.leadership(), bodies, clients, login);
+        frames = new FrameEndpoint(streams, node, bodies, clients, login);
         forwarding = new StreamForwarding(node.status(), nodes, clients);
-        routes = createRoutes(node.leadership());
+        heartbeats = new HttpHeartbeats(node, nodes);
+        routes = createRoutes();
     }
 
-    private List<Route> createRoutes(Supplier<Leadership> leadership) {
+    private List<Route> createRoutes() {
         HttpRequestHandler pipeline = withBatons(PipelineReply::new, "application/json");
         HttpRequestHandler cursor = withBatons(
-                (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, leadership), "text/plain");
+                (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, frames.standing),
+                "text/plain");
         HttpRequestHandler execute =
                 withoutBatons((body, stream, baton, json) -> new Version1Reply(body, stream, json, false));
         HttpRequestHandler batch =
@@ -63,7 +82,7 @@ public final class HranaApi implements AutoCloseable {
                 new Route("/v2", UserRole.ANYBODY, supported),
                 new Route("/v3", UserRole.ANYBODY, supported),
                 new Route("/v2/pipeline", UserRole.READ, pipeline),
-                new Route("/v3/pipeline", UserRole.READ, pipeline),
+                new Route("/v3/pipeline", UserRole.READ, heartbeats.before(pipeline)),
                 new Route("/v3/cursor", UserRole.READ, cursor),
                 new Route(Frames.PATH, UserRole.READ, frames),
                 new Route("/", UserRole.READ, root()),
@@ -93,7 +112,7 @@ public final class HranaApi implements AutoCloseable {
     }
 
     private HttpRequestHandler handler(StreamHandler.Replies replies) {
-        return new StreamHandler(replies, streams, forwarding, bodies, clients);
+        return new StreamHandler(replies, streams, forwarding, bodies, clients, heartbeats);
     }
 
     private static HttpRequestHandler text(String text) {
@@ -112,6 +131,7 @@ public final class HranaApi implements AutoCloseable {
 
     @Override
     public void close() {
+        frames.heartbeats.close();
         streams.close();
     }
 }

@@ -22,7 +22,7 @@ import okhttp3.Response;
 /** Forwards requests to the node that has their stream, and returns the replies. Thread-safe. */
 record StreamForwarding(Supplier<ReplicaStatus> status, NodeClient client, ClientWatch clients) {
 
-    private static final String FORWARDED = "Lightraft-Forwarded";
+    static final String FORWARDED = "Lightraft-Forwarded";
 
     private static final int PIECE_BYTES = 8192;
 
@@ -41,7 +41,8 @@ record StreamForwarding(Supplier<ReplicaStatus> status, NodeClient client, Clien
                 .add(FORWARDED, "1")
                 .add("X-Forwarded-Proto", seen.getScheme())
                 .addUnsafeNonAscii("X-Forwarded-Host", seen.getRawAuthority());
-        for (String name : List.of(RequestOptions.KEY_HEADER, RequestOptions.CLIENT_HEADER)) {
+        for (String name :
+                List.of(RequestOptions.KEY_HEADER, RequestOptions.CLIENT_HEADER, HttpHeartbeats.REQUEST_HEADER)) {
             String value = request.getHeader(name);
             if (value != null) {
                 headers.addUnsafeNonAscii(name, value);

@@ -6,6 +6,7 @@ import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.User;
+import io.lightraft.server.hrana.HttpHeartbeats.Registration;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
@@ -47,24 +48,28 @@ final class StreamHandler implements HttpRequestHandler {
     private final StreamForwarding forwarding;
     private final BodyReader bodies;
     private final ClientWatch clients;
+    private final HttpHeartbeats heartbeats;
 
     StreamHandler(
             Replies replies,
             ClientStreams streams,
             StreamForwarding forwarding,
             BodyReader bodies,
-            ClientWatch clients) {
+            ClientWatch clients,
+            HttpHeartbeats heartbeats) {
         this.replies = replies;
         this.streams = streams;
         this.forwarding = forwarding;
         this.bodies = bodies;
         this.clients = clients;
+        this.heartbeats = heartbeats;
     }
 
     @Override
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        try (RequestMemory.Share memory = bodies.share(ReadOptions.DEFAULT.timeout())) {
-            serve(bodies.read(request, memory), request, response);
+        try (Registration running = heartbeats.register(request);
+                RequestMemory.Share memory = bodies.share(ReadOptions.DEFAULT.timeout())) {
+            serve(running, bodies.read(request, memory), request, response);
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone
         } catch (BodyReader.BodyTooLongException e) {
@@ -78,7 +83,8 @@ final class StreamHandler implements HttpRequestHandler {
     }
 
     /** Answers the request, or forwards it to the node that has its stream. */
-    private void serve(byte[] bytes, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    private void serve(Registration running, byte[] bytes, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
         HranaRequestBody body = Json.readRequest(bytes);
         RequestOptions options = RequestOptions.of(request);
         String baton = body.baton() == null ? StreamUrl.baton(request) : body.baton();
@@ -86,6 +92,7 @@ final class StreamHandler implements HttpRequestHandler {
         ClientStream stream;
         try {
             if (otherNode != null) {
+                running.close(); // the other node answers its heartbeats
                 forwarding.forward(otherNode, bytes, request, response);
                 return;
             }
@@ -99,7 +106,8 @@ final class StreamHandler implements HttpRequestHandler {
         checkCapacity(stream, baton);
         User.applyTo(stream.session, request);
         stream.beginRequest(options, request.getHeader(RequestOptions.KEY_HEADER));
-        answer(body, stream, request, response);
+        running.request.runsOn(stream);
+        answer(running, body, stream, request, response);
     }
 
     /**
@@ -132,7 +140,11 @@ final class StreamHandler implements HttpRequestHandler {
 
     /** Runs the request, and then keeps the stream under a new baton or ends it. A failure always ends it. */
     private void answer(
-            HranaRequestBody body, ClientStream stream, HttpServletRequest request, HttpServletResponse response)
+            Registration running,
+            HranaRequestBody body,
+            ClientStream stream,
+            HttpServletRequest request,
+            HttpServletResponse response)
             throws IOException {
         boolean closes = !replies.keepsStreams || body.closes() || stream.isExpired();
         String nextBaton = streams.newBaton();
@@ -146,7 +158,8 @@ final class StreamHandler implements HttpRequestHandler {
             ReplyWriter reply = replies.kind.to(body, stream, closes ? null : nextBaton, json);
             reply.writeResults();
             stopWatching.run(); // before another request can use the stream
-            if (stream.session.isInTransaction() && hasClientLeft(request, startNanos)) {
+            if (stream.session.isInTransaction()
+                    && (running.leavesLocksToSilentClient() || hasClientLeft(request, startNanos))) {
                 throw new IOException("the client disconnected, and its open transaction would block other writers");
             }
             boolean transactionGoesOn = body.closesStatement() && stream.isInTransaction();

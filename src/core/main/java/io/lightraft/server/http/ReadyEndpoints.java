@@ -2,6 +2,7 @@ package io.lightraft.server.http;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.server.DriverFeatures;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadLevel;
@@ -37,6 +38,7 @@ record ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
         if (now.nodeId().equals(now.leaderId()) && request.getHeader("Lightraft-Client") != null) {
             response.setHeader("Lightraft-Leader", "true"); // this is how the driver finds the leader
         }
+        response.setHeader(DriverFeatures.HEADER, DriverFeatures.ALL);
         if (now.failure() != null || query.has("noleader")) {
             tellWhetherItWorks(now, response);
         } else if (now.leaderId() == null) {

@@ -56,7 +56,7 @@ class StreamForwardingTests {
         hungUp = CompletableFuture.runAsync(this::answerHalf);
         reachable(true);
         HranaApi hrana = new HranaApi(
-                new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN),
+                new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN, Duration.ofSeconds(5)),
                 node.database,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 public record Deadline(long startNanos, long lengthNanos) {
 
     public static final Deadline NONE = new Deadline(0, Long.MAX_VALUE);
+    static final Deadline PASSED = new Deadline(System.nanoTime(), 0);
 
     /** Returns the deadline that is this many milliseconds from now. 0 means no deadline. */
     public static Deadline in(long millis) {

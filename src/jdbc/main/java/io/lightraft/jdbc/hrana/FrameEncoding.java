@@ -13,12 +13,13 @@ final class FrameEncoding implements Encoding {
     private final NodeSocket socket;
     private final FrameOutput out = new FrameOutput();
     private final FrameInput in;
+    private Features features = Features.UNSTATED;
 
     private FrameEncoding(RemoteStream stream, NodeSocket socket) {
         this.stream = stream;
         this.socket = socket;
         state = stream.state;
-        in = new FrameInput(socket.frameInput());
+        in = new FrameInput(socket.frameInput(), socket.watch);
     }
 
     /**
@@ -32,10 +33,21 @@ final class FrameEncoding implements Encoding {
         frames.out.begin(Frames.OPEN);
         frames.out.text(stream.level);
         frames.out.optionalText(portableBaton);
-        if (!frames.confirmed(deadline)) {
+        frames.out.text(Features.ALL.names()); // an older release ignores this, and only confirms
+        frames.exchange(deadline);
+        byte type = frames.in.next();
+        if (type == Frames.WELCOME) {
+            frames.features = Features.parse(frames.in.text());
+        } else if (type != Frames.CONFIRMATION || !frames.in.flag()) {
             throw new IOException("the node did not open a session");
         }
+        socket.markAnswered();
         return frames;
+    }
+
+    @Override
+    public Features features() {
+        return features;
     }
 
     @Override
@@ -80,7 +92,7 @@ final class FrameEncoding implements Encoding {
     /** Sends the request, and waits for the beginning of its answer. */
     private void exchange(Deadline deadline) throws IOException {
         try {
-            socket.exchange(out.finish(), out.length(), deadline, in::peek);
+            socket.exchange(out.finish(), out.length(), deadline, in::peekPart);
         } finally {
             out.release();
         }
@@ -94,6 +106,7 @@ final class FrameEncoding implements Encoding {
     @Override
     public void end(Call call) throws IOException {
         state.hasDeferredCommit = false;
+        socket.watch.holdsTransaction(false);
         out.begin(Frames.END_TRANSACTION);
         if (!confirmed(call.answerDeadline())) {
             throw new IOException("the node did not end the transaction");

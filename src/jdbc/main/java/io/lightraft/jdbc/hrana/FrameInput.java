@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hrana;
 
+import io.lightraft.jdbc.hrana.Patience.Report;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,20 +13,36 @@ final class FrameInput {
     private static final int BUFFER_BYTES = 16 << 10;
 
     private final InputStream in;
+    private final SocketWatch watch;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int at;
     private int end;
 
-    FrameInput(InputStream in) {
+    FrameInput(InputStream in, SocketWatch watch) {
         this.in = in;
+        this.watch = watch;
     }
 
     static IOException invalid() {
         return new IOException("invalid frame in the response");
     }
 
-    /** Waits for the next byte, and returns it without consuming it. */
-    byte peek() throws IOException {
+    /** Waits for the next part of the reply, and returns its type without consuming it. Heartbeats go to the watch. */
+    byte peekPart() throws IOException {
+        while (peek() == Frames.HEARTBEAT) {
+            at++;
+            watch.heard(flag() ? Report.WORKING : Report.STALLED);
+        }
+        return buffer[at];
+    }
+
+    byte nextPart() throws IOException {
+        byte type = peekPart();
+        at++;
+        return type;
+    }
+
+    private byte peek() throws IOException {
         if (at == end) {
             int count = in.read(buffer, 0, buffer.length);
             if (count < 0) {

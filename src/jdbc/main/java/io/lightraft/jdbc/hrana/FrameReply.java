@@ -24,7 +24,7 @@ final class FrameReply extends ReplyReader {
 
     @Override
     protected Part readPart() throws IOException {
-        switch (in.next()) {
+        switch (in.nextPart()) {
             case Frames.COLUMNS -> {
                 step = in.count();
                 columns = readColumns();
@@ -69,6 +69,7 @@ final class FrameReply extends ReplyReader {
 
     private void readEnd() throws IOException {
         inTransaction = in.flag();
+        socket.watch.holdsTransaction(inTransaction);
         stream.state.mayDeferCommit = in.flag();
         stream.state.portableBaton = in.optionalText();
         socket.markAnswered();
@@ -76,7 +77,7 @@ final class FrameReply extends ReplyReader {
 
     @Override
     protected @Nullable Object @Nullable [] readRow() throws IOException {
-        switch (in.next()) {
+        switch (in.nextPart()) {
             case Frames.ROW -> {
                 @Nullable Object[] row = new Object[columns.size()];
                 for (int i = 0; i < row.length; i++) {

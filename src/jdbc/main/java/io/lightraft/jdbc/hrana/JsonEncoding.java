@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hrana;
 
+import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -29,10 +30,19 @@ final class JsonEncoding implements Encoding {
     private final StreamState state;
     private final NodeSocket socket;
 
+    /** The header that names a request for its heartbeats; empty if none are sent. */
+    private final String nameHeader;
+
     JsonEncoding(NetworkStream stream, NodeSocket socket) {
         this.stream = stream;
         this.socket = socket;
         state = stream.state;
+        nameHeader = socket.features().has(Feature.HEARTBEAT) ? "Lightraft-Request: " + socket.name + "\r\n" : "";
+    }
+
+    @Override
+    public Features features() {
+        return socket.features();
     }
 
     @Override
@@ -129,7 +139,8 @@ final class JsonEncoding implements Encoding {
 
     /** Returns the body of the answer, or throws the node's refusal. */
     private InputStream post(String path, String headers, JsonWriter json, Call call) throws IOException {
-        NodeResponse answer = socket.post(path + options(call), headers, json.bytes(), call.answerDeadline());
+        NodeResponse answer =
+                socket.post(path + options(call), nameHeader + headers, json.bytes(), call.answerDeadline());
         if (!answer.isOk()) {
             throw refusal(answer.status(), answer.text());
         }
@@ -155,7 +166,11 @@ final class JsonEncoding implements Encoding {
 
     @Override
     public Optional<IOException> loginRefusal(Call call) throws IOException {
-        return get("/", call);
+        Optional<IOException> refusal = get("/", call);
+        if (refusal.isPresent() && refusal.get().getCause() instanceof GatewayException) {
+            throw refusal.get(); // no node has seen the login
+        }
+        return refusal;
     }
 
     /** Sends a GET and returns the node's refusal, unless it answers OK. */
@@ -183,6 +198,9 @@ final class JsonEncoding implements Encoding {
                     Reason.BROKEN, detail, new RefusedException(new ServerError(detail, "HTTP_503", null)));
         }
         String message = "the node returned HTTP " + status + ": " + text;
+        if (status == HttpURLConnection.HTTP_BAD_GATEWAY || status == HttpURLConnection.HTTP_UNAVAILABLE) {
+            return new NodeException(Reason.BROKEN, message, new GatewayException(message));
+        }
         return status >= HttpURLConnection.HTTP_INTERNAL_ERROR
                 ? new NodeException(Reason.BROKEN, message, null)
                 : new RefusedException(new ServerError(message, "HTTP_" + status, null));

@@ -156,7 +156,7 @@ final class LeaderFinder {
         NodeSocket socket = NodeSocket.connect(node, cluster, deadline);
         boolean leads = false;
         try {
-            NodeResponse answer = socket.get("/readyz", deadline);
+            NodeResponse answer = socket.askReady(deadline);
             answer.discardBody();
             leads = answer.isOk() && answer.fromLeader();
             return leads ? socket : null;

@@ -10,11 +10,9 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.concurrent.CompletableFuture;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * HTTP/1.1 on one socket, until it is upgraded to {@link Frames}. Written by hand because neither of the JDK's clients
@@ -35,9 +33,15 @@ final class NodeSocket implements Closeable {
     private static final int BUFFER_BYTES = 16 << 10;
 
     final InetSocketAddress node;
+    final SocketWatch watch = new SocketWatch(this);
+
+    /** The name by which heartbeats ask about the HTTP request on this socket. */
+    final String name = UUID.randomUUID().toString();
+
     private final Route route;
     private final Route.Sockets sockets;
-    private final ProbingInput input;
+    private final SocketInput input;
+    private final SocketOutput output;
     private final LineInput in;
 
     /** What comes before the path in a request line; empty unless a proxy forwards the request. */
@@ -47,14 +51,17 @@ final class NodeSocket implements Closeable {
     private final String commonHead;
 
     private long usedNanos = System.nanoTime();
-    private boolean answered = true;
+    private volatile long sentNanos = usedNanos;
+    private volatile boolean answered = true;
+    private Features features = Features.UNSTATED;
     private boolean upgraded;
 
     private NodeSocket(Route route, Route.Sockets sockets) throws IOException {
         this.route = route;
         this.sockets = sockets;
         node = route.node;
-        input = new ProbingInput(node, sockets.socket(), this::probe);
+        input = new SocketInput(node, sockets.socket(), watch);
+        output = new SocketOutput(sockets.socket().getOutputStream(), watch);
         in = new LineInput(input, BUFFER_BYTES);
         ClusterAddress.Host host = new ClusterAddress.Host(node.getHostString(), node.getPort());
         origin = route.proxyForwardsRequests() ? "http://" + host : "";
@@ -92,7 +99,8 @@ final class NodeSocket implements Closeable {
 
     /** Like {@link #isUsable()}. A socket that was idle for longer than given is checked, which takes a millisecond. */
     boolean isUsable(long surelyOpenNanos) {
-        long idleNanos = System.nanoTime() - usedNanos;
+        // The node may have finished its answer long before the program read it.
+        long idleNanos = System.nanoTime() - sentNanos;
         if (sockets.raw().isClosed() || !answered) {
             return false;
         } else if (idleNanos < surelyOpenNanos) {
@@ -111,6 +119,51 @@ final class NodeSocket implements Closeable {
 
     boolean wasUsedRecently() {
         return System.nanoTime() - usedNanos <= MAX_IDLE_NANOS;
+    }
+
+    /** Whether the network may have seen the socket idle for too long, while the program slowly read an answer. */
+    boolean mayHaveIdled() {
+        return System.nanoTime() - sentNanos > MAX_IDLE_NANOS;
+    }
+
+    /** Whether the socket has been idle for a while, and since before this time. */
+    boolean isIdleSince(long nanos) {
+        return usedNanos - nanos < 0 && System.nanoTime() - usedNanos > SURELY_OPEN_NANOS;
+    }
+
+    /** When the last request began, which also identifies it. */
+    long sentNanos() {
+        return sentNanos;
+    }
+
+    boolean isAnswered() {
+        return answered;
+    }
+
+    boolean isClosed() {
+        return sockets.raw().isClosed();
+    }
+
+    /** How many bytes have arrived that nobody has read. May be called from any thread. */
+    int unreadBytes() {
+        try {
+            return sockets.raw().getInputStream().available();
+        } catch (IOException e) {
+            return 0; // the socket is closed
+        }
+    }
+
+    /** Begins the handshake: asks whether the node is ready, and learns what it supports. */
+    NodeResponse askReady(Deadline deadline) throws IOException {
+        NodeResponse answer = get("/readyz", deadline);
+        String names = answer.header("Lightraft-Features");
+        features = names == null ? Features.UNSTATED : Features.parse(names);
+        return answer;
+    }
+
+    /** What the node has said at {@link #askReady}. */
+    Features features() {
+        return features;
     }
 
     /** Asks the node to switch to frames. If it declines, the socket still speaks HTTP, unless it was closed. */
@@ -157,8 +210,8 @@ final class NodeSocket implements Closeable {
      * @param length the length of the content, or -1 if it is not known
      */
     NodeResponse upload(String path, InputStream content, long length, Deadline deadline) throws IOException {
-        answered = false;
-        Upload upload = new Upload(this, sockets.socket().getOutputStream(), length);
+        beginRequest();
+        Upload upload = new Upload(output, length);
         try {
             upload.send(head("POST", path, upload.header()), content);
         } catch (Upload.WriteFailure e) {
@@ -192,9 +245,9 @@ final class NodeSocket implements Closeable {
      * @throws NodeException if the request was not sent completely, so that it had no effect
      */
     <T> T exchange(byte[] request, int length, Deadline deadline, Head<T> head) throws IOException {
-        answered = false;
+        beginRequest();
         try {
-            write(request, length, deadline);
+            output.write(request, 0, length, deadline);
         } catch (IOException e) {
             return readRefusal(e, deadline, head);
         }
@@ -211,7 +264,9 @@ final class NodeSocket implements Closeable {
             return head.read();
         } catch (IOException silent) {
             throw new NodeException(
-                    Reason.NOT_SENT, "the node closed the connection: " + failure.getMessage(), failure);
+                    Reason.NOT_SENT,
+                    (isClosed() ? "" : "the node closed the connection: ") + failure.getMessage(),
+                    failure);
         }
     }
 
@@ -221,30 +276,20 @@ final class NodeSocket implements Closeable {
         usedNanos = System.nanoTime();
     }
 
-    /**
-     * Writes a request, and closes the socket at the deadline. Socket writes have no timeout of their own, and block if
-     * the node doesn't read.
-     */
-    private void write(byte[] request, int length, Deadline deadline) throws IOException {
-        if (deadline.isNone() || length <= BUFFER_BYTES) { // a small request fits in the OS buffer
-            sockets.socket().getOutputStream().write(request, 0, length);
-            return;
-        }
-        AtomicReference<@Nullable Socket> writing = new AtomicReference<>(sockets.raw());
-        CompletableFuture.delayedExecutor(deadline.remainingMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> hangUp(writing.get()));
-        try {
-            sockets.socket().getOutputStream().write(request, 0, length);
-        } finally {
-            writing.set(null);
-        }
+    private void beginRequest() {
+        sentNanos = System.nanoTime();
+        answered = false;
+        watch.requestBegins();
     }
 
-    private static void hangUp(@Nullable Socket socket) {
+    /** See {@link SocketOutput#writeUnlessBusy}. */
+    void writeUnlessBusy(byte one) throws IOException {
+        output.writeUnlessBusy(one);
+    }
+
+    private static void hangUp(Socket socket) {
         try {
-            if (socket != null) {
-                socket.close();
-            }
+            socket.close();
         } catch (IOException e) {
             // The socket is gone anyway.
         }
@@ -269,13 +314,10 @@ final class NodeSocket implements Closeable {
         hangUp(sockets.raw());
     }
 
-    /** Checks on a second connection that the node is alive. */
-    void probe() throws IOException {
-        try (NodeSocket other = connect(route, Deadline.NONE)) {
-            long millis = Math.min(route.cluster.connectMillis(), ProbingInput.PROBE_MILLIS);
-            other.get("/readyz?noleader", Deadline.in(millis)).discardBody();
-        } catch (IOException e) {
-            throw new IOException(node + " stopped responding", e);
-        }
+    /** Opens a second socket on the same route. */
+    NodeSocket connectAgain(Deadline deadline) throws IOException {
+        NodeSocket other = connect(route, deadline);
+        other.features = features;
+        return other;
     }
 }

@@ -36,6 +36,10 @@ final class Nodes {
 
     private final Map<InetSocketAddress, Deadline> withoutUpgrades = new ConcurrentHashMap<>();
     final LeaderFinder leader = new LeaderFinder(this);
+    private final ReadyNodes ready = new ReadyNodes(this::addresses);
+
+    /** When a request last went unanswered on a socket that looked open. */
+    private volatile long unansweredNanos = System.nanoTime();
 
     private Nodes(List<Host> hosts) {
         this.hosts = hosts;
@@ -85,7 +89,7 @@ final class Nodes {
         try {
             call.runsOn(socket);
             NodeResponse answer =
-                    socket.get("/readyz", Deadline.in(cluster.connectMillis()).or(call.deadline()));
+                    socket.askReady(Deadline.in(cluster.connectMillis()).or(call.deadline()));
             requireReady(node, answer);
             failedNanos.remove(node);
             if (answer.fromLeader()) {
@@ -105,6 +109,10 @@ final class Nodes {
         String text = answer.text();
         if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE) {
             throw new NodeNotReadyException(node + " is not ready: " + text.replace('\n', ' '));
+        } else if (answer.status() == HttpURLConnection.HTTP_BAD_GATEWAY
+                || answer.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+            // A load balancer may pick a living node next time.
+            throw new NodeNotReadyException("the proxy at " + node + " can't reach its node: HTTP " + answer.status());
         } else if (!answer.isOk()) {
             // The web server itself refuses plain HTTP on a TLS port, so there is no error code to go by.
             String advice = text.contains("TLS")
@@ -165,6 +173,30 @@ final class Nodes {
         failedNanos.put(node, System.nanoTime());
     }
 
+    SocketWatch.Alternatives alternatives(ClusterAddress cluster) {
+        return new SocketWatch.Alternatives() {
+            @Override
+            public boolean exist() {
+                return ready.exist(cluster);
+            }
+
+            @Override
+            public void gaveUp(InetSocketAddress node) {
+                failed(node);
+                suspectIdleSockets();
+            }
+        };
+    }
+
+    /** Records that a socket fell silent. What caused that has probably hit a pool's idle sockets too. */
+    void suspectIdleSockets() {
+        unansweredNanos = System.nanoTime();
+    }
+
+    boolean isSuspect(NodeSocket socket) {
+        return socket.isIdleSince(unansweredNanos);
+    }
+
     /** Records that an upgrade got no answer, so that other connections don't lose that time too. */
     void stalledUpgrade(InetSocketAddress node) {
         withoutUpgrades.values().removeIf(Deadline::hasPassed);
@@ -176,7 +208,7 @@ final class Nodes {
         return until != null && !until.hasPassed();
     }
 
-    private boolean failedLately(InetSocketAddress node) {
+    boolean failedLately(InetSocketAddress node) {
         Long since = failedNanos.get(node);
         return since != null && System.nanoTime() - since < TRY_LAST_NANOS;
     }

@@ -1,11 +1,13 @@
 package io.lightraft.jdbc.hrana;
 
+import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.NodeException.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class RemoteStream extends NetworkStream {
 
     private static final long MAX_MOVE_PAUSE_SECONDS = 30;
+    private static final int GATEWAY_RETRIES = 8;
+
+    /** The time for a request that only saves time later. */
+    private static final long BRIEF_MILLIS = 1_000;
 
     private record Link(NodeSocket socket, Encoding encoding) {}
 
@@ -33,6 +39,7 @@ final class RemoteStream extends NetworkStream {
     /** Whether the socket was opened in the middle of a transaction, so that its node may only forward the session. */
     private boolean onOtherNode;
 
+    private Features features = Features.UNSTATED;
     private boolean loginChecked;
     private boolean prefersLeader;
 
@@ -48,7 +55,7 @@ final class RemoteStream extends NetworkStream {
             moveToLeader(call);
         }
         Link now = link;
-        if (now != null && mayKeep(now.socket, continuesTransaction)) {
+        if (now != null && mayKeep(now, continuesTransaction, call)) {
             call.runsOn(now.socket);
             return;
         }
@@ -60,13 +67,41 @@ final class RemoteStream extends NetworkStream {
         onOtherNode = continuesTransaction;
     }
 
-    private boolean mayKeep(NodeSocket socket, boolean continuesTransaction) {
+    @Override
+    public Features features() {
+        return features;
+    }
+
+    private boolean mayKeep(Link now, boolean continuesTransaction, Call call) {
+        NodeSocket socket = now.socket;
         if (continuesTransaction) {
             // However old it is, a socket that holds the session can't be replaced.
-            return (socket.isUpgraded() || socket.wasUsedRecently()) && socket.isUsable();
+            return (socket.isUpgraded() || !isDoubtful(socket)) && socket.isUsable();
         }
         boolean isOpen = socket.wasUsedRecently() && socket.isUsable();
-        return isOpen && !onOtherNode && !nodes.leader.isReplaced(socket.node);
+        return isOpen
+                && !onOtherNode
+                && !nodes.leader.isReplaced(socket.node)
+                && (!isDoubtful(socket) || provesAlive(now, call));
+    }
+
+    private boolean isDoubtful(NodeSocket socket) {
+        return socket.mayHaveIdled() || nodes.isSuspect(socket);
+    }
+
+    /** Once a write is sent on a dead socket, its outcome is unknown. */
+    private boolean provesAlive(Link now, Call call) {
+        if (nodes.isSuspect(now.socket) && nodes.failedLately(now.socket.node)) {
+            return false;
+        }
+        try {
+            // Any answer will do. Half of the time is left for the statement itself.
+            now.encoding.isNodeReady(new Call(
+                    Deadline.in(Math.min(BRIEF_MILLIS, 1 + call.deadline().remainingMillis() / 2))));
+            return now.socket.isUsable();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private Link newLink(Call call) throws IOException {
@@ -80,7 +115,13 @@ final class RemoteStream extends NetworkStream {
     }
 
     private Link withJson(NodeSocket socket) {
-        return new Link(socket, new JsonEncoding(this, socket));
+        return watched(socket, new JsonEncoding(this, socket), Heartbeat.REQUEST);
+    }
+
+    private Link watched(NodeSocket socket, Encoding encoding, Heartbeat heartbeat) {
+        features = encoding.features();
+        socket.watch.use(features.has(Feature.HEARTBEAT) ? heartbeat : Heartbeat.PROBE, nodes.alternatives(cluster));
+        return new Link(socket, encoding);
     }
 
     /** Agrees on the encoding of a new socket. Returns null if the attempt has cost the socket. */
@@ -94,7 +135,7 @@ final class RemoteStream extends NetworkStream {
         try {
             call.runsOn(socket);
             if (socket.upgrade(deadline)) {
-                return new Link(socket, FrameEncoding.open(this, socket, portableBaton, deadline));
+                return watched(socket, FrameEncoding.open(this, socket, portableBaton, deadline), Heartbeat.FRAME);
             } else if (socket.isUsable()) {
                 return withJson(socket);
             }
@@ -210,7 +251,7 @@ final class RemoteStream extends NetworkStream {
         boolean hadDeferredCommit = state.hasDeferredCommit;
         try {
             giveUpOnReplacedLeader();
-            return question.on(link().encoding);
+            return pastDeadNodes(question, answer -> true, call);
         } catch (IOException e) {
             IOException failure = failure(e, call);
             state.baton = baton;
@@ -228,10 +269,52 @@ final class RemoteStream extends NetworkStream {
             if (!isUnkeyedWrite) { // such a write is worth the wait: its outcome would be unknown
                 giveUpOnReplacedLeader();
             }
-            return link().encoding.run(steps, whole, key, call);
+            Encoding.Request<ReplyReader> request = encoding -> encoding.run(steps, whole, key, call);
+            boolean mayRunTwice = whole && !state.hasSingleUseBaton();
+            return mayRunTwice ? request.on(link().encoding) : pastDeadNodes(request, reply -> !isNew(), call);
         } catch (IOException e) {
             throw failure(e, call);
         }
+    }
+
+    /**
+     * Sends a request, and repeats it while a load balancer picks a dead node. If that doesn't help, the first failure is
+     * thrown, since the request may have run then.
+     *
+     * @param isFirstRun whether the answer to a repeated request shows that no earlier attempt has used its baton
+     */
+    private <T> T pastDeadNodes(Encoding.Request<T> request, Predicate<T> isFirstRun, Call call) throws IOException {
+        boolean hadDeferredCommit = state.hasDeferredCommit;
+        IOException first = null;
+        for (int retries = 0; ; retries++) {
+            try {
+                T answer = request.on(first == null ? link().encoding : httpLink(call).encoding);
+                if (first == null || isFirstRun.test(answer)) {
+                    return answer;
+                }
+            } catch (IOException e) {
+                first = first == null ? e : first;
+                if (e.getCause() instanceof GatewayException
+                        && retries < GATEWAY_RETRIES
+                        && !call.deadline().hasPassed()) {
+                    state.hasDeferredCommit = hadDeferredCommit;
+                    continue;
+                }
+            }
+            throw first;
+        }
+    }
+
+    /** Returns a link that can take the next request of a session over HTTP, to the same address as before. */
+    private Link httpLink(Call call) throws IOException {
+        Link now = link();
+        if (!now.socket.isUsable()) {
+            now.socket.close();
+            now = withJson(now.socket.connectAgain(call.deadline()));
+            link = now;
+            call.runsOn(now.socket);
+        }
+        return now;
     }
 
     /** A frozen leader holds all the connections that have moved there, so they must notice its successor soon. */
@@ -244,7 +327,7 @@ final class RemoteStream extends NetworkStream {
     public List<Column> describe(String sql, Call call) throws IOException {
         ReplyReader reply;
         try {
-            reply = link().encoding.describe(sql, call);
+            reply = pastDeadNodes(encoding -> encoding.describe(sql, call), answer -> !isNew(), call);
         } catch (IOException e) {
             throw failure(e, call);
         }
@@ -255,11 +338,36 @@ final class RemoteStream extends NetworkStream {
     public void end(Call call) throws IOException {
         if (!isNew()) {
             try {
-                link().encoding.end(call);
+                endSession(call);
             } catch (IOException e) {
                 throw failure(e, call);
             }
             close();
+        }
+    }
+
+    private void endSession(Call call) throws IOException {
+        Link now = link();
+        if (!now.socket.isUpgraded()) {
+            httpLink(call);
+            pastDeadNodes(
+                    encoding -> {
+                        encoding.end(call);
+                        return encoding;
+                    },
+                    ended -> true,
+                    call);
+        } else if (now.socket.isAnswered()) { // otherwise closing the socket has to do
+            now.encoding.end(call);
+        }
+    }
+
+    /** Over HTTP a session outlasts a refused request and its socket, and so would its locks. */
+    private void endRefusedSession() {
+        try {
+            endSession(new Call(Deadline.in(BRIEF_MILLIS)));
+        } catch (IOException e) {
+            // The node ends the transaction when it has been idle for too long.
         }
     }
 
@@ -273,6 +381,11 @@ final class RemoteStream extends NetworkStream {
 
     @Override
     IOException failure(IOException e, Call call) {
+        if (e instanceof RefusedException && state.hasSingleUseBaton()) {
+            endRefusedSession();
+        } else if (e instanceof SocketTimeoutException) {
+            nodes.suspectIdleSockets();
+        }
         Link broken = link;
         hangUp();
         IOException failure = state.afterFailure(e, call);

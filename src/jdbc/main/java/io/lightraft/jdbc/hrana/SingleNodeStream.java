@@ -57,6 +57,12 @@ public final class SingleNodeStream extends NetworkStream {
         return readParameters;
     }
 
+    /** It makes no handshake. */
+    @Override
+    public Features features() {
+        return Features.UNSTATED;
+    }
+
     /** Opens a socket unless there is a usable one. The other methods do so too. */
     @Override
     public void connect(boolean continuesTransaction, Call call) throws IOException {
@@ -68,6 +74,7 @@ public final class SingleNodeStream extends NetworkStream {
         if (now == null || !now.wasUsedRecently() || !now.isUsable(SURELY_OPEN_NANOS)) {
             hangUp();
             now = connectToAnyAddress(call);
+            now.watch.use(Heartbeat.PROBE, null);
             socket = now;
         }
         now.limitSilence(maxSilenceMillis);

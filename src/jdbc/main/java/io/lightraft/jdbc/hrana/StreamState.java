@@ -16,6 +16,9 @@ final class StreamState {
     @Nullable
     String baton;
 
+    /** The baton that the stream began with. It is a portable one, which begins a session each time. */
+    private @Nullable String firstBaton;
+
     /** The baton for a move to the leader. Valid only until the next request changes the session. */
     @Nullable
     String portableBaton;
@@ -29,6 +32,7 @@ final class StreamState {
     /** Continues with another session, or with a new one if the baton is null. */
     void restart(@Nullable String newBaton) {
         baton = newBaton;
+        firstBaton = newBaton;
         portableBaton = null;
         mayDeferCommit = false;
         hasDeferredCommit = false;
@@ -46,6 +50,11 @@ final class StreamState {
             restart(null);
         }
         return failure;
+    }
+
+    /** Whether the baton works only once, so that a request with it runs at most once however often it is sent. */
+    boolean hasSingleUseBaton() {
+        return baton != null && !baton.equals(TIED_TO_SOCKET) && !baton.equals(firstBaton);
     }
 
     /** Returns whether the request that is being written carries a deferred COMMIT. */

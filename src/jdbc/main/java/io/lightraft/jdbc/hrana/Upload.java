@@ -6,14 +6,8 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Sends a request whose body is a stream. A write to a socket has no timeout, and an upload may take any time. So a
- * second thread probes the node while nothing moves, and closes the socket if the node is gone.
- */
+/** Sends a request whose body is a stream. */
 final class Upload {
 
     /** The socket has failed, as opposed to the content's source. */
@@ -29,18 +23,12 @@ final class Upload {
     /** Room for the size and the line breaks around a chunk. */
     private static final int FRAMING_BYTES = 16;
 
-    private final NodeSocket socket;
     private final OutputStream out;
     private final long length;
-    private final CountDownLatch ended = new CountDownLatch(1);
-    private volatile long movedNanos = System.nanoTime();
-
-    /** Why the second thread has closed the socket; null if it has not. */
-    private volatile @Nullable IOException silence;
 
     /** @param length the length of the content, or -1 to send it in chunks */
-    Upload(NodeSocket socket, OutputStream out, long length) {
-        this.socket = socket;
+    Upload(OutputStream out, long length) {
+
         this.out = new BufferedOutputStream(out, CHUNK_BYTES + FRAMING_BYTES);
         this.length = length;
     }
@@ -52,18 +40,12 @@ final class Upload {
 
     /** Sends the request. If this fails, the node has not got all of it. */
     void send(String head, InputStream content) throws IOException {
-        Thread watch = new Thread(this::watch, "lightraft-upload-watch");
-        watch.setDaemon(true);
-        watch.start();
-        try {
-            writeText(head);
-            if (length < 0) {
-                sendInChunks(content);
-            } else {
-                sendDeclaredLength(content);
-            }
-        } finally {
-            ended.countDown();
+
+        writeText(head);
+        if (length < 0) {
+            sendInChunks(content);
+        } else {
+            sendDeclaredLength(content);
         }
     }
 
@@ -110,28 +92,9 @@ final class Upload {
             out.write(chunk, 0, count);
             out.write(after.getBytes(ISO_8859_1));
             out.flush();
-            movedNanos = System.nanoTime();
-        } catch (IOException e) {
-            IOException cause = silence;
-            throw cause == null ? new WriteFailure(e) : cause;
-        }
-    }
 
-    private void watch() {
-        try {
-            while (!ended.await(1, TimeUnit.SECONDS)) {
-                if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - movedNanos) >= ProbingInput.PROBE_MILLIS) {
-                    socket.probe();
-                    movedNanos = System.nanoTime();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (IOException e) {
-            if (ended.getCount() > 0) {
-                silence = e;
-                socket.close();
-            }
+            throw new WriteFailure(e);
         }
     }
 }

@@ -13,7 +13,7 @@ class UploadTests {
     void aFileThatHasGrownNeverArrivesAsACompleteBody() {
         int declared = 64 << 10;
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
-        Upload upload = new Upload(null, sent, declared);
+        Upload upload = new Upload(sent, declared);
 
         assertThatThrownBy(() -> upload.send("", new ByteArrayInputStream(new byte[declared + 1])))
                 .hasMessageContaining("size changed");

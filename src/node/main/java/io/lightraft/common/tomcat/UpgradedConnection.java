@@ -36,6 +36,9 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
          */
         boolean answer(byte first) throws IOException;
 
+        /** Whether a byte between requests only shows that the client is alive. */
+        boolean isHeartbeat(byte next);
+
         /** How long the client may stay silent before its next request. */
         long idleTimeoutMillis();
 
@@ -46,6 +49,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         void closed();
     }
 
+    private static final int HEARTBEATS_PER_READ = 256;
     private static final Logger log = LoggerFactory.getLogger(UpgradedConnection.class);
 
     private final byte[] first = new byte[1];
@@ -124,6 +128,9 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         wrapper.setReadTimeout(port().timeoutMillis());
         int count;
         while ((count = wrapper.read(false, first, 0, 1)) > 0) { // this waits for a moment
+            if (handler().isHeartbeat(first[0])) {
+                continue;
+            }
             answering = true;
             port().countRequest();
             try {
@@ -196,11 +203,24 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         socket().flush(true);
     }
 
-    /** Whether the client has hung up. May be called by another thread, while the handler doesn't read. */
-    public boolean isClientGone() {
+    /**
+     * Whether the client has hung up. May be called by another thread, while the handler doesn't read.
+     *
+     * @param onHeartbeat runs for each heartbeat that has arrived
+     */
+    public boolean isClientGone(Runnable onHeartbeat) {
+        // A client sends nothing else while it waits for its answer.
+        byte[] arrived = new byte[HEARTBEATS_PER_READ];
         try {
-            // A client sends nothing while it waits for its answer, so only the end of its input can be ready.
-            return socket().isReadyForRead();
+            int count = socket().read(false, arrived, 0, arrived.length);
+            for (int i = 0; i < count; i++) {
+                if (!handler().isHeartbeat(arrived[i])) {
+                    socket().close(); // a part of a request is consumed, so the rest can't be understood
+                    return true;
+                }
+                onHeartbeat.run();
+            }
+            return count < 0;
         } catch (IOException e) {
             return true;
         }

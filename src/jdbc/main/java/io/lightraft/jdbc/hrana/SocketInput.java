@@ -7,32 +7,24 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** A socket's input, which waits until a deadline as long as the node answers probes. */
-final class ProbingInput extends InputStream {
-
-    /** How often to probe a node while waiting for it. A machine that loses power doesn't close its connections. */
-    static final int PROBE_MILLIS = 10_000;
+/** A socket's input, which waits until a deadline or until its {@link SocketWatch} gives up. */
+final class SocketInput extends InputStream {
 
     /** How often a read that waits asks whether to give up. */
     private static final int CHECK_MILLIS = 500;
 
-    /** Throws if the node is gone. */
-    interface Probe {
-        void run() throws IOException;
-    }
-
     private final InetSocketAddress node;
     private final Socket socket;
     private final InputStream in;
-    private final Probe probe;
+    private final SocketWatch watch;
     private Deadline deadline = Deadline.NONE;
     private long maxSilenceMillis;
     private BooleanSupplier isReplaced = () -> false;
 
-    ProbingInput(InetSocketAddress node, Socket socket, Probe probe) throws IOException {
+    SocketInput(InetSocketAddress node, Socket socket, SocketWatch watch) throws IOException {
         this.node = node;
         this.socket = socket;
-        this.probe = probe;
+        this.watch = watch;
         in = socket.getInputStream();
     }
 
@@ -62,6 +54,19 @@ final class ProbingInput extends InputStream {
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
+        watch.beginWait(Deadline.NONE); // a read times out by itself, and leaves the socket open
+        try {
+            int count = readInTime(bytes, offset, length);
+            watch.heard(Patience.Report.WORKING);
+            return count;
+        } catch (IOException e) {
+            throw watch.explain(e);
+        } finally {
+            watch.endWait();
+        }
+    }
+
+    private int readInTime(byte[] bytes, int offset, int length) throws IOException {
         for (long silentMillis = CHECK_MILLIS; ; silentMillis += CHECK_MILLIS) {
             socket.setSoTimeout((int) Math.max(1, Math.min(deadline.remainingMillis(), CHECK_MILLIS)));
             try {
@@ -79,8 +84,6 @@ final class ProbingInput extends InputStream {
             throw timeout;
         } else if (isReplaced.getAsBoolean()) {
             throw new IOException(node + " is not responding, and another node has become the leader", timeout);
-        } else if (silentMillis % PROBE_MILLIS == 0) {
-            probe.run();
         }
     }
 }
