@@ -1186,6 +1186,7 @@ components:
                     httpAddress: { type: string }
                     connected: { type: boolean, description: Whether the node that was asked is connected to it. }
                     behind: { type: integer, format: int64, description: The node's lag in log entries. Only lag that lasts over a second counts. }
+                    fault: { type: string, description: What is wrong with the node. Absent if nothing is. }
                     report: { $ref: "#/components/schemas/NodeReport" }
     SlowStatements:
       description: Grouped by node, newest first.

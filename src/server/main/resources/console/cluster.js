@@ -100,7 +100,7 @@ export default function cluster(root) {
     const report = node.report
     const leads = node.nodeId === state.leaderId
     const role = !report ? 'No answer' : leads ? 'Leader' : node.role === 'LEARNER' ? 'Learner' : ROLES[report.role] ?? report.role ?? 'Voter'
-    const problems = report?.problems ?? []
+    const problems = report?.problems ?? (node.fault ? [node.fault] : [])
     return h('article.card.node', { 'data-tone': !report || report.health === 'DOWN' ? 'bad' : problems.length || node.behind ? 'warn' : 'good' },
       h('div.title', null,
         h('h3', null, swatch(node.nodeId), `Node ${node.nodeId}`),
@@ -113,7 +113,8 @@ export default function cluster(root) {
         row('Database', bytes(report.databaseBytes), `The log uses another ${bytes(report.logBytes)}`),
         row('Disk', h('span.meter', null, meter(report), `${bytes(report.diskFreeBytes)} free`)),
         report.certificateDaysLeft != null && row('Certificate', `${plural(report.certificateDaysLeft, 'day')} left`)) : h('p.muted', null,
-        node.connected ? 'Connected, but it runs an older release that does not report its status.' : lastSeen(node.nodeId)),
+        node.fault ? 'Connected, but it does not report its status.'
+          : node.connected ? 'Connected, but it runs an older release that does not report its status.' : lastSeen(node.nodeId)),
       h('div.foot', null,
         h('a', { href: address(node.httpAddress), title: 'Open the console on this node' }, node.httpAddress),
         may('admin') && choices(node, state).length > 0

@@ -2,6 +2,7 @@ package io.lightraft.server.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Fault;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.MemberRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -45,6 +46,7 @@ public record ClusterState(
      * @param connected whether the node that was asked is connected to this member
      * @param behind how many committed entries the member has not applied; 0 if it has applied all that were committed
      *     at the previous poll, a second ago or more
+     * @param fault what the member has told the asked node to be wrong with it, which it can even if its disk hangs
      * @param report the member's own report; null if it gave no answer
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -56,9 +58,10 @@ public record ClusterState(
             String httpAddress,
             boolean connected,
             long behind,
+            @Nullable String fault,
             @Nullable NodeReport report) {
 
-        static Node of(MemberStatus status, long behind, @Nullable NodeReport report) {
+        static Node of(MemberStatus status, long behind, Fault fault, @Nullable NodeReport report) {
             Member member = status.member();
             return new Node(
                     member.nodeId(),
@@ -68,12 +71,13 @@ public record ClusterState(
                     member.httpAddress(),
                     Boolean.TRUE.equals(status.reachable()),
                     behind,
+                    fault == Fault.NONE ? null : fault.description(),
                     report);
         }
 
         /** Whether the node is running. A node of an older release works, but sends no report. */
         boolean isPresent() {
-            return report != null || connected;
+            return report != null || connected || fault != null;
         }
 
         public boolean votes() {

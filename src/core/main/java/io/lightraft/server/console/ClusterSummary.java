@@ -93,16 +93,19 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
         for (Node node : nodes) {
             NodeReport report = node.report();
             String name = name(node.nodeId());
-            if (report == null) {
+            if (report == null && node.fault() != null) {
+                troubles.add(name + " says: " + node.fault());
+            } else if (report == null) {
                 troubles.add(name
                         + (node.connected() ? " is connected, but does not report its status" : " does not answer"));
             } else if (node.behind() > 0) {
                 troubles.add(String.format(
                         Locale.ROOT,
-                        "%s is %,d %s behind",
+                        "%s is %,d %s behind%s",
                         name,
                         node.behind(),
-                        node.behind() == 1 ? "entry" : "entries"));
+                        node.behind() == 1 ? "entry" : "entries",
+                        node.fault() == null ? "" : ": " + node.fault()));
             } else if (!report.problems().isEmpty()) {
                 said.computeIfAbsent(firstProblem(report), problem -> new ArrayList<>())
                         .add(name);

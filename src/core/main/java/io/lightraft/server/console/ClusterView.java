@@ -60,7 +60,11 @@ public final class ClusterView {
         List<Node> nodes = now.members().stream()
                 .map(member -> {
                     NodeReport report = reports.get(member.member().nodeId());
-                    return Node.of(member, entriesBehind(report, committed), report);
+                    return Node.of(
+                            member,
+                            entriesBehind(report, committed),
+                            now.faultOf(member.member().nodeId()),
+                            report);
                 })
                 .toList();
         committedBefore = committed;

@@ -7,6 +7,7 @@ import static io.lightraft.node.api.NodeRole.LEADER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Fault;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
@@ -48,7 +49,12 @@ class ClusterSummaryTests {
 
     private static Node node(int id, long behind, @Nullable NodeReport report, boolean connected) {
         Member member = new Member(NodeId.of(id), "a:1", "a:2", "a:3");
-        return Node.of(new MemberStatus(member, true, false, null, null, connected), behind, report);
+        return Node.of(new MemberStatus(member, true, false, null, null, connected), behind, Fault.NONE, report);
+    }
+
+    private static Node hung(int id, long behind, @Nullable NodeReport report) {
+        Member member = new Member(NodeId.of(id), "a:1", "a:2", "a:3");
+        return Node.of(new MemberStatus(member, true, false, null, null, true), behind, Fault.APPLY_STALLED, report);
     }
 
     private static Node up(int id) {
@@ -90,6 +96,22 @@ class ClusterSummaryTests {
                 up(2),
                 up(3),
                 node(4, 0, null));
+    }
+
+    @Test
+    void aFaultIsNamedEvenIfTheNodeLagsOrCannotMakeAReport() {
+        assertSummary(
+                State.IMPAIRED,
+                "2 of 3 nodes agree; node 2 is 12 entries behind: its database does not respond.",
+                up(0),
+                up(1),
+                hung(2, 12, report(2, FOLLOWER, 0, "OUT_OF_SERVICE")));
+        assertSummary(
+                State.IMPAIRED,
+                "2 of 3 nodes agree; node 2 says: its database does not respond.",
+                up(0),
+                up(1),
+                hung(2, 0, null));
     }
 
     @Test

@@ -92,6 +92,13 @@ public record ReplicaStatus(
         public static final Counts NONE = new Counts(0, 0, 0);
     }
 
+    /** Returns what is wrong with a member, as far as this node knows. */
+    public Fault faultOf(NodeId member) {
+        return member.equals(nodeId)
+                ? condition.fault()
+                : condition.peerFaults().getOrDefault(member, Fault.NONE);
+    }
+
     /** Returns a copy that is marked as not ready, for a replica that no longer answers. */
     public ReplicaStatus outdated() {
         return notReady(role, leaderId, failure, impediment, clocks);
