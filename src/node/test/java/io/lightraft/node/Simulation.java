@@ -18,6 +18,8 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
@@ -55,10 +57,21 @@ public final class Simulation {
 
     final SimulationPoison poison;
 
-    private Simulation(long seed, SimulationPoison poison) {
+    private record Timings(int tickMillis, int heartbeatTicks, int electionTimeoutTicks) {
+
+        static final Timings FAST =
+                new Timings(1, SimulationNode.HEARTBEAT_TICKS, SimulationNode.ELECTION_TIMEOUT_TICKS);
+        static final Timings DEFAULT = new Timings(20, 5, 50);
+    }
+
+    private final Timings timings;
+
+    private Simulation(
+            long seed, SimulationPoison poison, Function<SplittableRandom, SimulationPlan> planner, Timings timings) {
+        this.timings = timings;
         this.poison = poison;
         random = new SplittableRandom(seed);
-        plan = SimulationPlan.draw(random);
+        plan = planner.apply(random);
         network = new SimulationNetwork(plan, random);
         clients = new SimulationClients(this);
         trouble = new SimulationTrouble(this);
@@ -101,10 +114,21 @@ public final class Simulation {
         return play(seed, SimulationPoison.of(seed));
     }
 
+    /** Runs an episode whose only faults are those of a script. The nodes take a tick for 20 ms, as by default. */
+    static void scripted(long seed, Consumer<Simulation> script) {
+        play(seed, new Simulation(seed, SimulationPoison.none(), SimulationPlan::calm, Timings.DEFAULT), script);
+    }
+
     private static Report play(long seed, SimulationPoison poison) {
-        Simulation simulation = new Simulation(seed, poison);
+        return play(
+                seed, new Simulation(seed, poison, SimulationPlan::draw, Timings.FAST), Simulation::injectRandomFaults);
+    }
+
+    private static Report play(long seed, Simulation simulation, Consumer<Simulation> faults) {
         try {
-            return simulation.run();
+            simulation.begin();
+            faults.accept(simulation);
+            return simulation.finish();
         } catch (RuntimeException | AssertionError failed) {
             throw new AssertionError(
                     "seed " + seed + ", millisecond " + simulation.now + ": " + failed.getMessage() + "\n"
@@ -113,7 +137,7 @@ public final class Simulation {
         }
     }
 
-    private Report run() {
+    private void begin() {
         for (SimulationNode node : nodes.values()) {
             if (plan.blankStart()) {
                 node.empty();
@@ -124,6 +148,9 @@ public final class Simulation {
             }
         }
         nodes.keySet().forEach(this::announce);
+    }
+
+    private void injectRandomFaults() {
         int faultyMillis = 300 + random.nextInt(600);
         while (now < faultyMillis) {
             now++;
@@ -133,6 +160,9 @@ public final class Simulation {
             }
             step();
         }
+    }
+
+    private Report finish() {
         heal();
         SimulationPeace peace = new SimulationPeace(this);
         poison.end();
@@ -287,6 +317,13 @@ public final class Simulation {
         }
     }
 
+    /** Has every node believe that the others run a release with this version of the rules. */
+    void announceRules(int version) {
+        nodes.values()
+                .forEach(node ->
+                        nodes.keySet().forEach(peer -> node.core().contacts.opened(peer, version)));
+    }
+
     /** Records that a node is down. Crashes the node first if it is still up. */
     void crashed(SimulationNode node, boolean powerLoss) {
         if (node.isUp()) {
@@ -310,7 +347,7 @@ public final class Simulation {
         restarts.put(node.id, now + 1 + random.nextInt(millis));
     }
 
-    private void heal() {
+    void heal() {
         network.heal();
         for (SimulationNode node : nodes.values()) {
             node.heal();
@@ -349,7 +386,11 @@ public final class Simulation {
     boolean carry(Message.InstallSnapshot message, SimulationState.Version content) {
         SimulationNode to = Objects.requireNonNull(nodes.get(message.to()));
         boolean lost = !isPeace() && random.nextInt(5) == 0;
-        if (lost || !to.isUp() || to.isPaused() || network.isCut(message.from(), to.id)) {
+        if (lost
+                || network.losesEntries(message.from(), to.id)
+                || !to.isUp()
+                || to.isPaused()
+                || network.isCut(message.from(), to.id)) {
             return false;
         }
         boolean taken = to.takeSnapshot(message, content);
@@ -364,9 +405,9 @@ public final class Simulation {
         return new ReplicaConfig(
                 NodeId.ofRaftId(id),
                 members,
-                1,
-                SimulationNode.HEARTBEAT_TICKS,
-                SimulationNode.ELECTION_TIMEOUT_TICKS,
+                timings.tickMillis(),
+                timings.heartbeatTicks(),
+                timings.electionTimeoutTicks(),
                 1000);
     }
 

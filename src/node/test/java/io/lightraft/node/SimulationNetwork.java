@@ -29,6 +29,7 @@ final class SimulationNetwork {
     private final Map<Stream, Long> lastDue = new HashMap<>();
     private final Set<Long> cuts = new HashSet<>();
     private final Set<Long> inOrder = new HashSet<>();
+    private final Set<Long> losingEntries = new HashSet<>();
     private boolean healed;
     private long count;
 
@@ -38,7 +39,7 @@ final class SimulationNetwork {
     }
 
     void send(long now, long from, long to, Frame frame) {
-        if (isCut(from, to)) {
+        if (isCut(from, to) || (losesEntries(from, to) && hasEntries(frame))) {
             return;
         }
         if (healed) {
@@ -121,6 +122,22 @@ final class SimulationNetwork {
         cuts.add(link(from, to));
     }
 
+    /** Drops the frames with clients' data from and to this node, as a link does that loses large packets. */
+    void loseEntries(long id) {
+        losingEntries.add(id);
+    }
+
+    boolean losesEntries(long from, long to) {
+        return losingEntries.contains(from) || losingEntries.contains(to);
+    }
+
+    private static boolean hasEntries(Frame frame) {
+        return frame instanceof Frame.Proposals
+                || (frame instanceof Frame.Raft raft
+                        && raft.message() instanceof Message.AppendEntries append
+                        && append.entries().stream().anyMatch(entry -> entry.data().length > 0));
+    }
+
     void joinAll() {
         cuts.clear();
     }
@@ -131,6 +148,7 @@ final class SimulationNetwork {
 
     void heal() {
         healed = true;
+        losingEntries.clear();
         joinAll();
     }
 

@@ -46,6 +46,8 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     final long id;
     final SimulationShelf shelf = new SimulationShelf();
     final SimulationState state;
+    final SimulationWorker logDisk = new SimulationWorker();
+    final SimulationWorker databaseDisk = new SimulationWorker();
     private final Simulation world;
     private SimulatedFiles files = new SimulatedFiles();
     private boolean blank;
@@ -76,6 +78,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         this.state = new SimulationState(id, world.startMembership, shelf, world.invariants, world.poison);
         shelf.beforeInstallation(this::beforeInstallation);
         this.clockOffset = world.random.nextInt(1_000_000);
+        this.wallJump = skewed ? clockOffset : 0;
         this.clockSpeed = skewed ? 0.6 + 0.4 * world.random.nextDouble() : 1;
     }
 
@@ -129,7 +132,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 shelf.leastIndexToVote(),
                 this,
                 this::roleChanged,
-                () -> 1_700_000_000_000L + world.now() + clockOffset + wallJump);
+                () -> 1_700_000_000_000L + world.now() + wallJump);
         apply = new ApplyWorker<>(
                 state,
                 applied.index(),
@@ -258,6 +261,8 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
 
     /** No more faults. */
     void heal() {
+        logDisk.heal();
+        databaseDisk.heal();
         pausedUntil = 0;
         stalledUntil = 0;
         fsyncFails = false;
@@ -303,7 +308,11 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         while (!maintenance.isEmpty() && world.random.nextInt(3) > 0) {
             maintenance.poll().run();
         }
-        if (!appends.isEmpty() && world.now() >= stalledUntil && world.random.nextDouble() < world.plan.diskSpeed()) {
+        if (logDisk.isSlow()) {
+            write(logDisk.finished(world.now(), appends.size()));
+        } else if (!appends.isEmpty()
+                && world.now() >= stalledUntil
+                && world.random.nextDouble() < world.plan.diskSpeed()) {
             if (fsyncFails) {
                 files.failSyncs();
             }
@@ -312,7 +321,9 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 return false;
             }
         }
-        if (!applies.isEmpty() && world.random.nextInt(3) > 0) {
+        if (databaseDisk.isSlow()) {
+            applyFirst(databaseDisk.finished(world.now(), applies.size()));
+        } else if (!applies.isEmpty() && world.random.nextInt(3) > 0) {
             try {
                 applySome();
             } catch (SimulationShelf.Death poisoned) {
@@ -324,7 +335,11 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     }
 
     private void applySome() {
-        List<ApplyWorker.Task> taken = applies.subList(0, 1 + world.random.nextInt(applies.size()));
+        applyFirst(1 + world.random.nextInt(applies.size()));
+    }
+
+    private void applyFirst(int count) {
+        List<ApplyWorker.Task> taken = applies.subList(0, count);
         List<ApplyWorker.Task> batch = List.copyOf(taken);
         taken.clear();
         applyWorker().work(batch);
@@ -381,6 +396,11 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     public void apply(Message.StorageApply work) {
         applies.add(new ApplyWorker.Apply(work));
         world.changes.committed(this, work.entries());
+    }
+
+    @Override
+    public boolean isRunningEntry() {
+        return !applies.isEmpty();
     }
 
     @Override

@@ -127,6 +127,41 @@ record SimulationPlan(
                 random.nextBoolean() ? 5 : 12);
     }
 
+    /** Draws a plan without random faults. */
+    static SimulationPlan calm(SplittableRandom random) {
+        int voters = random.nextInt(4) == 0 ? 5 : 3;
+        return new SimulationPlan(
+                voters,
+                voters,
+                /* lossRate= */ 0,
+                /* duplicateRate= */ 0,
+                /* maxDelayMillis= */ 1,
+                /* ordered= */ true,
+                /* crashRate= */ 0,
+                /* powerLoss= */ false,
+                /* fsyncFailureRate= */ 0,
+                /* stallRate= */ 0,
+                /* diskSpeed= */ 1,
+                /* pauseRate= */ 0,
+                /* cutRate= */ 0,
+                /* transferRate= */ 0,
+                /* membershipRate= */ 0,
+                /* replacing= */ false,
+                /* skewed= */ false,
+                /* smallCache= */ random.nextBoolean(),
+                /* learners= */ false,
+                /* scene= */ Scene.NONE,
+                /* shortAppends= */ false,
+                /* overlapping= */ false,
+                /* retainedEntries= */ 0,
+                /* transferMillis= */ 10,
+                /* blankStart= */ false,
+                /* emptied= */ false,
+                /* installDeathRate= */ 0,
+                /* transactions= */ false,
+                /* millisBetweenCalls= */ 1);
+    }
+
     private static double sometimes(SplittableRandom random, double max) {
         return random.nextBoolean() ? random.nextDouble() * max : 0;
     }

@@ -59,7 +59,7 @@ final class HealthRule {
     }
 
     private static boolean maySucceed(Voter other, Fault own) {
-        if (own.isSlow() && other.wasSlowLeader()) {
+        if ((own.isSlow() || own == Fault.WRONG_CLOCK) && other.wasSlowLeader()) {
             return false; // slowness that moves with the leadership is caused by the load
         }
         return other.fault() == Fault.NONE || (other.fault() == Fault.WRONG_CLOCK && own != Fault.WRONG_CLOCK);

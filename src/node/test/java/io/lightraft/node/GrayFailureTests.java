@@ -1,0 +1,293 @@
+package io.lightraft.node;
+
+import static io.lightraft.node.SimulationWorker.FOR_EVER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.Seeds;
+import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Fault;
+import io.lightraft.node.api.NodeRole;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.health.NodeHealth;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Simulates machines that half work, with the default timings. Progress must resume while the fault lasts. Each episode
+ * ends with the checks of {@link Simulation}: all nodes converge, and the clients' history is linearizable.
+ */
+@Tag("generated")
+class GrayFailureTests {
+
+    private static final int SECOND = 50;
+
+    enum Failure {
+        HUNG_LOG(Fault.LOG_STALLED, 5),
+        HUNG_DATABASE(Fault.APPLY_STALLED, 6),
+        SLOW_LOG(Fault.LOG_SLOW, 15),
+        LOST_LARGE_PACKETS(Fault.RECEIVE_STALLED, 8);
+
+        final Fault fault;
+
+        /** The time within which writes must be fast again. */
+        final int seconds;
+
+        Failure(Fault fault, int seconds) {
+            this.fault = fault;
+            this.seconds = seconds;
+        }
+
+        void inject(Simulation world, SimulationNode node) {
+            switch (this) {
+                case HUNG_LOG -> node.logDisk.slowDown(FOR_EVER);
+                case HUNG_DATABASE -> node.databaseDisk.slowDown(FOR_EVER);
+                case SLOW_LOG -> node.logDisk.slowDown(SECOND * 8 / 10);
+                case LOST_LARGE_PACKETS -> world.network.loseEntries(node.id);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void writesResumeWithoutTheFaultyNodeWhichNamesTheCause(Failure failure) {
+        forEachSeed(30, world -> {
+            SimulationNode leader = leader(world);
+            SimulationNode victim = world.random.nextBoolean() ? leader : world.anyNode();
+
+            failure.inject(world, victim);
+            load(world, failure.seconds);
+
+            assertWritesAreFast(world, victim);
+            assertThat(leader(world) == leader).as("the leader stays").isEqualTo(victim != leader);
+            assertThat(victim.status().ready()).isFalse();
+            assertThat(victim.status().impediment()).isNotNull();
+            assertThat(leader(world).status().condition().peerFaults())
+                    .containsOnlyKeys(NodeId.ofRaftId(victim.id))
+                    .containsValue(failure.fault);
+
+            world.heal();
+            world.runFor(11 * SECOND);
+            assertAllAreReady(world);
+        });
+    }
+
+    @Test
+    void writesResumeWhileANodeIsCutOffInOneDirection() {
+        forEachSeed(30, world -> {
+            SimulationNode victim = world.random.nextBoolean() ? leader(world) : world.anyNode();
+            boolean outgoing = world.random.nextBoolean();
+
+            for (SimulationNode other : others(world, victim)) {
+                world.network.cut(outgoing ? victim.id : other.id, outgoing ? other.id : victim.id);
+            }
+            load(world, 10);
+
+            assertWritesAreFast(world, victim);
+        });
+    }
+
+    @Test
+    void aLeaderWithASlowDatabaseHandsOver() {
+        forEachSeed(10, world -> {
+            SimulationNode slow = leader(world);
+
+            slow.databaseDisk.slowDown(SECOND);
+            load(world, 15);
+
+            assertWritesAreFast(world, slow);
+            assertThat(slow.status().role()).isEqualTo(NodeRole.FOLLOWER);
+            assertThat(slow.status().condition().fault()).isEqualTo(Fault.APPLY_SLOW);
+        });
+    }
+
+    @Test
+    void aFollowerThatAppliesSlowlyIsNotReadyAndIsNeitherChosenNorElected() {
+        forEachSeed(20, world -> {
+            SimulationNode leader = leader(world);
+            SimulationNode slow = anyOther(world, leader);
+            long term = leader.status().term();
+            slow.databaseDisk.slowDown(SECOND * 29 / 10);
+            load(world, 12);
+            assertThat(slow.status().ready()).isFalse();
+
+            if (world.random.nextBoolean()) {
+                CompletableFuture<Void> done = new CompletableFuture<>();
+                leader.core().transfer.begin(0, done, leader.core().deadline(Duration.ofSeconds(1)));
+                world.runFor(SECOND);
+                assertThat(done).isCompleted();
+            } else {
+                world.runFor(SECOND / 2);
+                world.isolate(leader.id);
+                load(world, 8);
+            }
+
+            assertThat(leader(world)).isNotIn(leader, slow);
+            assertThat(leader(world).status().term()).isGreaterThan(term);
+        });
+    }
+
+    @Test
+    void clientsOfAStalledNodeAreAnsweredLongBeforeTheirDeadline() {
+        forEachSeed(5, world -> {
+            SimulationNode hung = leader(world);
+            hung.databaseDisk.slowDown(FOR_EVER);
+
+            CompletableFuture<String> inFlight = write(world, hung, 60 * SECOND);
+            world.runFor(8 * SECOND);
+            CompletableFuture<String> later = write(world, hung, 60 * SECOND);
+            world.runFor(SECOND / 5);
+
+            assertThat(inFlight)
+                    .failsWithin(Duration.ZERO)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(ReplicaException.OutcomeUnknown.class);
+            assertThat(later)
+                    .failsWithin(Duration.ZERO)
+                    .withThrowableThat()
+                    .withMessageContainingAll("its database does not respond", "Nothing was done");
+        });
+    }
+
+    @Test
+    void workThatIsSlowOnEveryNodeIsNoFault() {
+        forEachSeed(20, world -> {
+            long term = leader(world).status().term();
+            boolean isMigration = world.random.nextBoolean();
+            int ticks = (1 + world.random.nextInt(isMigration ? 12 : 4)) * SECOND;
+            for (SimulationNode node : world.nodes()) {
+                (isMigration ? node.databaseDisk : node.logDisk).slowDown(ticks + world.random.nextInt(ticks / 2));
+            }
+
+            for (int second = 0; second < 30; second++) {
+                write(world, leader(world), 60 * SECOND);
+                world.runFor(SECOND);
+                assertAllAreReady(world);
+            }
+
+            assertThat(leader(world).status().term()).isEqualTo(term);
+        });
+    }
+
+    @Test
+    void aLeaderStaysAndExplainsTheWaitIfTheDisksOfAllOthersHang() {
+        forEachSeed(5, world -> {
+            SimulationNode leader = leader(world);
+            others(world, leader).forEach(node -> node.logDisk.slowDown(FOR_EVER));
+
+            write(world, leader, 60 * SECOND);
+            world.runFor(10 * SECOND);
+
+            assertThat(leader.status().role()).isEqualTo(NodeRole.LEADER);
+            assertThat(leader.status().impediment()).contains("writes have been waiting", "a majority");
+        });
+    }
+
+    @Test
+    void slownessThatFollowsTheLeadershipMovesItToEachNodeAtMostOnce() {
+        forEachSeed(3, world -> {
+            long term = leader(world).status().term();
+
+            for (int second = 0; second < 100; second++) {
+                for (SimulationNode node : world.nodes()) {
+                    if (node.status().role() == NodeRole.LEADER) {
+                        node.logDisk.slowDown(SECOND * 8 / 10);
+                    } else {
+                        node.logDisk.heal();
+                    }
+                }
+                load(world, 1);
+            }
+
+            assertThat(leader(world).status().term() - term)
+                    .isBetween(1L, world.nodes().size() - 1L);
+            assertThat(leader(world).status().ready()).isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HUNG_LOG", "SLOW_LOG", "LOST_LARGE_PACKETS"})
+    void aLeaderHandsOverToNodesOfAReleaseThatReportsNoProgress(Failure failure) {
+        forEachSeed(5, world -> {
+            world.announceRules(NodeHealth.REPORTS_SINCE - 1);
+            load(world, 2);
+            SimulationNode victim = leader(world);
+
+            failure.inject(world, victim);
+            load(world, failure.seconds);
+
+            assertWritesAreFast(world, victim);
+            assertThat(leader(world)).isNotSameAs(victim);
+            assertThat(leader(world).status().condition().peerFaults()).isEmpty();
+        });
+    }
+
+    private static void forEachSeed(int seeds, Consumer<Simulation> script) {
+        for (long seed : Seeds.upTo(seeds)) {
+            Simulation.scripted(seed, world -> {
+                world.announceRules(NodeHealth.REPORTS_SINCE);
+                world.runFor(8 * SECOND);
+                load(world, 1);
+                world.runFor(world.random.nextInt(SECOND));
+                script.accept(world);
+            });
+        }
+    }
+
+    /** Lets clients call the nodes that are ready, as behind a load balancer. */
+    private static void load(Simulation world, int seconds) {
+        for (int i = 0; i < 2 * seconds; i++) {
+            List<SimulationNode> ready =
+                    world.nodes().stream().filter(node -> node.status().ready()).toList();
+            if (!ready.isEmpty()) {
+                write(world, ready.get(world.random.nextInt(ready.size())), 10 * SECOND);
+                world.clients.act(ready.get(world.random.nextInt(ready.size())));
+            }
+            world.runFor(SECOND / 2);
+        }
+    }
+
+    private static void assertWritesAreFast(Simulation world, SimulationNode victim) {
+        long term = leader(world).status().term();
+        for (int i = 0; i < 10; i++) {
+            SimulationNode node = anyOther(world, victim);
+            CompletableFuture<String> write = write(world, node, 10 * SECOND);
+            world.runFor(SECOND / 2);
+            assertThat(write).as("a write at %s", node.status()).isCompleted();
+            assertThat(node.status().ready()).isTrue();
+        }
+        assertThat(leader(world).status().term()).as("no further handover").isEqualTo(term);
+    }
+
+    private static void assertAllAreReady(Simulation world) {
+        for (SimulationNode node : world.nodes()) {
+            assertThat(node.status().ready()).as("%s is ready", node.status()).isTrue();
+        }
+    }
+
+    private static CompletableFuture<String> write(Simulation world, SimulationNode node, int timeoutTicks) {
+        return world.clients.write(node, "a", world.clients.nextValue(), timeoutTicks);
+    }
+
+    private static SimulationNode leader(Simulation world) {
+        SimulationNode leader = world.anyOffice();
+        assertThat(leader.status().role()).as("there is a leader").isEqualTo(NodeRole.LEADER);
+        return leader;
+    }
+
+    private static List<SimulationNode> others(Simulation world, SimulationNode node) {
+        List<SimulationNode> others = new ArrayList<>(world.nodes());
+        others.remove(node);
+        return others;
+    }
+
+    private static SimulationNode anyOther(Simulation world, SimulationNode node) {
+        return others(world, node).get(world.random.nextInt(world.nodes().size() - 1));
+    }
+}
