@@ -77,13 +77,21 @@ public final class Database implements SqlEngine {
         Supplier<Settings> clusterSettings = () -> readers.limits().settings();
         TableDrops drops = new TableDrops(clusterSettings);
         checks = new SchemaChecks(readers);
+        commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
         transactions = new SessionTransactions(
                 client,
+                commands,
                 drops,
                 new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())),
                 clusterSettings);
-        commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
-        Writes writes = new Writes(commands, new HeavyWrites(client, commands), readers, drops, checks);
+
+        Writes writes = new Writes(
+                commands,
+                new HeavyWrites(client, commands),
+                new LockingWrites(client, commands),
+                readers,
+                drops,
+                checks);
         reads = new Reads(replicator, readers, commands, work);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
@@ -152,9 +160,11 @@ public final class Database implements SqlEngine {
             ParsedRequest write = plan.oneWrite();
             WriteOptions atomic = key.take(true, options);
             sink.nothing(); // for BEGIN
-            if (runRequest(session, write, atomic, sink) == Outcome.DONE) {
-                sink.nothing(); // for COMMIT
-            }
+            session.runAs(plan.statements().get(0).control(), () -> {
+                if (runRequest(session, write, atomic, sink) == Outcome.DONE) {
+                    sink.nothing(); // for COMMIT
+                }
+            });
         }
     }
 

@@ -62,7 +62,8 @@ final class HeavyWrites {
             Failed last = lastFailure(trial.results());
             boolean keepsEarlierStatements = trial.status() == Status.OPEN && write.mode() != Mode.ATOMIC;
             if (last == null || keepsEarlierStatements) {
-                return commit(call, transaction, write.key(), trial.results());
+                return outcomeOf(
+                        transaction.commit(write.key(), call.deadline(), call.work()), write.key(), trial.results());
             }
             transaction.close(); // releases the write lock now, as the failure may need an entry of its own
             return failed(call, write, trial.results(), last, concurrent);
@@ -77,7 +78,7 @@ final class HeavyWrites {
      *
      * @throws ReplicaException.Busy if a retry may succeed
      */
-    private static WriteOutcome notDone(RequestContext call, Command.Write write, TransactionReply trial) {
+    static WriteOutcome notDone(RequestContext call, Command.Write write, TransactionReply trial) {
         boolean timedOut = call.options().endsWork() && call.deadline().hasPassed();
         int code = timedOut ? SqlErrors.TIMED_OUT : trial.errorCode();
         if (code == SqlErrors.NOT_DONE) {
@@ -88,16 +89,12 @@ final class HeavyWrites {
                 write.mode() == Mode.EACH ? write.statements().size() : 1, failure));
     }
 
-    private static @Nullable Failed lastFailure(List<StatementResult> results) {
+    static @Nullable Failed lastFailure(List<StatementResult> results) {
         return !results.isEmpty() && results.get(results.size() - 1) instanceof Failed failed ? failed : null;
     }
 
-    private static WriteOutcome commit(
-            RequestContext call,
-            ClientTransaction transaction,
-            @Nullable IdempotencyKey key,
-            List<StatementResult> trial) {
-        TransactionReply reply = transaction.commit(key, call.deadline(), call.work());
+    /** Returns the outcome of a write from the reply to its COMMIT. */
+    static WriteOutcome outcomeOf(TransactionReply reply, @Nullable IdempotencyKey key, List<StatementResult> trial) {
         if (reply.status() != Status.COMMITTED && reply.status() != Status.ENDED) {
             throw new ReplicaException.Busy(SessionTransactions.refusal(reply).message());
         }

@@ -153,7 +153,10 @@ final class PlanRunner {
             return;
         }
         answers.nothing(); // for BEGIN
-        router.run(call, step.part(1, step.statements().size() - 1), answers);
+        call.session()
+                .runAs(
+                        step.statements().get(0).control(),
+                        () -> router.run(call, step.part(1, step.statements().size() - 1), answers));
         if (!answers.lastFailed()) {
             answers.nothing(); // for COMMIT
         }

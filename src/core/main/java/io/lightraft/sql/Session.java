@@ -13,8 +13,10 @@ import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.FeedClient;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.RequestKey;
+import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.RelationSizes;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.List;
@@ -39,6 +41,7 @@ public final class Session {
 
     private boolean foreignKeysByDefault;
     private boolean readOnly;
+    private Isolation isolation = Isolation.SERIALIZABLE;
     private UserLimits limits = UserLimits.NONE;
 
     private @Nullable OpenTransaction transaction;
@@ -70,7 +73,12 @@ public final class Session {
     }
 
     /** What a session keeps between transactions. Another node can continue the session from it. */
-    public record State(long lastInsertRowid, long changes, Settings settings, boolean foreignKeysByDefault) {}
+    public record State(
+            long lastInsertRowid, long changes, Settings settings, boolean foreignKeysByDefault, Isolation isolation) {
+        public State(long lastInsertRowid, long changes, Settings settings, boolean foreignKeysByDefault) {
+            this(lastInsertRowid, changes, settings, foreignKeysByDefault, Isolation.SERIALIZABLE);
+        }
+    }
 
     /** Continues a session that began on another node. */
     public Session(State state) {
@@ -78,16 +86,42 @@ public final class Session {
         rowsAffected = state.changes;
         settings = state.settings;
         foreignKeysByDefault = state.foreignKeysByDefault;
+        isolation = state.isolation;
     }
 
     /** Returns the state of a session that has settings of its own. */
     public State state() {
-        return new State(lastInsertRowid(), rowsAffected, Objects.requireNonNull(settings), foreignKeysByDefault);
+        return new State(
+                lastInsertRowid(), rowsAffected, Objects.requireNonNull(settings), foreignKeysByDefault, isolation);
     }
 
     /** Sets whether the session's user may only read. It works like PRAGMA query_only, but SQL can't change it. */
     public void forbidWrites(boolean forbidden) {
         readOnly = forbidden;
+    }
+
+    /** Sets the isolation of a plain BEGIN, and of writes outside of transactions. */
+    public void useIsolation(Isolation level) {
+        isolation = level;
+    }
+
+    Isolation isolation() {
+        return isolation;
+    }
+
+    interface Body {
+        void run() throws IOException;
+    }
+
+    /** Runs a transaction that has arrived whole, and so is one write, with the isolation of its BEGIN. */
+    void runAs(TransactionControl begin, Body transaction) throws IOException {
+        Isolation own = isolation;
+        isolation = begin.isolation(own);
+        try {
+            transaction.run();
+        } finally {
+            isolation = own;
+        }
     }
 
     /** Sets the limits of the session's user. */

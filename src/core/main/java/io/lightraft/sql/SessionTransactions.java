@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.ErrorCode;
@@ -11,6 +12,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.TransactionControl;
@@ -19,9 +21,13 @@ import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Runs a session's BEGIN, COMMIT and similar statements, and the statements between them. Thread-safe. */
@@ -32,16 +38,19 @@ final class SessionTransactions {
     private static final String ROLLBACK_NOTE = " (the transaction was rolled back)";
 
     private final TransactionClient client;
+    private final ClusterCommands commands;
     private final TableDrops drops;
     private final ReadOnlyTransactions readOnly;
     private final Supplier<Settings> clusterSettings;
 
     SessionTransactions(
             TransactionClient client,
+            ClusterCommands commands,
             TableDrops drops,
             ReadOnlyTransactions readOnly,
             Supplier<Settings> clusterSettings) {
         this.client = client;
+        this.commands = commands;
         this.drops = drops;
         this.readOnly = readOnly;
         this.clusterSettings = clusterSettings;
@@ -56,7 +65,9 @@ final class SessionTransactions {
             close(session);
             open = null;
         }
-        if (open == null) {
+        boolean setsSession =
+                control.kind() == Kind.SESSION_READ_COMMITTED || control.kind() == Kind.SESSION_SERIALIZABLE;
+        if (open == null || setsSession) {
             controlWithoutTransaction(call, step, answers);
         } else if (control.isBegin()) {
             answers.failed(SqlErrors.ERROR, "cannot start a transaction within a transaction");
@@ -66,15 +77,16 @@ final class SessionTransactions {
         } else if (open.failure == null && open.savepoints.isEndedBy(control)) {
             commit(call, open, answers);
         } else if (open.failure == null && control.kind() == Kind.SET_CONCURRENT) {
-            becomeConcurrent(call, open, answers);
+            answerControl(open.client.becomeConcurrent(call.deadline(), call.work()), open, answers);
+        } else if (open.failure == null && control.kind() == Kind.RENEW_LEASE) {
+            answerControl(open.client.renewLease(call.deadline(), call.work()), open, answers);
         } else {
             within(call, step, answers);
         }
     }
 
-    private static void becomeConcurrent(RequestContext call, OpenTransaction open, AnswerCounter answers)
+    private static void answerControl(TransactionReply reply, OpenTransaction open, AnswerCounter answers)
             throws IOException {
-        TransactionReply reply = open.client.becomeConcurrent(call.deadline(), call.work());
         if (reply.status() == Status.OPEN) {
             answers.nothing();
         } else {
@@ -86,8 +98,21 @@ final class SessionTransactions {
         Session session = call.session();
         TransactionControl control = step.statements().get(0).control();
         switch (control.kind()) {
-            case BEGIN, BEGIN_READONLY, BEGIN_CONCURRENT, BEGIN_IMMEDIATE, SAVEPOINT ->
-                begin(call, step, control, answers);
+            case BEGIN,
+                    BEGIN_READONLY,
+                    BEGIN_CONCURRENT,
+                    BEGIN_READ_COMMITTED,
+                    BEGIN_WITH_LEASE,
+                    BEGIN_IMMEDIATE,
+                    SAVEPOINT -> begin(call, step, control, answers);
+            case SESSION_READ_COMMITTED, SESSION_SERIALIZABLE -> {
+                session.useIsolation(
+                        control.kind() == Kind.SESSION_SERIALIZABLE
+                                ? Isolation.SERIALIZABLE
+                                : Isolation.READ_COMMITTED);
+                answers.nothing();
+            }
+            case RENEW_LEASE -> answers.nothing();
             case COMMIT -> {
                 IdempotencyKey key = session.takeKey();
                 if (key == null) {
@@ -107,6 +132,15 @@ final class SessionTransactions {
         Session session = call.session();
         OpenTransaction open = new OpenTransaction(client.open(session.values(), session::user), control);
         session.enterTransaction(open);
+        if (control.isolation(session.isolation()) == Isolation.READ_COMMITTED) {
+            if (!commands.rules().hasRowLocks()) {
+                open.failure = LockingWrites.NEEDS_UPGRADE.message(); // so that its statements don't run by themselves
+                open.failureCode = LockingWrites.NEEDS_UPGRADE.code();
+                answers.failed(open.failureCode, open.failure);
+                return;
+            }
+            open.client.lockRows(control.kind() == Kind.BEGIN_WITH_LEASE ? RowLocking.LEASED : RowLocking.ON);
+        }
         if (control.kind() == Kind.BEGIN_CONCURRENT) {
             open.client.becomeConcurrent(call.deadline(), call.work());
         }
@@ -229,12 +263,33 @@ final class SessionTransactions {
         Settings settings = call.session().settings(clusterSettings.get());
         List<Statement> statements = new ArrayList<>(step.statements().size());
         for (ParsedStatement statement : step.statements()) {
-            statements.add(statement.forSqlite(settings));
+            statements.add(
+                    statement.locks() && transaction.locksRows()
+                            ? statement.withLocks()
+                            : statement.forSqlite(settings));
         }
-        LockingClause.Lock lock = first.text().lock();
-        return lock == LockingClause.Lock.NONE
-                ? transaction.run(statements, step.mode() != Mode.EACH, call.deadline(), call.work())
-                : transaction.runLocked(statements, lock == LockingClause.Lock.WAIT, call.deadline(), call.work());
+        return first.locks() && !transaction.locksRows()
+                ? askWithLock(call, transaction, statements, first.text())
+                : transaction.run(statements, step.mode() != Mode.EACH, call.deadline(), call.work());
+    }
+
+    /** Runs the FOR UPDATE of a serializable transaction. Its WAIT becomes the deadline, which any leader understands. */
+    private static TransactionReply askWithLock(
+            RequestContext call, ClientTransaction transaction, List<Statement> statement, SqlText text) {
+        boolean waits = text.lock() == LockingClause.Lock.WAIT;
+        Optional<Duration> timeout = text.lockTimeout()
+                .filter(own -> waits && own.compareTo(call.deadline().remaining()) < 0);
+        if (timeout.isEmpty()) {
+            return transaction.runLocked(statement, waits, call.deadline(), call.work());
+        }
+        transaction.applyTimeoutTo(TransactionRequest.TimeoutScope.WAITS);
+        TransactionReply reply = transaction.runLocked(statement, waits, Deadline.in(timeout.get()), call.work());
+        Failed failure = new Failed(
+                ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
+                "database is locked: another transaction holds the write lock (lock timeout)");
+        return reply.status() == Status.NOT_DONE
+                ? new TransactionReply(Status.OPEN, "", List.of(failure), reply.term())
+                : reply;
     }
 
     /** Answers the next statement with a failure, unless the transaction is simply still open. */

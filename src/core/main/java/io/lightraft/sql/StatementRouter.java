@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
@@ -64,7 +65,14 @@ final class StatementRouter {
 
     private void read(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
         if (!call.session().isInTransaction()) {
-            reads.read(call, Step.of(statement), answers);
+            boolean waitsForRows = statement.locks()
+                    && call.session().isolation() == Isolation.READ_COMMITTED
+                    && mayWrite(call.session());
+            if (waitsForRows) {
+                writes.write(call, Step.of(statement), answers);
+            } else {
+                reads.read(call, Step.of(statement), answers);
+            }
             return;
         }
         String readOnly = statement.locks() ? whyReadOnly(call.session()) : null;

@@ -23,14 +23,22 @@ final class Writes {
 
     private final ClusterCommands commands;
     private final HeavyWrites heavy;
+    private final LockingWrites locking;
     private final ReaderPool readers;
     private final TableDrops drops;
     private final SchemaChecks checks;
     private final RecentlyHeavy recentlyHeavy = new RecentlyHeavy();
 
-    Writes(ClusterCommands commands, HeavyWrites heavy, ReaderPool readers, TableDrops drops, SchemaChecks checks) {
+    Writes(
+            ClusterCommands commands,
+            HeavyWrites heavy,
+            LockingWrites locking,
+            ReaderPool readers,
+            TableDrops drops,
+            SchemaChecks checks) {
         this.commands = commands;
         this.heavy = heavy;
+        this.locking = locking;
         this.readers = readers;
         this.drops = drops;
         this.checks = checks;
@@ -55,6 +63,9 @@ final class Writes {
     }
 
     private WriteOutcome run(RequestContext call, Step step, Command.Write write) throws IOException {
+        if (locking.isNeededFor(call.session(), step)) {
+            return locking.run(call, step, write);
+        }
         if (needsLock(call.session(), step)) {
             return heavy.run(call, write, false);
         }

@@ -3,6 +3,7 @@ package io.lightraft.server.hrana;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.text.Isolation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +33,9 @@ public final class PortableBaton {
                 parts.add(setting.name());
             }
         }
+        if (state.isolation() == Isolation.READ_COMMITTED) {
+            parts.add(Isolation.READ_COMMITTED.name());
+        }
         return PREFIX + String.join(",", parts);
     }
 
@@ -41,17 +45,26 @@ public final class PortableBaton {
      * @throws HranaException if the baton is malformed, or has a setting that this release doesn't know
      */
     static Session.State state(String baton) {
-        String[] parts = baton.substring(PREFIX.length()).split(",", FIRST_SETTING + Setting.values().length);
+        String[] parts = baton.substring(PREFIX.length()).split(",", FIRST_SETTING + Setting.values().length + 1);
         if (parts.length < FIRST_SETTING) {
             throw ClientStreams.expired();
         }
         try {
             Settings settings = Settings.NONE;
+            Isolation isolation = Isolation.SERIALIZABLE;
             for (int i = FIRST_SETTING; i < parts.length; i++) {
-                settings = settings.with(Setting.valueOf(parts[i]), true);
+                if (parts[i].equals(Isolation.READ_COMMITTED.name())) {
+                    isolation = Isolation.READ_COMMITTED;
+                } else {
+                    settings = settings.with(Setting.valueOf(parts[i]), true);
+                }
             }
             return new Session.State(
-                    Long.parseLong(parts[0]), Long.parseLong(parts[1]), settings, Boolean.parseBoolean(parts[2]));
+                    Long.parseLong(parts[0]),
+                    Long.parseLong(parts[1]),
+                    settings,
+                    Boolean.parseBoolean(parts[2]),
+                    isolation);
         } catch (IllegalArgumentException e) {
             throw ClientStreams.expired();
         }

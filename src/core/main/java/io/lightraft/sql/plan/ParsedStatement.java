@@ -135,6 +135,11 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return text.lock() != LockingClause.Lock.NONE;
     }
 
+    /** Returns the statement with its FOR UPDATE, for a leader that locks rows. */
+    public Statement withLocks() {
+        return new Statement(text.withLocks(), statement.positional(), statement.named());
+    }
+
     public boolean dropsTable() {
         return text.head().verb().equals("DROP") && text.head().word().equals("TABLE");
     }

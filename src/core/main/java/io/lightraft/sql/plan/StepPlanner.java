@@ -162,7 +162,7 @@ public final class StepPlanner {
                 StepKind kind = fitsSnapshot ? StepKind.SNAPSHOT : StepKind.ENTRY;
                 return Optional.of(new Step(kind, Mode.ATOMIC, line.subList(0, i + 1)));
             }
-            fitsSnapshot &= statement.onlyReads();
+            fitsSnapshot &= statement.onlyReads() && !(statement.locks() && fitsEntry);
             fitsEntry &= statement.fitsEntry();
             if (!fitsSnapshot && !fitsEntry) {
                 break;

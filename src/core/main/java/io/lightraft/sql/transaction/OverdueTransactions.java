@@ -32,6 +32,9 @@ final class OverdueTransactions {
     /** Lets a request whose wait has ended at the deadline say so, which leaves its transaction open. */
     private static final long REPLY_MILLIS = 100;
 
+    /** The driver renews a lease several times within this. */
+    private static final long LEASE_MILLIS = 12_000;
+
     private final Replicator<?> replicator;
     private final SqliteStateMachine machine;
     private final SharedWriter writer;
@@ -51,7 +54,7 @@ final class OverdueTransactions {
             return;
         }
         boolean isDiskShort = isDiskShort();
-        Set<NodeId> gone = open.stream().anyMatch(this::holdsOthersUp) ? unreachable() : Set.of();
+        Set<NodeId> gone = open.stream().anyMatch(this::isAwaited) ? unreachable() : Set.of();
         for (ServedTransaction served : open) {
             try {
                 reasonToEnd(served, nowNanos, isDiskShort, gone).ifPresent(served.transaction::abort);
@@ -63,10 +66,11 @@ final class OverdueTransactions {
 
     private Optional<Ending> reasonToEnd(
             ServedTransaction served, long nowNanos, boolean isDiskShort, Set<NodeId> gone) {
-        Optional<TransactionRequest> request = served.request();
+        Optional<TransactionRequest> request =
+                served.request().filter(one -> one.options().locking() != TransactionRequest.Locking.RENEW);
         if (isDiskShort && request.isPresent() && served.activity() != State.COMMITTING) {
             return Optional.of(EndReason.DISK_FULL.ending());
-        } else if (holdsOthersUp(served) && gone.contains(served.origin)) {
+        } else if (gone.contains(served.origin) && isAwaited(served)) {
             return Optional.of(EndReason.CLIENT_NODE_UNREACHABLE.ending());
         }
         return obstacleToCommit(served.transaction)
@@ -106,7 +110,9 @@ final class OverdueTransactions {
 
     private Optional<Ending> exceededWhileIdle(ServedTransaction served, long nowNanos) {
         long idleMillis = served.millisSinceProgress(nowNanos);
-        if (idleMillis > limits.idleMillis()) {
+        if (idleMillis > LEASE_MILLIS && served.isLeased()) {
+            return Optional.of(EndReason.LEASE_EXPIRED.ending(LEASE_MILLIS));
+        } else if (idleMillis > limits.idleMillis() && !served.isLeased()) {
             return Optional.of(EndReason.IDLE.ending(limits.idleMillis()));
         } else if (TimeUnit.NANOSECONDS.toMillis(nowNanos - served.startNanos) > limits.totalMillis()) {
             return Optional.of(EndReason.TOO_OLD.ending(limits.totalMillis()));
@@ -126,6 +132,11 @@ final class OverdueTransactions {
                 "With BEGIN CONCURRENT, or begin=concurrent in a JDBC URL, a write doesn't make others wait";
             default -> "It held the write lock because " + cause.explanation() + ": " + cause.statement();
         };
+    }
+
+    private boolean isAwaited(ServedTransaction served) {
+        return holdsOthersUp(served)
+                || (!served.transaction.state().isCommitting() && served.transaction.blocksOthers());
     }
 
     private boolean holdsOthersUp(ServedTransaction served) {

@@ -13,6 +13,7 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import io.lightraft.sql.transaction.report.HeldLock;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
@@ -39,6 +40,7 @@ final class ServedTransaction {
     final long startNanos;
     private final LeaderServices leader;
     private final RequestRunner runner;
+    private final RowLocking rowLocking;
     private long sequence;
     /** The last reply, for a repeated request. Hundreds of transactions may each have had megabytes of rows. */
     private SoftReference<@Nullable TransactionReply> lastReply = new SoftReference<>(null);
@@ -52,7 +54,8 @@ final class ServedTransaction {
     private volatile String firstStatement = "";
     private volatile long usedNanos;
 
-    ServedTransaction(NodeId origin, LeaderTransaction transaction, LeaderServices leader) {
+    ServedTransaction(NodeId origin, LeaderTransaction transaction, RowLocking rowLocking, LeaderServices leader) {
+        this.rowLocking = rowLocking;
         this.origin = origin;
         this.transaction = transaction;
         this.leader = leader;
@@ -63,7 +66,7 @@ final class ServedTransaction {
 
     /** Answers a request. A repeated request is not run again, but gets the same reply. */
     synchronized TransactionReply answer(TransactionRequest request) {
-        usedNanos = leader.time().nanoTime(); // asking again for the outcome of a COMMIT counts as use, too
+        noteUse(request); // asking again for the outcome of a COMMIT counts as use, too
         boolean repeatsCommit = request.sequence() == sequence && commit != null;
         if (request.sequence() == sequence + 1 || repeatsCommit) {
             running = request;
@@ -74,7 +77,7 @@ final class ServedTransaction {
                 sequence = request.sequence();
                 return reply;
             } finally {
-                usedNanos = leader.time().nanoTime();
+                noteUse(request);
                 running = null;
             }
         }
@@ -88,6 +91,21 @@ final class ServedTransaction {
         }
         transaction.rollBack(EndReason.REPLY_LOST.ending());
         return replyAfterEnd();
+    }
+
+    /** A lease doesn't extend to the write lock, for which everybody waits. */
+    private void noteUse(TransactionRequest request) {
+        if (request.options().locking() != TransactionRequest.Locking.RENEW
+                || transaction.state().writeLock().isEmpty()) {
+            usedNanos = leader.time().nanoTime();
+        }
+    }
+
+    /** Whether a lease limits how long it may be idle. */
+    boolean isLeased() {
+        return rowLocking == RowLocking.LEASED
+                && transaction.state().writeLock().isEmpty()
+                && transaction.locker().count() > 0;
     }
 
     private TransactionReply run(TransactionRequest request) {

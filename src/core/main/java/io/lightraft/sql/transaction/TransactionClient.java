@@ -102,6 +102,10 @@ public final class TransactionClient implements TransactionEnvironment {
         return fates;
     }
 
+    public Leadership leadership() {
+        return replicator.leadership();
+    }
+
     @Override
     public @Nullable NodeId leader() {
         return replicator.leadership().leaderId();

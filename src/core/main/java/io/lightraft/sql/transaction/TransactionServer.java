@@ -8,6 +8,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.transaction.commit.GroupCheck;
@@ -17,6 +18,7 @@ import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.ReadPoints;
 import io.lightraft.sql.transaction.leader.TransactionState.Queued;
+import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
@@ -24,10 +26,15 @@ import io.lightraft.sql.transaction.protocol.TransactionCodec;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.readcommitted.ReadCommittedServices;
+import io.lightraft.sql.transaction.readcommitted.SharedPlans;
+import io.lightraft.sql.transaction.readcommitted.WriteRecord;
 import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.replay.TableChanges;
 import io.lightraft.sql.transaction.replay.TransactionConnections;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.replay.Transcript;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.LockWaits;
@@ -91,6 +98,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private final TransactionSlots slots = new TransactionSlots();
     private final RowidReservations reservations = new RowidReservations();
+    private final RowLocks rowLocks = new RowLocks();
     private final TransactionStats stats;
     private final TransactionConnections connections;
     private final TableChanges changes;
@@ -153,14 +161,20 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 replicator,
                 connections,
                 writer,
-                new GroupCommit(replicator, writer, checks, stats, Pacing.ofCommits(slots::taken, clock), time),
-                new ReadPoints(replicator, Pacing.ofReadPoints(slots::taken, clock), time),
+                new GroupCommit(replicator, writer, checks, stats, Pacing.ofCommits(this::unblocked, clock), time),
+                new ReadPoints(replicator, Pacing.ofReadPoints(this::unblocked, clock), time),
+                new ReadCommittedServices(rowLocks, new SharedPlans(), connections, changes),
                 stats,
                 time,
                 appenders,
                 machine,
                 limits.recordedBytes());
         overdue = new OverdueTransactions(services, limits, minFreeBytes);
+    }
+
+    /** How many open transactions are not waiting for a row. Only those can join a round that waits for more. */
+    private int unblocked() {
+        return slots.taken() - rowLocks.waiterCount();
     }
 
     private Thread thread(Runnable task, String name) {
@@ -255,6 +269,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return slots.taken();
     }
 
+    public RowLocks rowLocks() {
+        return rowLocks;
+    }
+
     public TransactionStats stats() {
         return stats;
     }
@@ -337,15 +355,24 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                             ? closedFor.message()
                             : "a node of the cluster runs an older release; upgrade all nodes");
         }
+        RowLocks.Locker locker = rowLocks.newLocker(shownId(request.transaction()));
         LeaderTransaction transaction = new LeaderTransaction(
-                shownId(request.transaction()),
-                request.options().client(),
-                new Transcript(request.command().session(), new TransactionRowids(reservations), changes),
-                services,
-                freeSlot);
-        ServedTransaction served = new ServedTransaction(origin, transaction, services);
+                locker, request.options().client(), newRecord(request, locker), services, freeSlot);
+        ServedTransaction served =
+                new ServedTransaction(origin, transaction, request.options().rowLocking(), services);
         open.put(request.transaction(), served);
         return served;
+    }
+
+    private TransactionRecord newRecord(TransactionRequest first, RowLocks.Locker locker) {
+        SessionValues session = first.command().session();
+        TransactionRowids rowids = new TransactionRowids(reservations);
+        if (first.options().rowLocking() == RowLocking.OFF) {
+            return new Transcript(session, rowids, changes);
+        }
+        SessionValues withRowid =
+                session.rowid() == null ? new SessionValues(machine.lastInsertRowid(), 0, session.settings()) : session;
+        return new WriteRecord(withRowid, rowids, locker, services.readCommitted());
     }
 
     /** Ends overdue transactions, and forgets those that have long been over. */

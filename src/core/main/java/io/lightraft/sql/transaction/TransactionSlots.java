@@ -7,16 +7,18 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how many transactions are open on the leader. Heavy writes have slots of their own, so that idle transactions
+ * Limits how many transactions are open on the leader. Writes outside of transactions have slots of their own, so that idle transactions
  * can't keep them out, and they wait for one: their clients never asked for a transaction. Thread-safe.
  */
 final class TransactionSlots {
 
     private static final int MAX_INTERACTIVE = 256;
     private static final int MAX_HEAVY_WRITES = 64;
+    private static final int MAX_AUTO_COMMITS = 256;
 
     private final Semaphore interactive = new Semaphore(MAX_INTERACTIVE);
     private final Semaphore heavyWrites = new Semaphore(MAX_HEAVY_WRITES, true);
+    private final Semaphore autoCommits = new Semaphore(MAX_AUTO_COMMITS, /* fair= */ true);
 
     /**
      * Takes a slot. Returns what frees it, which must be run exactly once.
@@ -25,8 +27,11 @@ final class TransactionSlots {
      */
     Runnable take(Purpose purpose, Duration timeout) {
         if (purpose == Purpose.HEAVY_WRITE) {
-            awaitHeavyWrite(timeout);
+            await(heavyWrites, timeout, "other heavy writes");
             return heavyWrites::release;
+        } else if (purpose == Purpose.AUTO_COMMIT) {
+            await(autoCommits, timeout, "other writes");
+            return autoCommits::release;
         }
         if (!interactive.tryAcquire()) {
             throw new ReplicaException.Busy(
@@ -35,10 +40,10 @@ final class TransactionSlots {
         return interactive::release;
     }
 
-    private void awaitHeavyWrite(Duration timeout) {
+    private static void await(Semaphore slots, Duration timeout, String others) {
         try {
-            if (!heavyWrites.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new ReplicaException.Busy("it timed out waiting for other heavy writes");
+            if (!slots.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new ReplicaException.Busy("it timed out waiting for " + others);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -48,6 +53,11 @@ final class TransactionSlots {
 
     /** How many slots are taken. */
     int taken() {
-        return MAX_INTERACTIVE - interactive.availablePermits() + MAX_HEAVY_WRITES - heavyWrites.availablePermits();
+        return MAX_INTERACTIVE
+                - interactive.availablePermits()
+                + MAX_HEAVY_WRITES
+                - heavyWrites.availablePermits()
+                + MAX_AUTO_COMMITS
+                - autoCommits.availablePermits();
     }
 }

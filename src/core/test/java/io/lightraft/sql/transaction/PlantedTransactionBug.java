@@ -85,8 +85,8 @@ enum PlantedTransactionBug {
             "transaction.ResumeTests#aTransactionEndsWithTheTermOfItsFirstWriteAlthoughTheSameNodeLeadsAgain"),
     A_STALE_SNAPSHOT_IS_REFUSED(
             "transaction/leader/LeaderTransaction.java",
-            "new Validator(recorded, connection).replayAll();",
-            "if (state instanceof Reading) throw EndReason.CONFLICT.exception();new Validator(recorded, connection).replayAll();",
+            "record().checkOn(connection).replayAll();",
+            "if (state instanceof Reading) throw EndReason.CONFLICT.exception();record().checkOn(connection).replayAll();",
             "transaction.ResumeTests#aStaleSnapshotIsCheckedInsteadOfRefused"),
     A_STALE_SNAPSHOT_IS_NOT_CHECKED(
             "transaction/leader/LeaderTransaction.java",

@@ -262,6 +262,16 @@ public final class CommandExecutor implements AutoCloseable {
         counts.begin(rowid, 0, 0);
     }
 
+    /** Returns what the last statement has left. */
+    public Counts counts() throws SQLException {
+        return counts.current();
+    }
+
+    /** Continues as after a statement that has left these counts. */
+    public void continueFrom(Counts left) {
+        counts.begin(left.rowid(), left.changes(), left.rowsAffected());
+    }
+
     /** Runs a recorded statement without shortcuts, after {@link #start}. */
     StatementResult repeat(RecordedStatement recorded) throws TransactionLost, SQLException {
         return run(recorded, Shortcuts.NONE);

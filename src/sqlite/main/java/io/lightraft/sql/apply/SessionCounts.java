@@ -100,6 +100,10 @@ final class SessionCounts {
         return hasDeferred;
     }
 
+    Counts current() throws SQLException {
+        return new Counts(rowid, changes(), rowsAffected);
+    }
+
     long rowid() {
         return rowid;
     }

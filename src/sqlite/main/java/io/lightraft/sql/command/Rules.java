@@ -218,4 +218,9 @@ public record Rules(int version) {
     public boolean keepsPlaceholdersInReplacements() {
         return areAtLeast(7);
     }
+
+    /** Whether every node can lead READ COMMITTED transactions. Their entries are like any others. */
+    public boolean hasRowLocks() {
+        return areAtLeast(7);
+    }
 }

@@ -2,8 +2,10 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +96,18 @@ public final class StatementCache {
             T row = prepared.start() ? prepared.<@Nullable T>read(reader) : null;
             prepared.keep();
             return row;
+        }
+    }
+
+    /** Returns the first row of one of Lightraft's own queries, which must list its columns. Empty if it has no row. */
+    public List<@Nullable Object> row(String sql, @Nullable Object... parameters) throws SQLException {
+        try (Prepared prepared = stored(sql).take()) {
+            for (int i = 0; i < parameters.length; i++) {
+                prepared.setObject(i + 1, parameters[i]);
+            }
+            @Nullable Object[] row = new Cursor(prepared, () -> true).next();
+            prepared.keep();
+            return row == null ? List.of() : Arrays.asList(row);
         }
     }
 

@@ -35,9 +35,22 @@ public final class Savepoints<S extends @Nullable Object> {
     public S follow(TransactionControl control, S now) {
         int undone = switch (control.kind()) {
             // BEGIN rolls back an earlier transaction that was lost and never ended.
-            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, BEGIN_CONCURRENT, ROLLBACK -> 0;
+            case BEGIN,
+                    BEGIN_IMMEDIATE,
+                    BEGIN_READONLY,
+                    BEGIN_CONCURRENT,
+                    BEGIN_READ_COMMITTED,
+                    BEGIN_WITH_LEASE,
+                    ROLLBACK -> 0;
             case ROLLBACK_TO -> last(control.savepoint());
-            case SAVEPOINT, RELEASE, COMMIT, SET_CONCURRENT, NONE -> -1;
+            case SAVEPOINT,
+                    RELEASE,
+                    COMMIT,
+                    SET_CONCURRENT,
+                    RENEW_LEASE,
+                    SESSION_READ_COMMITTED,
+                    SESSION_SERIALIZABLE,
+                    NONE -> -1;
         };
         S state = undone < 0 || isEmpty() ? now : states.get(undone);
         follow(control);
@@ -52,7 +65,7 @@ public final class Savepoints<S extends @Nullable Object> {
     public void follow(TransactionControl control) {
         int at = last(control.savepoint());
         switch (control.kind()) {
-            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, BEGIN_CONCURRENT -> {
+            case BEGIN, BEGIN_IMMEDIATE, BEGIN_READONLY, BEGIN_CONCURRENT, BEGIN_READ_COMMITTED, BEGIN_WITH_LEASE -> {
                 names.clear();
                 names.add(null);
             }
@@ -62,7 +75,7 @@ public final class Savepoints<S extends @Nullable Object> {
             case ROLLBACK_TO ->
                 names.subList(at < 0 ? names.size() : at + 1, names.size()).clear();
             case COMMIT, ROLLBACK -> names.clear();
-            case SET_CONCURRENT, NONE -> {}
+            case SET_CONCURRENT, RENEW_LEASE, SESSION_READ_COMMITTED, SESSION_SERIALIZABLE, NONE -> {}
         }
     }
 

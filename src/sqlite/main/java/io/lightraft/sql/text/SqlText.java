@@ -2,8 +2,10 @@ package io.lightraft.sql.text;
 
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -142,6 +144,13 @@ public record SqlText(
                 .filter(token -> token.kind() != Token.Kind.SEMICOLON)
                 .map(token -> token.isOther('=') || token.isOther('(') || token.isOther(')') ? "" : token.text())
                 .collect(Collectors.joining());
+    }
+
+    /** Returns how long its NOWAIT or WAIT lets it wait for locks; empty if it has neither. */
+    public Optional<Duration> lockTimeout() {
+        return lock == LockingClause.Lock.NONE || !AsciiCase.contains(withLocks, "wait")
+                ? Optional.empty()
+                : ForUpdate.timeoutOf(ForUpdate.in(new Tokens(withLocks)));
     }
 
     /** The text to show to people. */

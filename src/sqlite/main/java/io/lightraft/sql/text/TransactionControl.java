@@ -15,6 +15,8 @@ public record TransactionControl(Kind kind, String text) {
     private static final String NAME = "(?!TO\\b)[^ !]+";
     private static final String TRANSACTION = "( TRANSACTION( " + NAME + ")?)?";
 
+    private static final String SESSION_ISOLATION = "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL ";
+
     /** The kinds of control statement, each with its grammar. */
     public enum Kind {
         /** Begins a transaction that never writes. This is libSQL's syntax, not SQLite's. */
@@ -25,6 +27,14 @@ public record TransactionControl(Kind kind, String text) {
         BEGIN_IMMEDIATE("BEGIN (IMMEDIATE|EXCLUSIVE)" + TRANSACTION),
         /** Begins a transaction that writes without the write lock, and is checked when it commits. */
         BEGIN_CONCURRENT("BEGIN CONCURRENT" + TRANSACTION),
+        /** Begins a transaction that locks rows. */
+        BEGIN_READ_COMMITTED("BEGIN( TRANSACTION)? ISOLATION LEVEL READ COMMITTED"),
+        /** The same, for a client that renews a lease on its locks while it is idle. */
+        BEGIN_WITH_LEASE("BEGIN( TRANSACTION)? ISOLATION LEVEL READ COMMITTED WITH LEASE"),
+        RENEW_LEASE("RENEW LEASE"),
+        /** Sets the isolation of a plain BEGIN, and of writes outside of transactions. */
+        SESSION_READ_COMMITTED(SESSION_ISOLATION + "READ COMMITTED"),
+        SESSION_SERIALIZABLE(SESSION_ISOLATION + "SERIALIZABLE"),
         /** Makes the open transaction concurrent, and releases its write lock. */
         SET_CONCURRENT("SET TRANSACTION CONCURRENT"),
         COMMIT("(COMMIT|END)" + TRANSACTION),
@@ -48,7 +58,7 @@ public record TransactionControl(Kind kind, String text) {
 
     static final TransactionControl NOTHING = new TransactionControl(Kind.NONE, "");
 
-    private static final Pattern FIRST_WORDS = Pattern.compile("BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET");
+    private static final Pattern FIRST_WORDS = Pattern.compile("BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET|RENEW");
 
     public static TransactionControl parse(String sql) {
         Token first = new SqlLexer(sql).next();
@@ -99,7 +109,18 @@ public record TransactionControl(Kind kind, String text) {
         return kind == Kind.BEGIN
                 || kind == Kind.BEGIN_IMMEDIATE
                 || kind == Kind.BEGIN_READONLY
-                || kind == Kind.BEGIN_CONCURRENT;
+                || kind == Kind.BEGIN_CONCURRENT
+                || kind == Kind.BEGIN_READ_COMMITTED
+                || kind == Kind.BEGIN_WITH_LEASE;
+    }
+
+    /** Returns the isolation of the transaction that the statement opens, in a session with that default. */
+    public Isolation isolation(Isolation ofSession) {
+        return switch (kind) {
+            case BEGIN_READ_COMMITTED, BEGIN_WITH_LEASE -> Isolation.READ_COMMITTED;
+            case BEGIN, SAVEPOINT -> ofSession;
+            default -> Isolation.SERIALIZABLE;
+        };
     }
 
     public boolean isNone() {

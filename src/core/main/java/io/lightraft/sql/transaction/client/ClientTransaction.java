@@ -17,6 +17,7 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Options;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
@@ -63,6 +64,7 @@ public final class ClientTransaction {
     private long sequence;
     private final Supplier<String> client;
     private boolean concurrent;
+    private RowLocking rowLocking = RowLocking.OFF;
     /** The term of the transaction's first write; 0 while it only reads. */
     private long term;
 
@@ -103,6 +105,28 @@ public final class ClientTransaction {
     /** Sets what the deadlines of the following statements limit. */
     public void applyTimeoutTo(TimeoutScope scope) {
         timeoutScope = scope;
+    }
+
+    /** Makes the transaction READ COMMITTED. It must have sent nothing yet. */
+    public void lockRows(RowLocking how) {
+        rowLocking = how;
+    }
+
+    public boolean locksRows() {
+        return rowLocking != RowLocking.OFF;
+    }
+
+    /** Tells the leader that the client is still there. */
+    public TransactionReply renewLease(Deadline deadline, Duration work) {
+        return sequence == 0 || !locksRows()
+                ? TransactionReply.of(Status.OPEN, "")
+                : run(Command.Write.EMPTY, Locking.RENEW, deadline, work);
+    }
+
+    /** Runs a write with row locks, as all that this transaction does. */
+    public TransactionReply runAutoCommit(Command.Write write, Locking locking, Deadline deadline, Duration work) {
+        lockRows(RowLocking.ON);
+        return run(write, locking, Purpose.AUTO_COMMIT, deadline, work);
     }
 
     /** Takes the write lock, and runs one statement. */
@@ -180,7 +204,7 @@ public final class ClientTransaction {
     /** Like {@link #close}, but waits briefly for reserved rowids to be released, so that the session gets them again. */
     public void rollback() {
         NodeId where = host;
-        if (!concurrent || term == 0 || where == null) {
+        if (!(concurrent || locksRows()) || term == 0 || where == null) {
             close();
             return;
         }
@@ -228,7 +252,8 @@ public final class ClientTransaction {
     }
 
     private Options options(Locking locking, String user, Purpose purpose) {
-        return new Options(concurrent, locking, user, purpose, timeoutScope, TransactionRequest.Delivery.WHOLE);
+        return new Options(
+                concurrent, locking, user, purpose, timeoutScope, TransactionRequest.Delivery.WHOLE, rowLocking);
     }
 
     /** Sends a later request, which only the node that has the transaction can run. */

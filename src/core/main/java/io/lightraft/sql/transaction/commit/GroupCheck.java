@@ -6,11 +6,11 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.RecordCheck;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
 import io.lightraft.sql.transaction.replay.TransactionConnections;
-import io.lightraft.sql.transaction.replay.Transcript;
-import io.lightraft.sql.transaction.replay.Validator;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.replay.WorkLimit;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import io.lightraft.sql.transaction.rowid.RowidReservations;
@@ -39,10 +39,10 @@ public final class GroupCheck {
      *
      * @param base the {@code last_sql_index} before the group
      */
-    record Passed(GroupCommit.Member member, Transcript transcript, long base) {
+    record Passed(GroupCommit.Member member, TransactionRecord record, long base) {
 
         byte[] command(long ownBase) {
-            List<byte[]> pieces = transcript.command(member.key(), ownBase);
+            List<byte[]> pieces = record.command(member.key(), ownBase);
             ByteBuffer command = ByteBuffer.allocate(
                     pieces.stream().mapToInt(piece -> piece.length).sum());
             pieces.forEach(command::put);
@@ -130,8 +130,8 @@ public final class GroupCheck {
 
     private boolean hasSettingsOfGroup(GroupCommit.Member member, TransactionConnection shared) {
         try {
-            return shared.settings(member.transaction().transcript().session())
-                    .equals(shared.settings(passed.get(0).transcript.session()));
+            return shared.settings(member.transaction().record().session())
+                    .equals(shared.settings(passed.get(0).record.session()));
         } catch (TransactionEndedException e) {
             return true; // its check reports that
         }
@@ -139,25 +139,25 @@ public final class GroupCheck {
 
     /** Returns false if the connection can't be used for the other members, as they may have been rolled back. */
     private boolean replay(GroupCommit.Member member, boolean isLast) throws SQLException, TransactionEndedException {
-        Transcript transcript = member.transaction().transcript();
+        TransactionRecord record = member.transaction().record();
         TransactionConnection shared = connection;
         if (shared == null) {
-            shared = connections.beginWriting(transcript.session());
+            shared = connections.beginWriting(record.session());
             connection = shared;
             base = shared.lastSqlIndex();
         } else {
-            shared.start(transcript.session());
+            shared.start(record.session());
         }
         List<StatementResult> known = shared.known(member.key());
         if (known != null) { // its entry would not run, and would take the later members with it
             member.outcome().complete(known);
             return true;
         }
-        Validator validator = new Validator(transcript, shared);
+        RecordCheck validator = record.checkOn(shared);
         boolean isAloneAndCurrent = passed.isEmpty() && isLast && validator.isCurrent();
         if (!isAloneAndCurrent) {
             shared.execute(SAVEPOINT);
-            shared.onRowWritten((table, rowid) -> reservations.written(table, rowid, transcript.rowids()));
+            shared.onRowWritten((table, rowid) -> reservations.written(table, rowid, record.rowids()));
             try {
                 if (passed.isEmpty()) {
                     validator.replayOnCommitted();
@@ -168,11 +168,14 @@ public final class GroupCheck {
                 stats.conflict(e.conflict());
                 member.outcome().complete(List.of(e.conflict().ofConcurrent()));
                 return undo(shared);
+            } catch (TransactionEndedException e) {
+                member.outcome().completeExceptionally(e);
+                return false;
             }
             shared.execute(RELEASE);
         }
-        passed.add(new Passed(member, transcript, base));
-        bytes += transcript.loggedBytes();
+        passed.add(new Passed(member, record, base));
+        bytes += record.loggedBytes();
         return true;
     }
 

@@ -10,7 +10,7 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.replay.SharedWriter;
-import io.lightraft.sql.transaction.replay.Transcript;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,7 +39,10 @@ public final class GroupCommit {
         /** The only term in which it may be committed. */
         long term();
 
-        Transcript transcript() throws TransactionEndedException;
+        TransactionRecord record() throws TransactionEndedException;
+
+        /** Whether others wait for its row locks. */
+        boolean blocksOthers();
 
         /** Claims it for the log. From then on it can't be rolled back. */
         void handOver() throws TransactionEndedException;
@@ -100,6 +103,11 @@ public final class GroupCommit {
         requestLock();
     }
 
+    /** Called when a transaction begins to wait for a row, whose holder may be waiting here. */
+    public void reconsiderDelay() {
+        requestLock();
+    }
+
     /** Whether a group has shown just now that this node leads in that term. */
     public boolean wasJustConfirmed(long term) {
         Confirmation last = confirmed;
@@ -127,9 +135,12 @@ public final class GroupCommit {
     /** Returns until when to wait for the lock, or null if no group begins now. */
     private synchronized @Nullable RequestDeadline startGroup() {
         Member oldest = waiting.peekFirst();
-        if (active
-                || oldest == null
-                || !pacing.isDue(
+        if (active || oldest == null) {
+            return null;
+        }
+        boolean isUrgent = waiting.stream().anyMatch(member -> member.transaction.blocksOthers());
+        if (!isUrgent
+                && !pacing.isDue(
                         waiting.size(), oldest.sinceNanos, time.nanoTime(), oldest.ranNanos, this::requestLock)) {
             return null;
         }

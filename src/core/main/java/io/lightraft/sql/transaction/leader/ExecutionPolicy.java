@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.leader;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.FeedPragma;
+import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -13,12 +14,13 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import java.util.Optional;
 
 /**
- * Decides how a statement runs, and is the only place that decides to take the write lock. It is pure: what only an
+ * Decides how a statement runs, and whether it takes the write lock first. It is pure: what only an
  * attempt can show comes back to it as a {@link Finding}.
  */
 final class ExecutionPolicy {
@@ -81,6 +83,8 @@ final class ExecutionPolicy {
             return Run.NOWHERE;
         } else if (text.control().isBegin()) { // no other BEGIN is sent to the leader
             return state instanceof Exclusive ? Run.NOWHERE : escalate(state, LockReason.BEGIN_IMMEDIATE);
+        } else if (mode == Mode.READ_COMMITTED) {
+            return withRowLocks(state, statement, text, finding, budget);
         }
         boolean needsWriter = writes(text) || state instanceof Optimistic;
         if (state instanceof Exclusive || !needsWriter) {
@@ -97,6 +101,35 @@ final class ExecutionPolicy {
             case INPUTS_CHANGED -> Run.ON_SHARED_WRITER;
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
             case TOO_SLOW -> new Escalate(LockReason.SLOW_STATEMENT);
+        };
+    }
+
+    /** An attempt at a statement may still show that it needs the write lock. */
+    private static Decision withRowLocks(
+            TransactionState state, Statement statement, SqlText text, Finding finding, ReplayBudget budget) {
+        boolean isPlainRead =
+                (text.kind() == Kind.READ || text.kind() == Kind.LOCAL_READ) && text.lock() == LockingClause.Lock.NONE;
+        if (state instanceof Exclusive) {
+            return Run.ON_OWN_CONNECTION;
+        } else if (isPlainRead && finding == Finding.NONE) {
+            return Run.ON_COMMITTED_STATE;
+        } else if (writes(text) && !changesOnlyRows(text)) {
+            return new Escalate(LockReason.SCHEMA_CHANGE);
+        } else if (finding == Finding.TOO_SLOW) {
+            return new Escalate(LockReason.SLOW_STATEMENT);
+        }
+        return budget.affords(statement) ? Run.ON_SHARED_WRITER : new Escalate(LockReason.REPLAY_BUDGET);
+    }
+
+    /** Decides whether a READ COMMITTED transaction has needed the write lock only for the request that ends. */
+    static boolean givesLockBack(TransactionState state, TransactionRecord record) {
+        if (!(state instanceof Exclusive exclusive) || !record.isReplayable()) {
+            return false;
+        }
+        return switch (exclusive.held().cause().reason()) {
+            case BEGIN_IMMEDIATE, FOR_UPDATE -> false;
+            case HEAVY_WRITE, REPLAY_BUDGET -> record.loggedBytes() == 0;
+            default -> true;
         };
     }
 

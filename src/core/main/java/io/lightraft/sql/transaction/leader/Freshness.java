@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.leader;
 
+import io.lightraft.node.api.Leadership;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -8,6 +9,7 @@ import io.lightraft.sql.transaction.report.WaitReason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -15,6 +17,9 @@ import java.util.concurrent.TimeoutException;
  * node may have been deposed without knowing it. Used by one thread at a time.
  */
 final class Freshness {
+
+    /** No other leader is elected this soon after a majority has answered. */
+    private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private enum Level {
         UNKNOWN,
@@ -26,6 +31,8 @@ final class Freshness {
     private final LeaderTransaction transaction;
     private final LeaderServices leader;
     private Level level = Level.UNKNOWN;
+    private long confirmedNanos;
+    private long confirmedTerm;
 
     Freshness(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
@@ -36,8 +43,29 @@ final class Freshness {
     void await(RequestDeadline deadline) throws TransactionEndedException {
         if (level == Level.UNKNOWN) {
             awaitLeader(leader.readPoints().await(deadline), deadline);
-            level = Level.CONFIRMED;
+            confirmed();
         }
+    }
+
+    /** Makes a later request of a READ COMMITTED transaction see what was acknowledged since, perhaps by a follower. */
+    void renew(RequestDeadline deadline) throws TransactionEndedException {
+        if (level == Level.UNKNOWN) {
+            return;
+        }
+        Leadership now = leader.replicator().leadership();
+        boolean isRecent = now.term() == confirmedTerm && leader.time().nanoTime() - confirmedNanos < RECENT_NANOS;
+        if (now.isLeader() && (isRecent || leader.groups().wasJustConfirmed(now.term()))) {
+            awaitLeader(leader.replicator().awaitCommitted(deadline.remaining()), deadline);
+        } else {
+            awaitLeader(leader.readPoints().await(deadline), deadline);
+            confirmed();
+        }
+    }
+
+    private void confirmed() {
+        level = Level.CONFIRMED;
+        confirmedNanos = leader.time().nanoTime();
+        confirmedTerm = leader.replicator().leadership().term();
     }
 
     /** Makes the next statement wait again, because the last one may not have taken the snapshot. */
@@ -49,7 +77,7 @@ final class Freshness {
     void awaitAtOnce(RequestDeadline deadline) throws TransactionEndedException {
         if (level == Level.UNKNOWN) {
             awaitLeader(leader.replicator().readIndex(deadline.remaining()), deadline);
-            level = Level.CONFIRMED;
+            confirmed();
         }
     }
 
@@ -96,7 +124,7 @@ final class Freshness {
         if (!leader.replicator().leadership().leadsIn(transaction.term())) {
             throw EndReason.LEADER_CHANGED.exception();
         }
-        level = Level.CONFIRMED;
+        confirmed();
     }
 
     private void awaitLeader(CompletableFuture<Long> applied, RequestDeadline deadline)

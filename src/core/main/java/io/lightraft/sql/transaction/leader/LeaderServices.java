@@ -5,6 +5,7 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.readcommitted.ReadCommittedServices;
 import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.replay.TransactionConnections;
 import io.lightraft.sql.transaction.report.TransactionStats;
@@ -23,6 +24,7 @@ public record LeaderServices(
         SharedWriter writer,
         GroupCommit groups,
         ReadPoints readPoints,
+        ReadCommittedServices readCommitted,
         TransactionStats stats,
         TransactionTime time,
         Executor appenders,

@@ -16,15 +16,17 @@ import io.lightraft.sql.transaction.leader.TransactionState.Queued;
 import io.lightraft.sql.transaction.leader.TransactionState.Reading;
 import io.lightraft.sql.transaction.leader.TransactionState.Stale;
 import io.lightraft.sql.transaction.leader.TransactionState.Starting;
+import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.readcommitted.WriteRecord;
 import io.lightraft.sql.transaction.replay.ReplayBudget.Retention;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.replay.Transcript;
-import io.lightraft.sql.transaction.replay.Validator;
 import io.lightraft.sql.transaction.report.HeldLock;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.LockCause;
@@ -59,23 +61,26 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     /** Something that runs on a connection. */
     interface Action<T> {
-        T run(Transcript transcript, TransactionConnection connection)
-                throws SQLException, TransactionLost, TransactionEndedException;
+        T run(TransactionConnection connection) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
     private final UUID id;
     private final String client;
     private final LeaderServices leader;
     private final TransactionRowids rowids;
+    private final RowLocks.Locker locker;
     private final Runnable freeSlot;
 
     /** Changed only by {@link #tryMove}. */
     private volatile TransactionState state = new Starting();
 
-    private volatile Mode mode = Mode.DEFAULT;
+    private volatile Mode mode;
 
     /** Dropped at the end, as this object is kept for repeated requests. */
-    private volatile @Nullable Transcript transcript;
+    private volatile @Nullable TransactionRecord record;
+
+    /** The borrowed connection on which a query is being read in pages. */
+    private volatile @Nullable ConnectionLease paging;
 
     /** The connection on which a statement is running, which need not be that of the state. */
     private volatile @Nullable ConnectionLease inUse;
@@ -85,17 +90,20 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private volatile String statement = "";
 
     /**
-     * @param id identifies it to operators
+     * @param locker has the id by which operators know it
      * @param client who uses its session, and from where
      * @param freeSlot runs once, when it is rolled back or handed to the log
      */
-    public LeaderTransaction(UUID id, String client, Transcript transcript, LeaderServices leader, Runnable freeSlot) {
-        this.id = id;
+    public LeaderTransaction(
+            RowLocks.Locker locker, String client, TransactionRecord record, LeaderServices leader, Runnable freeSlot) {
+        this.locker = locker;
+        id = locker.transaction();
         this.client = client;
-        this.transcript = transcript;
+        this.record = record;
+        mode = record instanceof WriteRecord ? Mode.READ_COMMITTED : Mode.DEFAULT;
         this.leader = leader;
         this.freeSlot = freeSlot;
-        rowids = transcript.rowids();
+        rowids = record.rowids();
         waitEndNanos = leader.time().nanoTime();
     }
 
@@ -131,8 +139,10 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             before.connection().close();
         }
         if (to instanceof Ended) {
-            transcript = null;
+            record = null;
             rowids.release();
+            locker.close();
+            closePages();
             stopStatement();
         }
         if (to.writeLock().isEmpty()) {
@@ -160,14 +170,18 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     /** Gives up its snapshot, to write without the write lock. */
     void becomeOptimistic(long term) throws TransactionEndedException {
-        transcript().inheritRowid(leader.machine().lastInsertRowid());
+        if (record() instanceof Transcript transcript) {
+            transcript.inheritRowid(leader.machine().lastInsertRowid());
+        }
         move(new Optimistic(term));
     }
 
     /** Gives up the write lock, and becomes {@link Optimistic}. Its transcript must be replayable. */
     void releaseLock() throws SQLException, TransactionLost, TransactionEndedException {
-        move(onOwnConnection((recorded, connection) -> {
-            recorded.keepRowids(Objects.requireNonNull(connection.inserts()));
+        move(onOwnConnection(connection -> {
+            if (record() instanceof Transcript transcript) {
+                transcript.keepRowids(Objects.requireNonNull(connection.inserts()));
+            }
             return new Optimistic(term());
         }));
     }
@@ -187,9 +201,9 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         ConnectionLease writer = openWriter(deadline);
         try {
             if (!holds(state, writer)) {
-                use(writer, (recorded, connection) -> {
-                    new Validator(recorded, connection).replayAll();
-                    return recorded;
+                use(writer, connection -> {
+                    record().checkOn(connection).replayAll();
+                    return connection;
                 });
             }
             HeldLock held = new HeldLock(
@@ -210,10 +224,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
         ConnectionLease writer = null;
         try {
-            boolean isUpgraded = state instanceof Reading && onOwnConnection((recorded, own) -> own.takeWriteLock());
-            writer = isUpgraded
-                    ? ownConnection()
-                    : lease(leader.connections().beginWriting(transcript().session()));
+            boolean isUpgraded = state instanceof Reading && onOwnConnection(TransactionConnection::takeWriteLock);
+            writer = isUpgraded ? ownConnection() : lease(leader.connections().beginWriting(record().session()));
             return writer;
         } finally {
             if (writer == null) {
@@ -290,12 +302,38 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
     }
 
+    /** Like {@link #onCommittedState}, but each call gets the same connection until {@link #closePages}. */
+    <T> T onPagedReader(Action<T> action) throws SQLException, TransactionLost, TransactionEndedException {
+        ConnectionLease reader = paging;
+        if (reader == null) {
+            reader = borrowReader();
+            paging = reader;
+        }
+        try {
+            return use(reader, action);
+        } finally {
+            if (state instanceof Ended) {
+                reader.close();
+            }
+        }
+    }
+
+    void closePages() {
+        ConnectionLease reader = paging;
+        paging = null;
+        if (reader != null) {
+            reader.close();
+        }
+    }
+
     private <T> T use(ConnectionLease lease, Action<T> action)
             throws SQLException, TransactionLost, TransactionEndedException {
         TransactionConnection connection = lease.enter().orElseThrow(this::ended);
         inUse = lease;
         try {
-            return action.run(transcript(), connection);
+            checkNotEnded(); // an earlier end found nothing to interrupt
+
+            return action.run(connection);
         } finally {
             inUse = null;
             lease.leave();
@@ -304,7 +342,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     }
 
     private ConnectionLease borrowReader() throws SQLException, TransactionEndedException {
-        return lease(leader.connections().beginReading(transcript().session()));
+        return lease(leader.connections().beginReading(record().session()));
     }
 
     private ConnectionLease lease(TransactionConnection connection) {
@@ -319,12 +357,12 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     /** Applies the limits on its size, after statements have run. */
     void checkSize() throws TransactionEndedException {
-        Transcript recorded = transcript();
+        TransactionRecord recorded = record();
         if (recorded.loggedBytes() > leader.maxLoggedBytes()) {
             throw EndReason.TOO_LARGE.exception(leader.maxLoggedBytes());
         }
-        if (state instanceof Connected connected) {
-            recorded.trim(connected instanceof Exclusive ? Retention.LOCK_HOLDER : Retention.READER);
+        if (state instanceof Connected connected && recorded instanceof Transcript transcript) {
+            transcript.trim(connected instanceof Exclusive ? Retention.LOCK_HOLDER : Retention.READER);
         }
     }
 
@@ -397,10 +435,29 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     }
 
     @Override
-    public Transcript transcript() throws TransactionEndedException {
-        Transcript recorded = transcript;
+    public TransactionRecord record() throws TransactionEndedException {
+        TransactionRecord recorded = record;
         checkNotEnded();
         return Objects.requireNonNull(recorded);
+    }
+
+    /** Returns the record of a serializable transaction. */
+    Transcript transcript() throws TransactionEndedException {
+        return (Transcript) record();
+    }
+
+    public RowLocks.Locker locker() {
+        return locker;
+    }
+
+    @Override
+    public boolean blocksOthers() {
+        return locker.blocksOthers();
+    }
+
+    /** Whether it has run statements that could have written or locked, but none has. */
+    boolean hasNothingToCommit() {
+        return state instanceof Optimistic && record instanceof WriteRecord writes && writes.isEmpty();
     }
 
     /** Returns why it has ended, which it must have. */

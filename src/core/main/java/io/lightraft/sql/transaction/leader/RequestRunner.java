@@ -1,8 +1,6 @@
 package io.lightraft.sql.transaction.leader;
 
-import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Command;
@@ -19,8 +17,9 @@ import io.lightraft.sql.transaction.leader.ExecutionPolicy.Finding;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Refuse;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
-import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
 import io.lightraft.sql.transaction.leader.TransactionState.Reading;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
@@ -32,18 +31,16 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
+import io.lightraft.sql.transaction.readcommitted.WriteRecord;
 import io.lightraft.sql.transaction.replay.Recorder;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
-import io.lightraft.sql.transaction.replay.SharedWriter;
-import io.lightraft.sql.transaction.replay.Transcript;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
-import io.lightraft.sql.transaction.report.WaitReason;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,11 +53,13 @@ public final class RequestRunner {
     private final LeaderTransaction transaction;
     private final LeaderServices leader;
     private final Freshness freshness;
+    private final WriterAccess writer;
 
     public RequestRunner(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
         this.leader = leader;
         freshness = new Freshness(transaction, leader);
+        writer = new WriterAccess(transaction, leader, freshness);
     }
 
     public TransactionReply run(TransactionRequest request) {
@@ -81,9 +80,9 @@ public final class RequestRunner {
         TransactionReply reply = replyTo(
                 () -> {
                     Optional<LockReason> reason = ExecutionPolicy.beforeCommit(
-                            transaction.state(), transaction.transcript().budget());
+                            transaction.state(), transaction.record().budget());
                     if (reason.isPresent()) {
-                        takeLock(reason.get(), deadline);
+                        writer.takeLock(reason.get(), deadline);
                     }
                     return reply(Status.OPEN, "", List.of());
                 },
@@ -136,7 +135,8 @@ public final class RequestRunner {
 
     private TransactionReply reply(Status status, String message, List<StatementResult> results) {
         TransactionState state = transaction.state();
-        TransactionReply reply = new TransactionReply(status, message, results, state.term());
+        TransactionReply reply = new TransactionReply(
+                status, message, results, transaction.hasNothingToCommit() ? TransactionState.NO_TERM : state.term());
         return state instanceof Exclusive ? reply.withLock() : reply;
     }
 
@@ -145,6 +145,8 @@ public final class RequestRunner {
             throws SQLException, TransactionLost, TransactionEndedException {
         if (request.options().locking() == Locking.RELEASE) {
             return becomeConcurrent();
+        } else if (transaction.record() instanceof WriteRecord record) {
+            return runWithRowLocks(request, record, statements, deadline);
         } else if (request.options().concurrent()) {
             transaction.setMode(Mode.CONCURRENT);
         }
@@ -155,7 +157,7 @@ public final class RequestRunner {
                 && transaction.state() instanceof TransactionState.Connected) {
             return nextPage(statements.next());
         }
-        Optional<StatementResult.Failed> refusal = lockIfAsked(request, deadline);
+        Optional<StatementResult.Failed> refusal = lockTablesAndDatabase(request, statements, deadline);
         if (refusal.isPresent()) {
             return reply(Status.OPEN, "", List.of(refusal.get()));
         }
@@ -172,21 +174,87 @@ public final class RequestRunner {
             try {
                 carryOut(statements.decide(), statements, deadline);
             } catch (ReplicaException.Busy e) {
-                // A slow statement has used up the client's time by itself, so "busy" would invite a futile retry.
-                if (statements.wasTooSlow() && request.options().timeoutScope() == TimeoutScope.WAITS_AND_WORK) {
-                    throw EndReason.STATEMENT_TIMED_OUT.exception(request.work().toMillis());
-                }
+                checkNotTimedOut(request, statements);
                 throw e;
             }
         }
         return reply(Status.OPEN, "", statements.results());
     }
 
+    /** A slow statement has used up the client's time by itself, so "busy" would invite a futile retry. */
+    private static void checkNotTimedOut(TransactionRequest request, RequestStatements statements)
+            throws TransactionEndedException {
+        if (statements.wasTooSlow() && request.options().timeoutScope() == TimeoutScope.WAITS_AND_WORK) {
+            throw EndReason.STATEMENT_TIMED_OUT.exception(request.work().toMillis());
+        }
+    }
+
+    private TransactionReply runWithRowLocks(
+            TransactionRequest request, WriteRecord record, RequestStatements statements, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (request.options().locking() == Locking.RENEW) {
+            return reply(Status.OPEN, "", List.of());
+        } else if (request.options().delivery() == TransactionRequest.Delivery.PAGES) {
+            return nextCommittedPage(statements.next());
+        } else if (request.options().locking() == Locking.WAIT) {
+            transaction.setStatement(statements.next().sql());
+            writer.takeLock(LockReason.HEAVY_WRITE, deadline);
+        }
+        try {
+            new ReadCommittedRequest(writer, record, statements, deadline).run();
+        } catch (ReplicaException.Busy e) {
+            checkNotTimedOut(request, statements);
+            throw e;
+        }
+        return reply(Status.OPEN, "", statements.results());
+    }
+
+    /** Only a transaction that has written nothing asks for pages. */
+    private TransactionReply nextCommittedPage(Statement query)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        TransactionReply reply = transaction.onPagedReader(reader -> {
+            StatementResult page = reader.readPage(Recorder.now(query));
+            return reply(reader.hasMorePages() ? Status.MORE_ROWS : Status.OPEN, "", List.of(page));
+        });
+        if (reply.status() == Status.OPEN) {
+            transaction.closePages();
+        }
+        return reply;
+    }
+
     private TransactionReply nextPage(Statement query) throws SQLException, TransactionLost, TransactionEndedException {
-        return transaction.onOwnConnection((transcript, connection) -> {
-            StatementResult page = new Recorder(transcript, connection).readPage(query);
+        return transaction.onOwnConnection(connection -> {
+            StatementResult page = new Recorder(transaction.transcript(), connection).readPage(query);
             return reply(connection.hasMorePages() ? Status.MORE_ROWS : Status.OPEN, "", List.of(page));
         });
+    }
+
+    /** FOR UPDATE first locks its tables, as READ COMMITTED transactions hold rows without the write lock. */
+    private Optional<StatementResult.Failed> lockTablesAndDatabase(
+            TransactionRequest request, RequestStatements statements, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Locking locking = request.options().locking();
+        if (locking == Locking.AS_NEEDED
+                || request.options().purpose() != Purpose.INTERACTIVE
+                || !statements.hasNext()) {
+            return lockIfAsked(request, deadline);
+        }
+        int mark = transaction.locker().count();
+        boolean hasAll = false;
+        try {
+            LockTable.IfTaken ifTaken = locking == Locking.NOWAIT ? LockTable.IfTaken.REFUSE : LockTable.IfTaken.WAIT;
+            Optional<StatementResult.Failed> refusal =
+                    new LockWaits(transaction, leader).lockTables(statements.nextText(), ifTaken, deadline);
+            if (refusal.isEmpty()) {
+                refusal = lockIfAsked(request, deadline);
+            }
+            hasAll = refusal.isEmpty();
+            return refusal;
+        } finally {
+            if (!hasAll) {
+                transaction.locker().releaseAfter(mark, new LockSet());
+            }
+        }
     }
 
     /** Takes the write lock if the request as a whole needs it. Returns the failure of its statement if that is refused. */
@@ -200,7 +268,7 @@ public final class RequestRunner {
                         ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
                         "database is locked: another transaction holds the write lock (NOWAIT)"));
             }
-            takeLock(escalate.reason(), deadline);
+            writer.takeLock(escalate.reason(), deadline);
             return lockIfAsked(request, deadline); // it may have become stale instead
         }
         return decision instanceof Refuse refuse ? Optional.of(refuse.failure()) : Optional.empty();
@@ -211,7 +279,7 @@ public final class RequestRunner {
             throws SQLException, TransactionLost, TransactionEndedException {
         return key == null
                 ? Optional.empty()
-                : transaction.onOwnConnection((transcript, connection) -> Optional.ofNullable(connection.known(key)));
+                : transaction.onOwnConnection(connection -> Optional.ofNullable(connection.known(key)));
     }
 
     /** Gives a heavy write the outcome that it would have had as a log entry. */
@@ -226,7 +294,7 @@ public final class RequestRunner {
     private void carryOut(Decision decision, RequestStatements statements, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (decision instanceof Escalate escalate) {
-            takeLock(escalate.reason(), deadline);
+            writer.takeLock(escalate.reason(), deadline);
         } else if (decision instanceof Refuse refuse) {
             statements.answer(refuse.failure());
         } else if (decision instanceof Run run) {
@@ -235,7 +303,7 @@ public final class RequestRunner {
                     case NOWHERE -> statements.answer(StatementResult.NOTHING);
                     case ON_OWN_CONNECTION -> runOnOwnConnection(statements, deadline);
                     case ON_COMMITTED_STATE -> runOnCommittedState(statements);
-                    case ON_SHARED_WRITER -> runOnSharedWriter(new SharedTurn(transaction, statements), deadline);
+                    case ON_SHARED_WRITER -> writer.runShared(new SharedTurn(transaction, statements), deadline);
                 }
             } catch (SQLException e) {
                 if (run == Run.ON_OWN_CONNECTION || !SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
@@ -249,7 +317,8 @@ public final class RequestRunner {
     private void runOnOwnConnection(RequestStatements statements, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         freshness.await(deadline);
-        StatementResult result = transaction.onOwnConnection(statements::runNext);
+        StatementResult result =
+                transaction.onOwnConnection(connection -> statements.runNext(transaction.transcript(), connection));
         if (transaction.state() instanceof Reading && RequestStatements.isControl(statements.nextText())) {
             freshness.reset();
         }
@@ -265,79 +334,30 @@ public final class RequestRunner {
         Optional<TableSet> inputs = transaction.transcript().unchangedInputs(text, settings);
         Optional<StatementResult> result = Optional.empty();
         if (inputs.isPresent()) {
-            result = transaction.onCommittedState((transcript, reader) -> {
+            result = transaction.onCommittedState(reader -> {
                 reader.limitWork(ReplayBudget.STEPS);
-                return new Recorder(transcript, reader).readCommitted(statements.next(), text, inputs.get());
+                return new Recorder(transaction.transcript(), reader)
+                        .readCommitted(statements.next(), text, inputs.get());
             });
         }
         result.ifPresentOrElse(statements::answer, () -> statements.found(Finding.INPUTS_CHANGED));
     }
 
-    private void runOnSharedWriter(SharedWriter.Work work, RequestDeadline deadline)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        if (!(transaction.state() instanceof Optimistic)) {
-            freshness.awaitForWrite(deadline);
-            Leadership leadership = leader.replicator().leadership();
-            if (!leadership.isLeader()) {
-                throw EndReason.LEADER_CHANGED.exception();
-            }
-            transaction.becomeOptimistic(leadership.term());
-        }
-        Runnable endTiming = leader.stats().timeSharedRequest();
-        SharedWriter.Task task = leader.writer().submit(work);
-        try {
-            transaction.await(WaitReason.SHARED_WRITER, task.done(), deadline.remaining());
-        } catch (ReplicaException.Busy | TransactionEndedException e) {
-            if (task.withdraw()) {
-                throw e;
-            }
-        } finally {
-            endTiming.run();
-        }
-        task.finish();
-    }
-
-    /** Makes the transaction {@link Exclusive}, or {@link Stale} if it is not concurrent and what it has read has changed. */
-    private void takeLock(LockReason reason, RequestDeadline deadline)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        long startNanos = leader.time().nanoTime();
-        CompletableFuture<WriteLock<List<StatementResult>>> granted =
-                leader.replicator().lockWrites(deadline.remaining());
-        try {
-            WriteLock<List<StatementResult>> lock;
-            try {
-                freshness.awaitAtOnce(deadline);
-                lock = transaction.await(WaitReason.WRITE_LOCK, granted, deadline.remainingWithGrace());
-            } finally {
-                leader.stats().lockWaits().add(leader.time().nanoTime() - startNanos);
-            }
-            transaction.becomeExclusive(lock, reason, deadline);
-        } catch (ConflictException e) {
-            if (transaction.mode() != Mode.DEFAULT) {
-                throw e;
-            }
-            leader.stats().conflict(e.conflict());
-            transaction.becomeStale(e.conflict());
-        } finally {
-            if (!(transaction.state() instanceof Exclusive)) {
-                granted.thenAccept(WriteLock::release); // even if it is granted later
-            }
-        }
-    }
-
     private TransactionReply becomeConcurrent() throws SQLException, TransactionLost, TransactionEndedException {
-        Transcript transcript = transaction.transcript();
+        TransactionRecord record = transaction.record();
         if (transaction.state() instanceof Exclusive) {
-            if (!transcript.isReplayable()) {
+            if (!record.isReplayable()) {
                 return reply(
                         Status.NOT_DONE,
-                        "can't switch the transaction to CONCURRENT mode: it has changed the schema, or is"
+                        "can't switch the transaction to CONCURRENT mode: it has changed the schema, has a write that can't be replayed, or is"
                                 + " too large to replay. It keeps the write lock.",
                         List.of());
             }
             transaction.releaseLock();
         }
-        transaction.setMode(Mode.CONCURRENT);
+        if (transaction.mode() == Mode.DEFAULT) {
+            transaction.setMode(Mode.CONCURRENT);
+        }
         return reply(Status.OPEN, "", List.of());
     }
 }

@@ -46,6 +46,10 @@ final class RequestStatements {
         return SqlTexts.one(next().sql());
     }
 
+    boolean hasKey() {
+        return command.key() != null;
+    }
+
     boolean isAtLast() {
         return results.size() + 1 == command.statements().size();
     }
@@ -63,7 +67,7 @@ final class RequestStatements {
                 next(),
                 nextText(),
                 finding,
-                transaction.transcript().budget());
+                transaction.record().budget());
     }
 
     boolean wasTooSlow() {

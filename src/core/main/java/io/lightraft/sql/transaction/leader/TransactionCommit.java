@@ -19,6 +19,7 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rowid.RowidInserts;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -106,13 +107,14 @@ public final class TransactionCommit {
 
     private void startWithLock(WriteLock<List<StatementResult>> lock, Duration work)
             throws SQLException, TransactionLost, TransactionEndedException {
-        boolean isLong = transaction.transcript().loggedBytes() >= Command.PART_BYTES;
-        List<byte[]> command = transaction.onOwnConnection((transcript, connection) -> {
+        TransactionRecord record = transaction.record();
+        boolean isLong = record.loggedBytes() >= Command.PART_BYTES;
+        List<byte[]> command = transaction.onOwnConnection(connection -> {
             RowidInserts inserts = connection.inserts();
             if (inserts != null) {
-                transcript.rowids().reserveUntilApplied(inserts);
+                record.rowids().reserveUntilApplied(inserts);
             }
-            return transcript.command(key, connection.lastSqlIndex());
+            return record.command(key, connection.lastSqlIndex());
         });
         transaction.handOver();
         Executor appender = isLong ? leader.appenders() : Runnable::run;

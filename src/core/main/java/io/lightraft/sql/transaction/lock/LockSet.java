@@ -25,6 +25,10 @@ public final class LockSet {
         return Collections.unmodifiableSet(modes.entrySet());
     }
 
+    public void clear() {
+        modes.clear();
+    }
+
     public int size() {
         return modes.size();
     }

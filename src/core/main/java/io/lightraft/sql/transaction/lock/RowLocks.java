@@ -36,7 +36,7 @@ public final class RowLocks {
             this.transaction = transaction;
         }
 
-        /** Returns the name that the transaction has in requests. */
+        /** Returns the id by which operators know the transaction. */
         public UUID transaction() {
             return transaction;
         }

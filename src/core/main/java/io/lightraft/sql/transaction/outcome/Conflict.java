@@ -29,6 +29,18 @@ public record Conflict(String cause, String statement) {
         return new Conflict("checking this statement for conflicts took too long", sql);
     }
 
+    public static Conflict ofLockedRow(String table) {
+        return new Conflict(
+                "a locked row of " + Token.quoted(table)
+                        + " was changed by a client that doesn't use READ COMMITTED, or by a change of the schema",
+                "");
+    }
+
+    public static Conflict ofTriggers(String sql) {
+        return new Conflict(
+                "the triggers or cascades of this statement now reach a row that another transaction has locked", sql);
+    }
+
     public static Conflict ofRowid(String table) {
         return new Conflict(
                 "another write has taken a rowid that was reserved in " + Token.quoted(table)

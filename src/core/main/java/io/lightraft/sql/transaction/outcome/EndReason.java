@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.outcome;
 
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 
 /** Why a transaction is over. All but the first two mean that it was rolled back. */
@@ -12,6 +13,7 @@ public enum EndReason {
     ROLLED_BACK_BY_STATEMENT("a statement rolled it back"),
     KEY_ALREADY_USED("a request with the same idempotency key was already applied"),
     CONFLICT("it had a conflict with another write"),
+    DEADLOCK("deadlock detected: %s", ErrorCode.DEADLOCK.refine(SqlErrors.BUSY)),
     COMMIT_REFUSED("it could not be committed: %s"),
     COMMIT_TIMED_OUT("it timed out waiting for other writers"),
 
@@ -22,6 +24,7 @@ public enum EndReason {
             "its statements exceed %s bytes (transactionBytes). Split it into smaller transactions", SqlErrors.TOO_BIG),
     TOO_OLD("it lasted longer than %s ms (transactionMs)"),
     IDLE("it was idle for more than %s ms (transactionIdleMs)"),
+    LEASE_EXPIRED("its client did not renew the lease on its locks for %s ms"),
     IDLE_WITH_LOCK("it was idle for more than %s ms while others waited to write (transactionIdleContendedMs). %s"),
     CLIENT_NODE_UNREACHABLE("the node that its client uses became unreachable while other writers were waiting"),
 

@@ -38,7 +38,9 @@ public record TransactionRequest(
         /** Takes the lock unless another transaction has it. */
         NOWAIT,
         /** Releases the lock, and continues as a concurrent transaction. */
-        RELEASE
+        RELEASE,
+        /** Asks nothing of it, but renews the lease on the row locks. */
+        RENEW
     }
 
     /** Why a transaction exists. */
@@ -47,7 +49,17 @@ public record TransactionRequest(
         INTERACTIVE,
 
         /** It runs one write that can't be a log entry. Its first request has all statements. */
-        HEAVY_WRITE
+        HEAVY_WRITE,
+        /** It runs one write that waits for locked rows. Its first request has all statements. */
+        AUTO_COMMIT
+    }
+
+    /** Whether a transaction is READ COMMITTED. Its statements then keep their locking clauses. */
+    public enum RowLocking {
+        OFF,
+        ON,
+        /** Its client renews a lease while it is idle. */
+        LEASED
     }
 
     /** What a request's timeout limits. */
@@ -75,18 +87,20 @@ public record TransactionRequest(
             String client,
             Purpose purpose,
             TimeoutScope timeoutScope,
-            Delivery delivery) {
-        static final Options NONE =
-                new Options(false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE, TimeoutScope.WAITS, Delivery.WHOLE);
+            Delivery delivery,
+            RowLocking rowLocking) {
+        static final Options NONE = new Options(
+                false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE, TimeoutScope.WAITS, Delivery.WHOLE, RowLocking.OFF);
 
         public Options {
             purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
             timeoutScope = Objects.requireNonNullElse(timeoutScope, TimeoutScope.WAITS);
             delivery = Objects.requireNonNullElse(delivery, Delivery.WHOLE);
+            rowLocking = Objects.requireNonNullElse(rowLocking, RowLocking.OFF);
         }
 
         public Options inPages() {
-            return new Options(concurrent, locking, client, purpose, timeoutScope, Delivery.PAGES);
+            return new Options(concurrent, locking, client, purpose, timeoutScope, Delivery.PAGES, rowLocking);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a statement must return when it is replayed: the result itself if that is small, and otherwise its hash. */
-sealed interface ExpectedResult {
+public sealed interface ExpectedResult {
 
     /** The size up to which a result is kept. */
     int MAX_KEPT_BYTES = 256;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Long LIKE patterns make a connection replace LIKE by a version that can't use an index. When a read in a transaction does
  * that, all nodes must plan the following statements the same way.
  */
-final class LongPatterns {
+public final class LongPatterns {
 
     /** A LIKE pattern up to this length is never too long for {@link LongTexts}. */
     private static final int FEW_CHARACTERS = 100;
@@ -22,7 +22,7 @@ final class LongPatterns {
     private LongPatterns() {}
 
     /** Returns a statement for the log that has no rows, and uses the long patterns of a read. */
-    static Statement usedBy(Statement read) {
+    public static Statement usedBy(Statement read) {
         List<Object> patterns = longTexts(read);
         if (patterns.isEmpty()) { // they came from a table, so any pattern that is too long has to do
             return Statement.of("SELECT 1 WHERE '' LIKE '" + "%x".repeat(MANY_CHARACTERS) + "'");

@@ -118,7 +118,7 @@ public final class Recorder {
         transcript.budget().chargeRun(work.usedSteps(), recorded.statement(), result);
     }
 
-    private static RecordedStatement now(Statement statement) {
+    public static RecordedStatement now(Statement statement) {
         long seed = ThreadLocalRandom.current().nextLong();
         return new RecordedStatement(statement, new RecordedStatement.Moment(System.currentTimeMillis(), seed));
     }

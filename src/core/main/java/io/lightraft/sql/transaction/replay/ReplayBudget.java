@@ -44,12 +44,12 @@ public final class ReplayBudget {
     private long replayed;
 
     /** Charges the first run of a statement. */
-    void chargeRun(long steps, Statement statement, StatementResult result) {
+    public void chargeRun(long steps, Statement statement, StatementResult result) {
         recorded += steps + STEPS_PER_RESULT_BYTE * ExpectedResult.bytes(result);
         chargeMemory(STATEMENT_BYTES + valueBytes(statement));
     }
 
-    void chargeMemory(long bytes) {
+    public void chargeMemory(long bytes) {
         recorded += STEPS_PER_KEPT_BYTE * bytes;
     }
 
@@ -71,12 +71,12 @@ public final class ReplayBudget {
         return recorded + replayed + STEPS_PER_KEPT_BYTE * bytes <= STEPS;
     }
 
-    boolean exceeds(Retention retention) {
+    public boolean exceeds(Retention retention) {
         return recorded > retention.budgets * STEPS;
     }
 
     /** How much one replay may take. The data may have grown since the first run, but others are waiting. */
-    long stepsForReplay() {
+    public long stepsForReplay() {
         return 2 * (STEPS + recorded);
     }
 

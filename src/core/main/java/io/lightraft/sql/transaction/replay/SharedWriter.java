@@ -2,12 +2,13 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.connection.WriteGate;
-import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -37,18 +38,39 @@ public final class SharedWriter implements AutoCloseable {
 
     private static final Duration GATE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Statements of a transaction, to be run on the connection on which it is resumed. */
+    /** Statements of a transaction. If they throw, the connection is rolled back. */
     public interface Work {
+        void run(Turn turn) throws SQLException, TransactionLost, TransactionEndedException;
+    }
 
-        /** Returns the transcript, unless the transaction has ended while it waited */
-        Transcript transcript() throws TransactionEndedException;
+    /** The connection, for the work whose turn it is. */
+    public final class Turn {
+        private Turn() {}
 
-        /** Returns the statement, or null if there are several. */
-        @Nullable
-        SqlText onlyStatement();
+        /** Returns how the last user has described the writes on the connection; null if they are of no use. */
+        public @Nullable Object contents() {
+            return contents;
+        }
 
-        void run(TransactionConnection connection, Transcript transcript)
-                throws SQLException, TransactionLost, TransactionEndedException;
+        public void setContents(Object description) {
+            contents = description;
+        }
+
+        /** Returns the connection as it is. It must have {@link #contents}. */
+        public TransactionConnection connection() {
+            return Objects.requireNonNull(connection);
+        }
+
+        /** Parks whichever transaction is open, and returns a connection that has only what is committed. */
+        public TransactionConnection begin(SessionValues session) throws SQLException, TransactionEndedException {
+            park();
+            connection = connections.beginWriting(session);
+            return connection;
+        }
+
+        public void rollBack() {
+            park();
+        }
     }
 
     /** Work that has been submitted. */
@@ -63,7 +85,7 @@ public final class SharedWriter implements AutoCloseable {
         @Override
         public void run() {
             try {
-                resume(work.transcript(), work);
+                runOrPark(work);
                 failure.complete(Optional.empty());
             } catch (SQLException | TransactionLost | TransactionEndedException | RuntimeException | Error e) {
                 failure.complete(Optional.of(e));
@@ -114,8 +136,7 @@ public final class SharedWriter implements AutoCloseable {
     private volatile long usedNanos;
     private @Nullable TransactionConnection connection;
 
-    /** The transaction that has all its writes on the connection. */
-    private @Nullable Transcript resumed;
+    private @Nullable Object contents;
 
     public SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
         this.connections = connections;
@@ -166,42 +187,16 @@ public final class SharedWriter implements AutoCloseable {
         }
     }
 
-    /** Runs the work on top of the transaction's writes. After a failure the connection is rolled back. */
-    private void resume(Transcript transcript, Work work)
-            throws SQLException, TransactionLost, TransactionEndedException {
+    private void runOrPark(Work work) throws SQLException, TransactionLost, TransactionEndedException {
         boolean succeeded = false;
         try {
-            TransactionConnection shared = connection;
-            if (shared == null || resumed != transcript) {
-                shared = replay(transcript, work.onlyStatement());
-            }
-            work.run(shared, transcript);
+            work.run(new Turn());
             succeeded = true;
         } finally {
             if (!succeeded) {
                 park();
             }
         }
-    }
-
-    /**
-     * Parks whichever transaction is open, and replays this one.
-     *
-     * @param next the only statement that will follow, which may not need all writes; null if there are several
-     */
-    private TransactionConnection replay(Transcript transcript, @Nullable SqlText next)
-            throws SQLException, TransactionEndedException {
-        park();
-        TransactionConnection shared = connections.beginWriting(transcript.session());
-        connection = shared;
-        Validator validator = new Validator(transcript, shared);
-        if (next == null) {
-            validator.replayOnCommitted();
-            resumed = transcript;
-        } else if (validator.replayFor(next) == Validator.Replayed.ALL_WRITES) {
-            resumed = transcript;
-        }
-        return shared;
     }
 
     /**
@@ -282,7 +277,7 @@ public final class SharedWriter implements AutoCloseable {
     private void park() {
         TransactionConnection shared = connection;
         connection = null;
-        resumed = null;
+        contents = null;
         if (shared != null) {
             connections.release(shared);
         }

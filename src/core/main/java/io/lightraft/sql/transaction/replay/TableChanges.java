@@ -100,7 +100,7 @@ public final class TableChanges {
         return analysis(settings, text).reads();
     }
 
-    StatementAnalysis analysis(Settings settings, SqlText text) {
+    public StatementAnalysis analysis(Settings settings, SqlText text) {
         return machine.analyzer().analyze(machine.writeGate().generation(), settings, text);
     }
 }

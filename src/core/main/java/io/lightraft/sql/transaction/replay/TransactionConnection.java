@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.apply.CommandExecutor;
+import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.apply.PagedQuery;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -22,11 +23,13 @@ import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.transaction.rewrite.FreeRowFilter;
 import io.lightraft.sql.transaction.rowid.RowidInserts;
 import io.lightraft.sql.watchdog.LengthLimit;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.StopReason;
 import io.lightraft.sql.watchdog.Watchdog;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteUpdateListener;
 
 /** A connection that runs interactive transactions, one after the other. It is set up like the writer's. */
 public final class TransactionConnection {
@@ -70,12 +74,14 @@ public final class TransactionConnection {
     private final WriteGate gate;
     private final StatementAnalyzer analyzer;
     private final StatementWatch watch;
+    private final FreeRowFilter freeRows = new FreeRowFilter();
     /** The tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinaryTables = new HashSet<>();
 
     private @Nullable RowidInserts inserts;
     private @Nullable ObjLongConsumer<String> onRowWritten;
     private @Nullable PagedQuery paged;
+    private @Nullable SQLiteUpdateListener onRowChanged;
     private boolean beganAsWriter;
     private PageCache cache = PageCache.LARGE;
     private WorkLimit workLimit = WorkLimit.NONE;
@@ -111,6 +117,7 @@ public final class TransactionConnection {
         try {
             rules = new Rules(InternalTables.version(writer.jdbc()));
             executor = new CommandExecutor(writer);
+            freeRows.defineOn(writer.connection());
         } catch (SQLException e) {
             writer.close();
             throw e;
@@ -123,6 +130,11 @@ public final class TransactionConnection {
         writer.onRowWritten((table, rowid) -> {
             if (onRowWritten != null) {
                 onRowWritten.accept(table, rowid);
+            }
+        });
+        writer.addUpdateListener((type, database, table, rowid) -> {
+            if (onRowChanged != null) {
+                onRowChanged.onUpdate(type, database, table, rowid);
             }
         });
     }
@@ -213,8 +225,7 @@ public final class TransactionConnection {
     }
 
     /** Checks a write against the transaction's schema. Returns why it is refused, or null if it may run. */
-    @Nullable
-    String violation(String sql) throws SQLException {
+    public @Nullable String violation(String sql) throws SQLException {
         if (inserts == null) { // it has changed the schema, and may do so again or undo it
             ordinaryTables.clear();
         }
@@ -222,9 +233,53 @@ public final class TransactionConnection {
     }
 
     /** Drops what the connection knows of the schema, and keeps it from being used for another transaction. */
-    void willChangeSchema() {
+    public void willChangeSchema() {
         unfitForReuse = true;
         inserts = null;
+    }
+
+    public boolean hasChangedSchema() {
+        return inserts == null;
+    }
+
+    public int generation() {
+        return generation;
+    }
+
+    /** Returns SQLite's connection, for reading the schema. */
+    public Connection sqlite() {
+        return writer.connection();
+    }
+
+    public FreeRowFilter freeRows() {
+        return freeRows;
+    }
+
+    /** Sets who is told of each row that is inserted, updated or deleted. It must not run SQL. */
+    public void onRowChanged(@Nullable SQLiteUpdateListener listener) {
+        onRowChanged = listener;
+    }
+
+    /** Returns the first row of one of Lightraft's own queries. Empty if it has none, or its table or a column is missing. */
+    public List<@Nullable Object> row(String query, @Nullable Object... parameters) throws SQLException {
+        try {
+            return writer.cache().row(query, parameters);
+        } catch (SQLException e) {
+            if (SqlErrors.code(e) == SqlErrors.ERROR && SqlErrors.message(e).startsWith("no such ")) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    /** See {@link CommandExecutor#counts}. */
+    public Counts counts() throws SQLException {
+        return executor.counts();
+    }
+
+    /** See {@link CommandExecutor#continueFrom}. */
+    public void continueFrom(Counts counts) {
+        executor.continueFrom(counts);
     }
 
     /** Returns null after a schema change. */
@@ -232,7 +287,7 @@ public final class TransactionConnection {
         return inserts;
     }
 
-    StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+    public StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         return watchedWrite(recorded, () -> executor.step(recorded));
     }
 
@@ -274,7 +329,7 @@ public final class TransactionConnection {
     }
 
     /** Runs a write again that has succeeded before. After a failure, the caller must roll back. */
-    StatementResult redo(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+    public StatementResult redo(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         return watchedWrite(recorded, () -> executor.redo(recorded));
     }
 
@@ -284,12 +339,12 @@ public final class TransactionConnection {
     }
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
-    StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+    public StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         return watched(() -> withinLengthLimit(recorded, () -> executor.read(recorded)));
     }
 
     /** Returns the next rows of the query that is being read in pages, or the first of this one if there is none. */
-    StatementResult readPage(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
+    public StatementResult readPage(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         PagedQuery query = paged == null ? executor.openQuery(recorded) : paged;
         paged = query;
         StatementResult page = watched(() -> withinLengthLimit(recorded, () -> query.next(PAGE_BYTES)));
@@ -370,7 +425,7 @@ public final class TransactionConnection {
     }
 
     /** Starts to measure the work of the statements that follow. */
-    WorkLimit measureWork() {
+    public WorkLimit measureWork() {
         return new WorkLimit(steps::get, WorkLimit.UNLIMITED);
     }
 
@@ -380,7 +435,7 @@ public final class TransactionConnection {
         return workLimit;
     }
 
-    void stopWhen(WorkLimit limit) {
+    public void stopWhen(WorkLimit limit) {
         workLimit = limit;
         watch.limit(limit);
     }
@@ -391,7 +446,7 @@ public final class TransactionConnection {
     }
 
     /** Whether this connection plans statements differently from a fresh one. */
-    boolean needsReopen() {
+    public boolean needsReopen() {
         return writer.needsReopen();
     }
 

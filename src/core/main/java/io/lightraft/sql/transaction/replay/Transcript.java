@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * What a transaction has run, and what it was answered. Its writes go into the log at COMMIT. {@link Recorder} adds to it,
  * and {@link Validator} replays it. Used by one thread at a time.
  */
-public final class Transcript {
+public final class Transcript implements TransactionRecord {
 
     /** One statement, with the text that the client sent. */
     sealed interface Step {
@@ -89,14 +89,17 @@ public final class Transcript {
         writes = new WriteDependencies(changes);
     }
 
+    @Override
     public SessionValues session() {
         return session;
     }
 
+    @Override
     public TransactionRowids rowids() {
         return rowids;
     }
 
+    @Override
     public ReplayBudget budget() {
         return budget;
     }
@@ -197,6 +200,7 @@ public final class Transcript {
         return writes;
     }
 
+    @Override
     public boolean isReplayable() {
         return replayable;
     }
@@ -249,6 +253,7 @@ public final class Transcript {
         return needsReplay ? Optional.empty() : Optional.of(inputs);
     }
 
+    @Override
     public long loggedBytes() {
         return loggedBytes;
     }
@@ -258,11 +263,17 @@ public final class Transcript {
      *
      * @param base the {@code last_sql_index} of the state that it must be applied to
      */
+    @Override
     public List<byte[]> command(IdempotencyKey key, long base) {
         List<byte[]> command = new ArrayList<>(logged.size() + 1);
         command.add(
                 CommandCodec.encodeHead(new Command.Transaction(session, key, base, digest, logged.size(), List.of())));
         command.addAll(logged);
         return command;
+    }
+
+    @Override
+    public RecordCheck checkOn(TransactionConnection connection) {
+        return new Validator(this, connection);
     }
 }

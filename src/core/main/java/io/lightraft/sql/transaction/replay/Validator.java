@@ -22,10 +22,10 @@ import java.util.function.Predicate;
  * transaction is equivalent to one that ran entirely there. After a {@link ConflictException} the caller must roll back,
  * and SQLite may have done so already.
  */
-public final class Validator {
+public final class Validator implements RecordCheck {
 
     /** Which of the transaction's writes are on the connection after a replay. */
-    enum Replayed {
+    public enum Replayed {
         ALL_WRITES,
         SOME_WRITES
     }
@@ -39,12 +39,14 @@ public final class Validator {
     }
 
     /** Runs every statement again. The connection may have other transactions' writes. */
+    @Override
     public void replayAll() throws SQLException, ConflictException {
         replay(step -> true);
         transcript.markValidAt(OptionalLong.empty());
     }
 
     /** Replays on a connection that has only the committed state, and so skips the reads that can't have changed. */
+    @Override
     public void replayOnCommitted() throws SQLException, ConflictException {
         replayOnCommitted(new BitSet());
     }
@@ -53,7 +55,7 @@ public final class Validator {
      * Like {@link #replayOnCommitted()}, but also skips the writes that the only statement to follow doesn't depend on. It
      * skips none on a state that the answers were not checked on: the transaction would see two states.
      */
-    Replayed replayFor(SqlText next) throws SQLException, ConflictException {
+    public Replayed replayFor(SqlText next) throws SQLException, ConflictException {
         Settings settings = connection.settings(transcript.session());
         BitSet leftOut = isCurrent() ? transcript.writes().unneededFor(next, settings) : new BitSet();
         replayOnCommitted(leftOut);
@@ -61,6 +63,7 @@ public final class Validator {
     }
 
     /** Whether nothing was committed since all answers were last seen together. */
+    @Override
     public boolean isCurrent() {
         return transcript.isValidAt(connection.lastSqlIndex()) && obstacle().isEmpty();
     }

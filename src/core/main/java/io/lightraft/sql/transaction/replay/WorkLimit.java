@@ -24,7 +24,7 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
 
     private static final ThreadLocal<RecentCpuTime> RECENT = ThreadLocal.withInitial(RecentCpuTime::new);
 
-    static final WorkLimit NONE = ofCpu(UNLIMITED);
+    public static final WorkLimit NONE = ofCpu(UNLIMITED);
 
     /** Others wait for the work, so it also ends after this many times its limit, however little CPU it has had. */
     private static final int MAX_SLOWDOWN = 5;
@@ -60,7 +60,7 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
         isCancelled = cancelled;
     }
 
-    long usedSteps() {
+    public long usedSteps() {
         return Math.max(steps.getAsLong() - startSteps, usedNanos() / NANOS_PER_STEP);
     }
 

@@ -27,7 +27,8 @@ public record TransactionReport(
     public enum Mode {
         /** Takes the write lock at its first write, or at BEGIN IMMEDIATE. */
         DEFAULT,
-        CONCURRENT
+        CONCURRENT,
+        READ_COMMITTED
     }
 
     public enum State {

@@ -5,6 +5,8 @@ public enum WaitReason {
     /** For the leader to confirm that it leads, and to apply what is committed. */
     LEADER,
     WRITE_LOCK,
+    /** For a row, a unique key or a table that another transaction has locked. */
+    ROW_LOCK,
     /** For its turn among the transactions that write without the write lock. */
     SHARED_WRITER
 }

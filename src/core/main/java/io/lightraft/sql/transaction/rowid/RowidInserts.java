@@ -4,6 +4,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.InsertText;
 import io.lightraft.sql.text.SqlHead;
@@ -77,5 +78,10 @@ public final class RowidInserts {
     /** Returns the rowid after which SQLite would continue, in a table that takes a given rowid. */
     long lastRowid(RowidTable table) throws SQLException {
         return writer.number(Objects.requireNonNull(table.lastRowidQuery()));
+    }
+
+    /** Returns a query for the rowid after which SQLite would continue, given a name for the rowid. */
+    public static String lastRowidQuery(TableDefinition table, String rowid) {
+        return RowidTable.lastRowidQuery(table.name(), rowid, table.hasAutoincrement());
     }
 }

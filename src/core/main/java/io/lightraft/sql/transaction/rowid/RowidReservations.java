@@ -2,9 +2,11 @@ package io.lightraft.sql.transaction.rowid;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ public final class RowidReservations {
         private final List<Map.Entry<String, Long>> reserved = new ArrayList<>();
         private boolean released;
         private volatile @Nullable String lostIn;
+        private final Set<Map.Entry<String, Long>> lost = new HashSet<>();
 
         /** Returns the highest rowid of a table that another transaction has reserved, or null if there is none. */
         @Nullable
@@ -57,6 +60,12 @@ public final class RowidReservations {
             return lostIn;
         }
 
+        List<Map.Entry<String, Long>> lost() {
+            synchronized (tables) {
+                return List.copyOf(lost);
+            }
+        }
+
         /** Ends all reservations, and ignores later ones. */
         void release() {
             synchronized (tables) {
@@ -74,6 +83,13 @@ public final class RowidReservations {
 
     boolean isEmpty() {
         return tables.isEmpty();
+    }
+
+    long highestTaken(String table, long last) {
+        synchronized (tables) {
+            NavigableMap<Long, Owner> rowids = tables.get(table);
+            return rowids == null ? last : Math.max(last, rowids.lastKey());
+        }
     }
 
     Owner newOwner() {
@@ -94,6 +110,7 @@ public final class RowidReservations {
                 boolean isOwnRow = writer != null && owner == writer.owner;
                 if (owner != null && !isOwnRow) {
                     owner.lostIn = table;
+                    owner.lost.add(Map.entry(table, rowid));
                 }
             }
         }

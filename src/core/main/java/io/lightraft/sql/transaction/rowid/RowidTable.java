@@ -82,7 +82,7 @@ record RowidTable(
         return false;
     }
 
-    private static String lastRowidQuery(String name, String rowid, boolean autoincrement) {
+    static String lastRowidQuery(String name, String rowid, boolean autoincrement) {
         String highest = "(SELECT coalesce(max(" + Token.quoted(rowid) + "), 0) FROM main." + Token.quoted(name) + ")";
         return autoincrement
                 ? "SELECT max(" + highest + ", coalesce((SELECT CAST(seq AS INTEGER) FROM main.sqlite_sequence"

@@ -5,6 +5,8 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +100,25 @@ public final class TransactionRowids {
     /** Returns the table in which somebody else has written a row with a reserved rowid, or null. */
     public @Nullable String lostIn() {
         return owner.lostIn();
+    }
+
+    /** Returns the reserved rowids with which somebody else has written a row, each with its table. */
+    public List<Map.Entry<String, Long>> lost() {
+        return owner.lost();
+    }
+
+    /** Returns a table's last rowid, or the highest that any transaction has reserved if that is higher. */
+    public long highestTaken(String table, long last) {
+        return reservations.highestTaken(table, last);
+    }
+
+    public void reserve(String table, List<Long> rowids) {
+        rowids.forEach(rowid -> owner.reserve(table, rowid));
+    }
+
+    /** Notes a table for {@link #reserveUntilApplied}. */
+    public void insertedWithLock(String table) {
+        insertedInto.add(table);
     }
 
     public void release() {

@@ -1,0 +1,129 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.ErrorCode;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.StatementShape;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.lock.LockMode;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.LockTable;
+import io.lightraft.sql.transaction.lock.RowLocks.Locker;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.readcommitted.TableLocks;
+import io.lightraft.sql.transaction.report.WaitReason;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.springframework.util.StringUtils;
+
+/** A transaction's waits for rows, keys and tables. */
+record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
+
+    private static final int MAX_SHOWN_CHARS = 300;
+
+    /** Locks the tables of a serializable transaction's FOR UPDATE. Returns the failure of the statement if it can't. */
+    Optional<Failed> lockTables(SqlText text, LockTable.IfTaken ifTaken, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Settings settings = leader.connections().settings(transaction.record().session());
+        LockSet tables = TableLocks.of(
+                StatementPlanner.tablesNamedIn(
+                        text.sql(), leader.machine().analyzer().schema().catalog()),
+                leader.readCommitted().tables().analysis(settings, text),
+                LockMode.SERIALIZABLE);
+        while (true) {
+            LockTable.Answer<Locker> answer = transaction.locker().acquire(tables, ifTaken, text.sql());
+            Optional<Failed> failure = await(answer, deadline);
+            if (failure.isPresent() || answer instanceof LockTable.Granted) {
+                return failure;
+            }
+        }
+    }
+
+    /**
+     * Waits for a lock that is taken. The write lock is given back first, as the holder needs it in order to commit.
+     *
+     * @return the failure of the statement, if it may wait no longer. The caller must then release its locks
+     * @throws TransactionEndedException after a deadlock
+     */
+    Optional<Failed> await(LockTable.Answer<Locker> answer, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (answer instanceof LockTable.Deadlock<Locker> deadlock) {
+            throw deadlock(describe(deadlock.cycle()));
+        } else if (answer instanceof LockTable.Refused<Locker> refused) {
+            return Optional.of(notAvailable(refused.avoided(), "NOWAIT"));
+        } else if (answer instanceof LockTable.Queued<Locker> queued) {
+            giveBackWriteLock(queued.pending());
+            return await(queued.pending(), deadline);
+        }
+        return Optional.empty();
+    }
+
+    private void giveBackWriteLock(LockTable.Wait<Locker> wait)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (transaction.state() instanceof Exclusive exclusive) {
+            if (!transaction.record().isReplayable()) {
+                Locker blocker = wait.blockers().get(0);
+                throw deadlock(describe(wait, blocker) + " after " + statementOf(blocker)
+                        + ". That one needs the write lock in order to commit, which this one keeps because "
+                        + exclusive.held().cause().explanation() + ": "
+                        + exclusive.held().cause().statement());
+            }
+            transaction.releaseLock();
+        }
+    }
+
+    private Optional<Failed> await(LockTable.Wait<Locker> wait, RequestDeadline deadline)
+            throws TransactionEndedException {
+        leader.groups().reconsiderDelay();
+        long startNanos = leader.time().nanoTime();
+        try {
+            transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());
+            return Optional.empty();
+        } catch (ReplicaException.Busy e) {
+            return Optional.of(notAvailable(wait, "lock timeout"));
+        } finally {
+            leader.readCommitted().locks().waitTimes().add(leader.time().nanoTime() - startNanos);
+        }
+    }
+
+    private TransactionEndedException deadlock(String details) {
+        leader.readCommitted().locks().countDeadlock();
+        return EndReason.DEADLOCK.exception(details);
+    }
+
+    private static Failed notAvailable(LockTable.Wait<Locker> wait, String why) {
+        return notAvailable("could not obtain a lock on " + wait.key() + " (" + why + "): transaction "
+                + wait.blockers().get(0).transaction() + " held it. The statement was not run");
+    }
+
+    static Failed notAvailable(String message) {
+        return new Failed(ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY), message);
+    }
+
+    private static String describe(List<LockTable.Wait<Locker>> cycle) {
+        return IntStream.range(0, cycle.size())
+                .mapToObj(i ->
+                        describe(cycle.get(i), cycle.get((i + 1) % cycle.size()).waiter()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String describe(LockTable.Wait<Locker> wait, Locker blocker) {
+        return "transaction " + wait.waiter().transaction() + " waits in " + statementOf(wait.waiter()) + " for "
+                + wait.key() + ", held by transaction " + blocker.transaction();
+    }
+
+    /** Leaves out the constants, which another user must not see. */
+    private static String statementOf(Locker locker) {
+        return "[" + StringUtils.truncate(StatementShape.of(locker.statement()).sql(), MAX_SHOWN_CHARS) + "]";
+    }
+}

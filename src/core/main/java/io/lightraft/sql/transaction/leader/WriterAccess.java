@@ -1,0 +1,76 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.node.api.Leadership;
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
+import io.lightraft.sql.transaction.outcome.ConflictException;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.replay.SharedWriter;
+import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.report.TransactionReport.Mode;
+import io.lightraft.sql.transaction.report.WaitReason;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The two ways in which a transaction gets to write: a turn on the shared writer, and the write lock. */
+record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshness freshness) {
+
+    void runShared(SharedWriter.Work work, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!(transaction.state() instanceof Optimistic)) {
+            freshness.awaitForWrite(deadline);
+            Leadership leadership = leader.replicator().leadership();
+            if (!leadership.isLeader()) {
+                throw EndReason.LEADER_CHANGED.exception();
+            }
+            transaction.becomeOptimistic(leadership.term());
+        }
+        Runnable endTiming = leader.stats().timeSharedRequest();
+        SharedWriter.Task task = leader.writer().submit(work);
+        try {
+            transaction.await(WaitReason.SHARED_WRITER, task.done(), deadline.remaining());
+        } catch (ReplicaException.Busy | TransactionEndedException e) {
+            if (task.withdraw()) {
+                throw e;
+            }
+        } finally {
+            endTiming.run();
+        }
+        task.finish();
+    }
+
+    /** Makes the transaction {@link Exclusive}, or {@link Stale} if it is not concurrent and what it has read has changed. */
+    void takeLock(LockReason reason, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        long startNanos = leader.time().nanoTime();
+        CompletableFuture<WriteLock<List<StatementResult>>> granted =
+                leader.replicator().lockWrites(deadline.remaining());
+        try {
+            WriteLock<List<StatementResult>> lock;
+            try {
+                freshness.awaitAtOnce(deadline);
+                lock = transaction.await(WaitReason.WRITE_LOCK, granted, deadline.remainingWithGrace());
+            } finally {
+                leader.stats().lockWaits().add(leader.time().nanoTime() - startNanos);
+            }
+            transaction.becomeExclusive(lock, reason, deadline);
+        } catch (ConflictException e) {
+            if (transaction.mode() != Mode.DEFAULT || transaction.state() instanceof Optimistic) {
+                throw e;
+            }
+            leader.stats().conflict(e.conflict());
+            transaction.becomeStale(e.conflict());
+        } finally {
+            if (!(transaction.state() instanceof Exclusive)) {
+                granted.thenAccept(WriteLock::release); // even if it is granted later
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.lightraft.sql.transaction.readcommitted;
+
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.ForUpdate;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlTexts;
+import io.lightraft.sql.text.Tokens;
+import io.lightraft.sql.transaction.lock.LockKey;
+import io.lightraft.sql.transaction.lock.LockMode;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.RowLocks;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.rewrite.QueryPlan;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.TableShape;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out the first locking clause of a statement, and then the rest of the statement. */
+record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
+
+    Outcome run() throws SQLException, TransactionLost, TransactionEndedException {
+        Optional<QueryPlan> planned = attempt.planner().query(text);
+        Optional<List<@Nullable Object>> values =
+                planned.flatMap(plan -> plan.parameters().valuesOf(statement));
+        if (values.isEmpty() || (attempt.logsEverything() && text.kind() != SqlText.Kind.WRITE)) {
+            return lockTables();
+        }
+        QueryPlan plan = planned.orElseThrow();
+        Execution run = find(plan, plan.query().bind(values.get()));
+        if (!(run.result() instanceof StatementResult.Rows rows)) {
+            boolean isTooLarge =
+                    run.result() instanceof StatementResult.Failed failed && failed.code() == SqlErrors.TOO_BIG;
+            return isTooLarge || attempt.logsEverything() ? escalate() : attempt.answer(run.result());
+        } else if (!attempt.record
+                .locker()
+                .hasRoomFor(rows.rows().size() * plan.sources().size())) {
+            return escalate();
+        }
+        LockSet locks = plan.locks(rows);
+        Optional<Outcome> blocked = attempt.acquire(locks);
+        if (blocked.isPresent()) {
+            return blocked.get();
+        }
+        attempt.hold(locks, hash(plan, rows, run.connection()));
+        if (plan.outer().isEmpty()) {
+            return attempt.answer(plan.withoutRowids(rows));
+        }
+        Statement rest = plan.restrictedTo(rows, values.get());
+        return attempt.run(rest, SqlTexts.one(rest.sql()));
+    }
+
+    private Execution find(QueryPlan plan, Statement query)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        BitSet needed = attempt.neededSteps();
+        BitSet missing = attempt.workspace.missing(needed);
+        if (plan.isKeyed() && !missing.isEmpty()) {
+            Execution run = read(attempt.workspace.any(), plan, query);
+            if (CommittedRead.isUnaffected(plan, run.result(), attempt.record.steps(), missing)) {
+                return run;
+            }
+        }
+        return read(attempt.workspace.with(needed), plan, query);
+    }
+
+    private Execution read(TransactionConnection connection, QueryPlan plan, Statement query)
+            throws SQLException, TransactionLost {
+        RowLocks.Locker locker = attempt.record.locker();
+        connection.freeRows().use((index, rowid) -> {
+            QueryPlan.Source source = plan.sources().get(index);
+            return !locker.isTaken(LockKey.ofRow(source.table().name(), rowid), source.mode());
+        });
+        return attempt.read(connection, query);
+    }
+
+    /** A row that has no hash yet is as it was committed, or the transaction would have locked it before. */
+    private List<RowHashes.Row> hash(QueryPlan plan, StatementResult.Rows rows, TransactionConnection connection)
+            throws SQLException {
+        List<RowHashes.Row> hashes = new ArrayList<>();
+        for (int i = 0; i < plan.sources().size(); i++) {
+            TableShape table = plan.sources().get(i).table();
+            boolean mayBeUpdated = plan.sources().get(i).mode() == LockMode.KEY_SHARE;
+            for (long rowid : plan.rowids(rows, i)) {
+                if (!mayBeUpdated && !attempt.record.hashes().contains(LockKey.ofRow(table.name(), rowid))) {
+                    hashes.add(RowHashes.Row.of(table, rowid, connection.row(table.rowQuery(), rowid)));
+                }
+            }
+        }
+        return hashes;
+    }
+
+    private Outcome escalate() throws SQLException, TransactionLost, TransactionEndedException {
+        Outcome outcome = lockTables();
+        if (outcome instanceof Outcome.Done) {
+            attempt.record.services().locks().countEscalation();
+        }
+        return outcome;
+    }
+
+    private Outcome lockTables() throws SQLException, TransactionLost, TransactionEndedException {
+        Statement plain = new Statement(text.sql(), statement.positional(), statement.named());
+        StatementPlanner planner = attempt.planner();
+        if (!planner.accepts(text.sql())) {
+            return attempt.runWithoutClauses(plain, text); // for SQLite's error
+        }
+        LockMode mode = StatementPlanner.strongest(ForUpdate.in(new Tokens(text.withLocks())));
+        LockSet locks = TableLocks.of(planner.tablesNamedIn(text.sql()), attempt.record.analysis(text), mode);
+        if (locks.size() == 0) {
+            return attempt.workspace.hasDatabaseLock()
+                    ? attempt.runWithoutClauses(plain, text)
+                    : new Outcome.NeedsDatabaseLock(LockReason.FOR_UPDATE);
+        }
+        Optional<Outcome> blocked = attempt.acquire(locks);
+        if (blocked.isPresent()) {
+            return blocked.get();
+        }
+        attempt.hold(locks, List.of());
+        if (text.kind() == SqlText.Kind.WRITE || attempt.logsEverything() || mode == LockMode.KEY_SHARE) {
+            return attempt.runWithoutClauses(plain, text);
+        }
+        Execution run = attempt.read(plain);
+        if (!run.hasFailed()) {
+            attempt.record.addCheck(run, text.sql());
+        }
+        return attempt.answer(run.result());
+    }
+}

@@ -1,0 +1,17 @@
+package io.lightraft.sql.transaction.readcommitted;
+
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.lock.LockTable;
+import io.lightraft.sql.transaction.lock.RowLocks;
+import io.lightraft.sql.transaction.report.LockReason;
+
+/** What has become of an attempt to run a statement. Unless it is {@link Done}, the statement has changed nothing. */
+public sealed interface Outcome {
+
+    record Done(StatementResult result) implements Outcome {}
+
+    /** One of its locks is taken. */
+    record Blocked(LockTable.Answer<RowLocks.Locker> answer) implements Outcome {}
+
+    record NeedsDatabaseLock(LockReason reason) implements Outcome {}
+}

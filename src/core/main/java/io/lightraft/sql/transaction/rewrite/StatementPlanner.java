@@ -1,0 +1,153 @@
+package io.lightraft.sql.transaction.rewrite;
+
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.ForUpdate;
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.TextCache;
+import io.lightraft.sql.text.Token;
+import io.lightraft.sql.transaction.lock.LockMode;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Plans statements with the help of one connection, and keeps the plans in a {@link Cache}. */
+public final class StatementPlanner {
+
+    /** The plans for one version of the schema, which connections share. Thread-safe. */
+    public static final class Cache {
+        private final SchemaCatalog catalog;
+        private final Map<String, Optional<TableShape>> tables = new ConcurrentHashMap<>();
+        private final TextCache<WritePlan> writes = new TextCache<>();
+        private final TextCache<Optional<QueryPlan>> queries = new TextCache<>();
+        private final TextCache<Set<String>> names = new TextCache<>();
+
+        public Cache(SchemaCatalog catalog) {
+            this.catalog = catalog;
+        }
+    }
+
+    private final Cache cache;
+    private final Connection connection;
+
+    /** Creates a planner. The connection must have the cache's schema, and a {@link FreeRowFilter}. */
+    public StatementPlanner(Cache cache, Connection connection) {
+        this.cache = cache;
+        this.connection = connection;
+    }
+
+    /** Plans an INSERT, UPDATE or DELETE without locking clauses. Empty if SQLite rejects it. */
+    public Optional<WritePlan> write(String sql) throws SQLException {
+        WritePlan known = cache.writes.get(sql);
+        if (known == null && accepts(sql)) {
+            known = cache.writes.put(sql, new WritePlanner(sql, this).plan());
+        }
+        return Optional.ofNullable(known);
+    }
+
+    /** Plans a SELECT, or any statement with locking clauses. Empty if it can only lock whole tables. */
+    public Optional<QueryPlan> query(SqlText text) throws SQLException {
+        Optional<QueryPlan> known = cache.queries.get(text.withLocks());
+        if (known != null) {
+            return known;
+        }
+        boolean readsSchema = !text.shown().equals(text.sql());
+        return cache.queries.put(
+                text.withLocks(),
+                !readsSchema && accepts(text.sql())
+                        ? new QueryPlanner(text.withLocks(), this).plan()
+                        : Optional.empty());
+    }
+
+    /** Describes one of the user's stored tables. Empty for any other name, including a virtual table's own tables. */
+    public Optional<TableShape> table(String name) throws SQLException {
+        Optional<TableShape> known = cache.tables.get(name);
+        if (known != null) {
+            return known;
+        }
+        SchemaObject object = cache.catalog.find(name);
+        if (object == null) {
+            return Optional.empty();
+        }
+        known = cache.tables.get(object.name());
+        if (known == null) {
+            known = read(object);
+            cache.tables.put(object.name(), known);
+        }
+        return known;
+    }
+
+    private Optional<TableShape> read(SchemaObject table) throws SQLException {
+        SchemaReader reader = SchemaReader.of(connection);
+        boolean isShadow = cache.catalog.objects().stream().anyMatch(owner -> owner.ownsShadow(table.name()))
+                && !reader.tableNames().contains(table.name());
+        return !table.isStoredTable() || table.isInternal() || isShadow
+                ? Optional.empty()
+                : Optional.of(new TableShape(reader.table(table), reader.foreignKeys(table.name())));
+    }
+
+    /** See {@link #tablesNamedIn(String, SchemaCatalog)}. */
+    public Set<String> tablesNamedIn(String sql) {
+        Set<String> known = cache.names.get(sql);
+        return known != null ? known : cache.names.put(sql, tablesNamedIn(sql, cache.catalog));
+    }
+
+    /** Returns the tables whose names occur in a statement or in its views, sorted and in lower case. */
+    public static Set<String> tablesNamedIn(String sql, SchemaCatalog catalog) {
+        Set<String> tables = new TreeSet<>();
+        Set<String> seen = new HashSet<>();
+        Deque<String> texts = new ArrayDeque<>(List.of(sql));
+        while (!texts.isEmpty()) {
+            SqlLexer lexer = new SqlLexer(texts.remove());
+            for (Token token = lexer.next(); token != null; token = lexer.next()) {
+                SchemaObject object = catalog.find(token.text());
+                if (object != null && seen.add(object.name())) {
+                    if (object.type() == SchemaObject.Type.TABLE) {
+                        tables.add(AsciiCase.lower(object.name()));
+                    } else if (object.type() == SchemaObject.Type.VIEW) {
+                        texts.add(object.sql());
+                    }
+                }
+            }
+        }
+        return tables;
+    }
+
+    /** Returns the mode that includes those of all the clauses. */
+    public static LockMode strongest(List<ForUpdate> clauses) {
+        return clauses.stream()
+                .map(clause -> LockMode.valueOf(clause.strength().name()))
+                .max(Comparator.naturalOrder())
+                .orElse(LockMode.KEY_SHARE);
+    }
+
+    SchemaCatalog catalog() {
+        return cache.catalog;
+    }
+
+    /** Whether SQLite can prepare a query or a change of rows. */
+    public boolean accepts(String sql) throws SQLException {
+        try {
+            connection.prepareStatement(sql).close();
+            return true;
+        } catch (SQLException e) {
+            if (SqlErrors.isDeterministic(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,220 @@
+package io.lightraft.sql.transaction.rewrite;
+
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.Tokens;
+import io.lightraft.sql.transaction.rewrite.WriteText.Verb;
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What a write may do, with its triggers and foreign key actions, judged by their texts. It errs towards too much. Tables
+ * are named in lower case. Immutable once it is returned.
+ */
+public final class WriteEffects {
+
+    private final Set<String> unobserved = new TreeSet<>();
+    private final Set<String> withMovedRows = new HashSet<>();
+    private final Set<String> withChangedKeys = new HashSet<>();
+    private final Set<String> writtenByTriggers = new HashSet<>();
+    private boolean passesOn;
+    private boolean hasEarlyTriggers;
+    private boolean writesVirtualTables;
+    private boolean triggersRead;
+    private boolean mayFailPartly;
+    private boolean triggersAffectRowids;
+
+    private WriteEffects() {}
+
+    static WriteEffects of(WriteText write, StatementPlanner schema) throws SQLException {
+        WriteEffects effects = new WriteEffects();
+        effects.new Search(schema, write.table).add(write, "", Cause.STATEMENT);
+        return effects;
+    }
+
+    /** Returns the tables in which it may change rows that the update hook doesn't report. */
+    public Set<String> unobserved() {
+        return unobserved;
+    }
+
+    /** Whether it may change a rowid in a table. The update hook reports only the new one. */
+    public boolean mayMoveRowsOf(String table) {
+        return withMovedRows.contains(table);
+    }
+
+    /** Whether it may give a row of a table a new unique or foreign key. */
+    public boolean maySetKeysOf(String table) {
+        return withChangedKeys.contains(table);
+    }
+
+    public Set<String> writtenByTriggers() {
+        return writtenByTriggers;
+    }
+
+    /** Whether it has triggers or foreign key actions, or writes a virtual table. */
+    public boolean passesOn() {
+        return passesOn;
+    }
+
+    /** Whether it may write although its count is 0, and the update hook reports nothing. */
+    public boolean mayWriteUnnoticed() {
+        return hasEarlyTriggers && (writesVirtualTables || !unobserved.isEmpty());
+    }
+
+    /** Whether its triggers have subqueries, and so depend on rows that nobody locks. */
+    public boolean triggersRead() {
+        return triggersRead;
+    }
+
+    /** Whether a failure may keep the rows written before it. */
+    public boolean mayFailPartly() {
+        return mayFailPartly;
+    }
+
+    /** Whether a trigger would notice that an INSERT was given its rowid, or may take that rowid itself. */
+    boolean triggersAffectRowids() {
+        return triggersAffectRowids;
+    }
+
+    private enum Cause {
+        STATEMENT,
+        TRIGGER
+    }
+
+    /** @param resolution what follows OR; a statement passes it on to its triggers */
+    private record Change(String table, Verb verb, Set<String> assigned, String resolution, Cause cause) {}
+
+    private final class Search {
+        private final StatementPlanner schema;
+        private final String target;
+        private final Set<Change> seen = new HashSet<>();
+
+        Search(StatementPlanner schema, String target) {
+            this.schema = schema;
+            this.target = target;
+        }
+
+        void add(WriteText write, String inherited, Cause cause) throws SQLException {
+            String resolution = inherited.isEmpty() ? write.resolution : inherited;
+            Set<String> assigned = write.assigned();
+            add(new Change(write.table, write.verb, assigned, resolution, cause));
+            if (!assigned.isEmpty()) {
+                add(new Change(write.table, Verb.UPDATE, assigned, resolution, cause));
+            }
+            boolean truncates = write.verb == Verb.DELETE && write.where() == write.returning;
+            if (truncates && cause == Cause.TRIGGER) {
+                unobserved.add(write.table);
+            }
+        }
+
+        private void add(Change change) throws SQLException {
+            SchemaObject object = schema.catalog().find(change.table);
+            if (object == null || !seen.add(change)) {
+                return;
+            }
+            if (change.cause == Cause.TRIGGER) {
+                writtenByTriggers.add(change.table);
+                triggersAffectRowids |= change.verb == Verb.INSERT && change.table.equals(target);
+            }
+            passesOn |= object.runsCode();
+            writesVirtualTables |= object.isVirtualTable();
+            mayFailPartly |= change.resolution.equals("fail") || object.resolvesConflictsBy("FAIL");
+            Optional<TableShape> table = schema.table(change.table);
+            if (table.isPresent()) {
+                addToStored(change, object, table.get());
+            }
+            for (SchemaObject trigger : schema.catalog().objects(SchemaObject.Type.TRIGGER)) {
+                if (AsciiCase.lower(trigger.table()).equals(change.table)) {
+                    addTrigger(change, new SourceText(trigger.sql()));
+                }
+            }
+        }
+
+        private void addToStored(Change change, SchemaObject object, TableShape table) throws SQLException {
+            boolean replaces = change.verb != Verb.DELETE
+                    && (change.resolution.equals("replace") || object.resolvesConflictsBy("REPLACE"));
+            if (replaces || !table.hasRowLocks()) {
+                unobserved.add(change.table);
+            }
+            if (replaces) {
+                add(new Change(change.table, Verb.DELETE, Set.of(), "", change.cause));
+            }
+            if (!Collections.disjoint(change.assigned, table.rowidNames())) {
+                withMovedRows.add(change.table);
+            }
+            boolean changesKey = change.verb == Verb.UPDATE && table.mayChangeUniqueKey(change.assigned);
+            if (changesKey
+                    || change.verb == Verb.INSERT
+                    || !Collections.disjoint(change.assigned, table.referringColumns())) {
+                withChangedKeys.add(change.table);
+            }
+            if (changesKey || change.verb == Verb.DELETE) {
+                for (SchemaObject child : schema.catalog().childrenOf(change.table)) {
+                    addActions(change, child);
+                }
+            }
+        }
+
+        private void addActions(Change parent, SchemaObject child) throws SQLException {
+            String name = AsciiCase.lower(child.name());
+            Tokens tokens = new Tokens(child.sql());
+            String referenced = "";
+            for (int at = 0; at < tokens.size(); at++) {
+                if (tokens.areAt(at, "REFERENCES")) {
+                    referenced = tokens.name(at + 1);
+                } else if (referenced.equals(parent.table)
+                        && tokens.areAt(at, "ON", parent.verb.name())
+                        && tokens.isAnyAt(at + 2, "CASCADE", "SET")) {
+                    passesOn = true;
+                    Set<String> columns =
+                            schema.table(name).map(TableShape::referringColumns).orElse(Set.of());
+                    add(
+                            tokens.areAt(at + 1, "DELETE", "CASCADE")
+                                    ? new Change(name, Verb.DELETE, Set.of(), "", parent.cause)
+                                    : new Change(name, Verb.UPDATE, columns, "", parent.cause));
+                }
+            }
+        }
+
+        private void addTrigger(Change change, SourceText trigger) throws SQLException {
+            Tokens tokens = trigger.tokens;
+            int end = tokens.size();
+            int event = tokens.find(0, end, "INSERT", "UPDATE", "DELETE");
+            int on = tokens.find(event, end, "ON");
+            boolean isForOtherColumns =
+                    tokens.areAt(event + 1, "OF") && Collections.disjoint(tokens.names(event + 2, on), change.assigned);
+            if (!tokens.areAt(event, change.verb.name()) || isForOtherColumns) {
+                return;
+            }
+            passesOn = true;
+
+            triggersRead |= tokens.hasSubquery(on, end) || tokens.find(on, end, "FROM") < end;
+            mayFailPartly |= tokens.names(on, end).contains("fail");
+            boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
+            hasEarlyTriggers |= !isAfter;
+            triggersAffectRowids |= !isAfter && change.verb == Verb.INSERT && change.table.equals(target);
+            int at = 1
+                    + tokens.find(
+                            on,
+                            end,
+                            begin -> tokens.areAt(begin, "BEGIN")
+                                    && tokens.isAnyAt(
+                                            begin + 1, "INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "VALUES",
+                                            "WITH"));
+            while (at < end) {
+                int semicolon = tokens.find(at, end, i -> tokens.get(i).kind() == Token.Kind.SEMICOLON);
+                String statement = trigger.cut(at, semicolon).sql();
+                if (SqlHead.of(statement).countsRows()) {
+                    add(new WriteText(statement), change.resolution, Cause.TRIGGER);
+                }
+                at = semicolon + 1;
+            }
+        }
+    }
+}

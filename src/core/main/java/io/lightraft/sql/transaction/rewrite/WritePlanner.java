@@ -1,0 +1,276 @@
+package io.lightraft.sql.transaction.rewrite;
+
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.Tokens;
+import io.lightraft.sql.transaction.lock.RowLocks;
+import io.lightraft.sql.transaction.rewrite.WritePlan.Method;
+import io.lightraft.sql.transaction.rewrite.WritePlan.OwnRowid;
+import io.lightraft.sql.transaction.rewrite.WritePlan.Unrepeatable;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Makes the {@link WritePlan} of one statement. */
+final class WritePlanner {
+
+    private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
+    private static final List<String> COUNT_FUNCTIONS = List.of("last_insert_rowid", "changes");
+
+    private final StatementPlanner schema;
+    private final WriteText write;
+    private final SourceText source;
+    private final Tokens tokens;
+    private final WriteEffects effects;
+
+    /** Empty for a virtual table. */
+    private final Optional<TableShape> table;
+
+    private final List<String> rowidNames;
+
+    WritePlanner(String sql, StatementPlanner schema) throws SQLException {
+        this.schema = schema;
+        write = new WriteText(sql);
+        source = write.source;
+        tokens = write.tokens;
+        effects = WriteEffects.of(write, schema);
+        table = schema.table(write.table);
+        rowidNames = table.map(TableShape::rowidNames).orElse(TableDefinition.ROWID_ALIASES);
+    }
+
+    WritePlan plan() throws SQLException {
+        return new WritePlan(
+                write.table, write.verb == WriteText.Verb.INSERT, method(), effects, source.parameters(), withCounts());
+    }
+
+    private Method method() throws SQLException {
+        SchemaObject object = schema.catalog().find(write.table);
+        if (object == null || (table.isEmpty() && !object.isVirtualTable())) {
+            return new Unrepeatable();
+        }
+        boolean replaces = write.verb != WriteText.Verb.DELETE
+                && (write.resolution.equals("replace") || object.resolvesConflictsBy("REPLACE"));
+        if (replaces || tokens.hasSubquery(write.returning, write.order())) {
+            return new Unrepeatable();
+        }
+        return write.verb == WriteText.Verb.INSERT ? insert() : updateOrDelete();
+    }
+
+    private boolean hasRowLocks() {
+        return table.isPresent() && table.get().hasRowLocks();
+    }
+
+    private Method updateOrDelete() throws SQLException {
+        int set = write.set();
+        int where = write.where();
+        if (tokens.hasSubquery(set, where) || tokens.find(set, where, "FROM") < where) {
+            return new Unrepeatable();
+        }
+        SqlFragment rows =
+                SqlFragment.of("FROM").then(source.cut(write.target, set)).then(source.cut(where, write.returning));
+        if (isKeyed(where)) {
+            boolean needsRow = table.isPresent() && !hasRowLocks();
+            return new WritePlan.Keyed(
+                    needsRow ? Optional.of(SqlFragment.of("SELECT *").then(rows)) : Optional.empty());
+        } else if (!hasRowLocks()) {
+            return new Unrepeatable();
+        }
+        String rowid = table.orElseThrow().rowid();
+        SqlFragment search =
+                limited(SqlFragment.of("SELECT " + rowid).then(rows).then(source.cut(write.order(), tokens.size())));
+        return schema.accepts(search.sql())
+                ? new WritePlan.Searched(
+                        search,
+                        source.cut(write.start, write.afterTarget)
+                                .then(source.cut(set, where))
+                                .then("WHERE " + rowid + " IN"),
+                        SqlFragment.of(source.asComment()).then(source.cut(write.returning, write.order())))
+                : new Unrepeatable();
+    }
+
+    /** A statement that sets the rowid needs a search, to find the old one. */
+    private boolean isKeyed(int where) {
+        if (tokens.hasSubquery(0, tokens.size()) || !Collections.disjoint(write.assigned(), rowidNames)) {
+            return false;
+        }
+        Set<String> fixed = source.fixedColumns(where + 1, write.returning);
+        return table.isPresent() ? table.get().isIdentifiedBy(fixed) : fixed.contains("rowid");
+    }
+
+    /** Gives a query the statement's WITH clause, and stops it once it has more rows than can be locked. */
+    private SqlFragment limited(SqlFragment query) {
+        return source.cut(0, write.start)
+                .then("SELECT * FROM (")
+                .then(query)
+                .then(") LIMIT " + (RowLocks.MAX_PER_TRANSACTION + 1));
+    }
+
+    private Method insert() throws SQLException {
+        int upsert = write.upsert();
+        if (!isRepeatableUpsert(upsert)) {
+            return new Unrepeatable();
+        }
+        if (tokens.areAt(write.rows(), "DEFAULT")) {
+            return insertOfDefaults(upsert);
+        }
+        List<Integer> rows = new ArrayList<>();
+        int at = write.rows();
+        while (rows.isEmpty() ? tokens.areAt(at, "VALUES") : tokens.get(at).isOther(',')) {
+            rows.add(at + 1);
+            at = tokens.after(at + 1);
+        }
+        if (at < upsert || tokens.hasSubquery(write.rows(), upsert)) {
+            return selected(upsert);
+        }
+        return generatesRowids() ? insertOfValues(rows, upsert) : new WritePlan.Values(rows.size());
+    }
+
+    /** With several conflict targets, or none, a replay could update another row. */
+    private boolean isRepeatableUpsert(int upsert) {
+        if (write.assigned().isEmpty()) {
+            return true;
+        }
+        boolean hasOneTarget = tokens.get(upsert + 2).isOther('(')
+                && tokens.find(upsert + 1, write.returning, "ON") == write.returning;
+        return hasOneTarget && hasRowLocks() && !tokens.hasSubquery(upsert, write.returning);
+    }
+
+    private boolean generatesRowids() {
+        return table.isEmpty() || table.get().definition().hasRowid();
+    }
+
+    private Method selected(int upsert) throws SQLException {
+        SqlFragment query = limited(source.cut(write.rows(), upsert));
+        return schema.accepts(query.sql())
+                ? new WritePlan.Selected(
+                        query,
+                        source.cut(write.start, write.rows()).then("VALUES"),
+                        SqlFragment.of(source.asComment()).then(source.cut(upsert, tokens.size())))
+                : new Unrepeatable();
+    }
+
+    private Method insertOfDefaults(int upsert) {
+        if (!generatesRowids()) {
+            return new WritePlan.Values(1);
+        }
+        SqlFragment head = source.cut(0, write.afterTarget).then("(" + rowid() + ") VALUES");
+        return numbered(
+                head, List.of(enclosed(SqlFragment.of("("), 0, SqlFragment.of(")"))), List.of(values -> null), upsert);
+    }
+
+    private String rowid() {
+        return table.map(TableShape::rowid).orElse("rowid");
+    }
+
+    /** @param rows the position of each row's opening parenthesis */
+    private Method insertOfValues(List<Integer> rows, int upsert) throws SQLException {
+        List<String> columns = columns();
+        int[] rowids = IntStream.range(0, columns.size())
+                .filter(i -> rowidNames.contains(columns.get(i)))
+                .toArray();
+        if (rowids.length == 0) {
+            return withExtraColumn(columns, rows, upsert);
+        }
+        return rowids.length == 1 ? withRowidColumn(rowids[0], rows, upsert) : new Unrepeatable();
+    }
+
+    private List<String> columns() {
+        if (write.rows() == write.afterTarget) {
+            return table.map(TableShape::storedColumns).orElse(List.of());
+        }
+        return IntStream.range(write.afterTarget, write.rows())
+                .filter(tokens::isName)
+                .mapToObj(tokens::name)
+                .toList();
+    }
+
+    private Method withExtraColumn(List<String> columns, List<Integer> rows, int upsert) {
+        String names =
+                columns.stream().map(column -> Token.quoted(column) + ", ").collect(Collectors.joining());
+        List<SqlFragment> texts = new ArrayList<>();
+        for (int row : rows) {
+            texts.add(enclosed(source.cut(row, tokens.after(row) - 1).then(","), texts.size(), SqlFragment.of(")")));
+        }
+        SqlFragment head = source.cut(0, write.afterTarget).then("(" + names + rowid() + ") VALUES");
+        return numbered(head, texts, Collections.nCopies(rows.size(), values -> null), upsert);
+    }
+
+    private Method withRowidColumn(int column, List<Integer> rows, int upsert) throws SQLException {
+        List<SqlFragment> texts = new ArrayList<>();
+        List<OwnRowid> own = new ArrayList<>();
+        int literals = 0;
+        for (int row : rows) {
+            int close = tokens.after(row) - 1;
+            int start = row + 1;
+            for (int i = 0; i < column; i++) {
+                start = tokens.findComma(start, close) + 1;
+            }
+            int end = tokens.findComma(start, close);
+            String value = source.cut(start, end).sql();
+            if (value.equals("?")) {
+                int index = source.source(start);
+                own.add(values -> values.get(index));
+            } else if (value.equalsIgnoreCase("NULL")) {
+                own.add(values -> null);
+            } else if (INTEGER.matcher(value).matches()) {
+                own.add(values -> Long.valueOf(value));
+                literals++;
+            } else {
+                return selected(upsert); // only SQLite can tell whether it is NULL
+            }
+            texts.add(enclosed(source.cut(row, start), texts.size(), source.cut(end, close + 1)));
+        }
+        // In a virtual table, a parameter that is NULL after all can only lead to a conflict.
+        boolean hasOwnRowids = literals == rows.size()
+                || (table.isEmpty()
+                        && rows.size() == 1
+                        && !tokens.names(rows.get(0), upsert).contains("null"));
+        return hasOwnRowids
+                ? new WritePlan.Values(rows.size())
+                : numbered(source.cut(0, write.rows() + 1), texts, own, upsert);
+    }
+
+    private SqlFragment enclosed(SqlFragment before, int row, SqlFragment after) {
+        return before.then(SqlFragment.parameter(source.parameterCount() + row)).then(after);
+    }
+
+    private Method numbered(SqlFragment head, List<SqlFragment> rows, List<OwnRowid> own, int upsert) {
+        if (!hasRowLocks() || effects.triggersAffectRowids()) {
+            return new Unrepeatable();
+        }
+        // A statement that was rewritten before has its original text in a comment already.
+        String between = source.sql
+                .substring(tokens.get(upsert - 1).end(), tokens.get(upsert).start())
+                .strip();
+        String comment = between.startsWith("/*") && between.indexOf("*/", 2) == between.length() - 2
+                ? between
+                : source.asComment();
+        SqlFragment text =
+                head.then(SqlFragment.join(", ", rows)).then(comment).then(source.cut(upsert, tokens.size()));
+        return new WritePlan.Numbered(table.orElseThrow(), text, own);
+    }
+
+    private Optional<SqlFragment> withCounts() {
+        List<SqlFragment> parts = new ArrayList<>();
+        int copied = 0;
+        for (int at = 0; at < write.returning; at++) {
+            boolean isCall =
+                    tokens.get(at + 1).isOther('(') && tokens.get(at + 2).isOther(')');
+            if (isCall && COUNT_FUNCTIONS.contains(tokens.name(at))) {
+                parts.add(source.cut(copied, at));
+                parts.add(SqlFragment.parameter(source.parameterCount() + COUNT_FUNCTIONS.indexOf(tokens.name(at))));
+                copied = at + 3;
+            }
+        }
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(SqlFragment.join(" ", parts).then(source.cut(copied, tokens.size())));
+    }
+}

@@ -1,0 +1,97 @@
+package io.lightraft.sql.transaction.rewrite;
+
+import io.lightraft.sql.text.Tokens;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * The clauses of an INSERT, UPDATE or DELETE that SQLite accepts, as positions of tokens. A clause that is missing
+ * begins where the next one does.
+ */
+final class WriteText {
+
+    enum Verb {
+        INSERT,
+        UPDATE,
+        DELETE
+    }
+
+    final SourceText source;
+    final Tokens tokens;
+    final Verb verb;
+
+    /** After the WITH clause. */
+    final int start;
+
+    /** The table, with its schema and alias. */
+    final int target;
+
+    final String table;
+
+    /** What follows OR, in lower case; empty if nothing does. */
+    final String resolution;
+
+    final int afterTarget;
+    final int returning;
+
+    WriteText(String sql) {
+        source = new SourceText(sql);
+        tokens = source.tokens;
+        start = tokens.verb();
+        boolean replaces = tokens.areAt(start, "REPLACE");
+        verb = replaces ? Verb.INSERT : Verb.valueOf(tokens.name(start).toUpperCase(Locale.ROOT));
+        int at = start + 1;
+        if (tokens.areAt(at, "OR")) {
+            resolution = tokens.name(at + 1);
+            at += 2;
+        } else {
+            resolution = replaces ? "replace" : "";
+        }
+        target = verb == Verb.UPDATE ? at : at + 1;
+        int name = tokens.get(target + 1).isOther('.') ? target + 2 : target;
+        table = tokens.name(name);
+        afterTarget = tokens.areAt(name + 1, "AS") ? name + 3 : name + 1;
+        returning = tokens.find(afterTarget, order(), "RETURNING");
+    }
+
+    /** The ORDER BY or LIMIT of an UPDATE or DELETE. */
+    int order() {
+        return verb == Verb.INSERT ? tokens.size() : tokens.find(afterTarget, tokens.size(), "ORDER", "LIMIT");
+    }
+
+    int where() {
+        return tokens.find(afterTarget, returning, "WHERE");
+    }
+
+    int set() {
+        return tokens.find(afterTarget, where(), "SET");
+    }
+
+    /** The VALUES or SELECT of an INSERT. */
+    int rows() {
+        return tokens.get(afterTarget).isOther('(') ? tokens.after(afterTarget) : afterTarget;
+    }
+
+    int upsert() {
+        return tokens.find(
+                afterTarget,
+                returning,
+                at -> tokens.areAt(at, "ON", "CONFLICT")
+                        && (tokens.get(at + 2).isOther('(') || tokens.areAt(at + 2, "DO")));
+    }
+
+    /** Returns the columns that an UPDATE or a DO UPDATE sets, in lower case. */
+    Set<String> assigned() {
+        Set<String> columns = new HashSet<>();
+        for (int set = tokens.find(afterTarget, returning, "SET");
+                set < returning;
+                set = tokens.find(set + 1, returning, "SET")) {
+            int end = tokens.find(set, returning, "FROM", "WHERE", "ON");
+            for (int at = set + 1; at < end; at = tokens.findComma(at, end) + 1) {
+                columns.addAll(tokens.names(at, tokens.after(at)));
+            }
+        }
+        return columns;
+    }
+}

@@ -1,0 +1,242 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.text.SqlText;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** However a READ COMMITTED transaction rewrites and replays its statements, they do what they do in plain SQLite. */
+class ReadCommittedStatementsTests {
+
+    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+
+    private static final String[] SCHEMA = {
+        "CREATE TABLE Team(id INTEGER PRIMARY KEY, code TEXT COLLATE NOCASE UNIQUE, score INT DEFAULT 0 CHECK(score < 1000))",
+        "CREATE TABLE player(id INTEGER PRIMARY KEY, team REFERENCES team, coach REFERENCES player ON DELETE SET NULL)",
+        "CREATE TABLE badge(name TEXT PRIMARY KEY, code REFERENCES team(code) ON UPDATE CASCADE, n)",
+        "CREATE TABLE pair(a, b, n, PRIMARY KEY(a, b)) WITHOUT ROWID",
+        "CREATE TABLE note(id INTEGER PRIMARY KEY AUTOINCREMENT, body, edits DEFAULT 0)",
+        "CREATE TABLE audit(what)",
+        "CREATE TRIGGER stamp AFTER UPDATE OF body ON note BEGIN UPDATE note SET edits = edits + 1 WHERE id = new.id; END",
+        "CREATE TRIGGER trail AFTER DELETE ON note BEGIN INSERT INTO audit VALUES(old.body); END",
+        "CREATE TABLE guarded(id INTEGER PRIMARY KEY, n)",
+        "CREATE TRIGGER guard BEFORE INSERT ON guarded BEGIN INSERT INTO audit VALUES(new.id); END",
+        "CREATE VIEW ranking AS SELECT code, score FROM team",
+        "CREATE TRIGGER rank INSTEAD OF INSERT ON ranking BEGIN INSERT INTO pair VALUES(new.code, 0, new.score); END",
+        "CREATE VIRTUAL TABLE search USING fts5(body)",
+        "INSERT INTO team VALUES(1, 'c1', 10), (2, 'c2', 20), (3, 'c3', 30)",
+        "INSERT INTO player VALUES(1, 1, NULL), (2, 1, 1)",
+        "INSERT INTO badge VALUES('b1', 'c1', 0)",
+        "INSERT INTO pair VALUES(1, 1, 0), (1, 2, 0)",
+        "INSERT INTO note(body) VALUES('x'), ('y')"
+    };
+
+    private static final List<String> TABLES =
+            List.of("team", "player", "badge", "pair", "note", "audit", "guarded", "search");
+
+    /** Each # becomes a small number. */
+    private static final List<String> RANDOM_STATEMENTS = """
+            INSERT INTO team VALUES(#, 'c#', #)
+            INSERT OR IGNORE INTO team VALUES(#, 'C#', #), (#, 'c#', #)
+            INSERT INTO team VALUES(#, 'c#', #) ON CONFLICT(code) DO UPDATE SET score = score + 1 RETURNING *
+            UPDATE team SET score = score + 1 WHERE id = # RETURNING score
+            UPDATE team SET score = # WHERE code = 'c#' AND score > #
+            UPDATE team SET code = 'c#' WHERE id = #
+            UPDATE team SET id = # WHERE id = #
+            UPDATE team SET score = score + 1 WHERE score < #
+            DELETE FROM team WHERE id = #
+            INSERT INTO player VALUES(#, #, #)
+            INSERT INTO player VALUES(#, #, NULL)
+            UPDATE player SET team = # WHERE id = #
+            UPDATE player SET coach = # WHERE id = #
+            DELETE FROM player WHERE id = #
+            INSERT INTO badge VALUES('b#', 'c#', changes()) ON CONFLICT(name) DO UPDATE SET n = n + 1
+            UPDATE badge SET name = 'b#' WHERE name = 'b#'
+            DELETE FROM badge WHERE name = 'b#'
+            INSERT INTO pair SELECT id, #, score FROM team WHERE id = #
+            DELETE FROM pair WHERE a = # AND b = #
+            SELECT * FROM team WHERE id = #
+            SELECT * FROM team WHERE code = 'c#' FOR UPDATE
+            SELECT * FROM player WHERE id = # FOR SHARE
+            SELECT * FROM badge WHERE name = 'b#'
+            SELECT sum(score), changes() FROM team FOR UPDATE
+            SAVEPOINT s
+            ROLLBACK TO s
+            RELEASE s""".lines().toList();
+
+    private ScriptedLeader leader;
+    private PlainSession plain;
+    private Client client;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws SQLException {
+        leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+        plain = new PlainSession(directory.resolve("plain.sqlite"));
+        leader.create(SCHEMA);
+        Stream.of(SCHEMA).forEach(plain::ask);
+        plain.reset();
+        client = leader.client();
+    }
+
+    @AfterEach
+    void stop() throws SQLException {
+        leader.close();
+        plain.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO team(code) VALUES('a'), ('b') RETURNING id; INSERT INTO team DEFAULT VALUES",
+                "INSERT INTO main.team AS t VALUES(NULL, 'a', 1), (9, 'b', 2), (NULL, 'c', 3) -- three",
+                "INSERT INTO team VALUES(nullif(1, 1), 'a', 1); INSERT INTO team VALUES('12', 'b', 1)",
+                "INSERT INTO badge VALUES('b1', NULL, 1) ON CONFLICT(name) DO UPDATE SET n = badge.n + excluded.n",
+                "INSERT INTO badge VALUES('b1', NULL, 1) ON CONFLICT DO NOTHING; SELECT changes()",
+                "WITH s AS (SELECT code FROM team) INSERT INTO badge SELECT code, code, 1.5 FROM s ORDER BY 1",
+                "INSERT INTO audit SELECT code FROM team WHERE 0 RETURNING what",
+                "INSERT INTO audit VALUES((SELECT max(score) FROM team))",
+                "UPDATE team AS t SET score = t.score + 1 WHERE t.id = 1 OR code IS DISTINCT FROM '*/' RETURNING id, score",
+                "UPDATE team SET (id, score) = (7, 7) WHERE id = 3; DELETE FROM team WHERE score = 0 RETURNING id",
+                "DELETE FROM team WHERE id NOT IN (SELECT team FROM player); DELETE FROM badge",
+                "UPDATE team SET score = 0 WHERE (id, code) IN (SELECT id, code FROM team ORDER BY id FOR UPDATE SKIP LOCKED LIMIT 2)",
+                "WITH next AS (SELECT id FROM team ORDER BY id DESC LIMIT 1 FOR UPDATE) DELETE FROM team WHERE id IN next",
+                "SELECT t.code, p.* FROM team t LEFT JOIN player p ON p.team = t.id ORDER BY 1, 2 FOR UPDATE OF p SKIP LOCKED",
+                "SELECT * FROM (SELECT score  +  1 FROM team ORDER BY id LIMIT 1 OFFSET 1 FOR UPDATE)",
+                "SELECT count(*) FROM team FOR UPDATE; SELECT * FROM ranking ORDER BY 1 FOR SHARE; DELETE FROM team WHERE id = 3",
+                "SELECT * FROM pair FOR UPDATE; UPDATE pair SET n = n + 1 WHERE a = 1 AND b = 2; INSERT INTO pair VALUES(2, 2, 2)",
+                "UPDATE note SET body = 'z' WHERE id = 1; SELECT * FROM note; DELETE FROM note WHERE id = 2",
+                "INSERT INTO search(rowid, body) VALUES(4, 'a b'); SELECT rowid FROM search('b')",
+                "SAVEPOINT s; INSERT INTO team(code) VALUES('a'); ROLLBACK TO s; INSERT INTO audit VALUES(last_insert_rowid())",
+                "SAVEPOINT s; REPLACE INTO team VALUES(3, 'a', 0); CREATE TABLE x(a); ROLLBACK TO s; DELETE FROM player",
+                "UPDATE team SET score = score * 40; UPDATE missing SET a = 1; DELETE FROM team WHERE; SELECT x FROM y FOR UPDATE"
+            })
+    void theseNeedNoDatabaseLock(String statements) {
+        begin();
+        Stream.of(statements.split("; ")).map(Statement::of).forEach(this::compare);
+        assertThat(leader.log.isLocked()).isFalse();
+        commitAndCompareRows();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE team SET score = (SELECT count(*) FROM player) WHERE id = 1",
+                "UPDATE team SET score = 0 FROM player WHERE player.team = team.id",
+                "REPLACE INTO team VALUES(5, 'c3', 0)",
+                "INSERT INTO team VALUES(5, 'c3', 0) ON CONFLICT DO UPDATE SET score = 1",
+                "INSERT OR IGNORE INTO team VALUES(3, 'a', 0), (4, 'b', 0)",
+                "UPDATE OR FAIL team SET score = score * 40; SELECT changes()",
+                "INSERT INTO ranking VALUES('a', 1)",
+                "UPDATE pair SET n = 1 WHERE a = 1",
+                "INSERT INTO search VALUES('a')",
+                "INSERT INTO guarded(n) VALUES(1)",
+                "DELETE FROM note WHERE id = 1; SELECT rowid FROM audit",
+                "DELETE FROM player; CREATE TABLE x(a UNIQUE); INSERT INTO x VALUES(1); UPDATE x SET a = 2; SELECT a FROM x FOR UPDATE",
+                "CREATE TEMP TABLE audit(a, b); INSERT INTO audit VALUES(1, 2); DROP TABLE temp.audit",
+                "SELECT 1 FOR UPDATE"
+            })
+    void theseKeepTheDatabaseLock(String statements) {
+        begin();
+        Stream.of(statements.split("; ")).map(Statement::of).forEach(this::compare);
+        assertThat(leader.log.isLocked()).isTrue();
+        commitAndCompareRows();
+    }
+
+    @Test
+    void parametersKeepTheirValuesInEveryNotation() {
+        begin();
+        compare(new Statement(
+                "UPDATE team SET score = ?2 WHERE score > ?1 RETURNING id + ?1 AS x", List.of(15L, 5L), Map.of()));
+        compare(new Statement(
+                "INSERT INTO team VALUES(?, ?, 1), (?, ?, 2)", Arrays.asList(null, "a", 8L, "b"), Map.of()));
+        assertThat(client.ask(new Statement(
+                        "SELECT id FROM team WHERE id > :low AND score < ? AND score > :low LIMIT @n FOR UPDATE",
+                        List.of(9L),
+                        Map.of("low", 2L, "n", 1L))))
+                .endsWith("=> 3");
+        assertThat(client.ask(new Statement("DELETE FROM team WHERE score > ?", List.of(1L, 2L), Map.of())))
+                .contains("1 parameter but 2 values");
+        commitAndCompareRows();
+    }
+
+    @Test
+    void aSettingOutlastsARollbackToASavepoint() {
+        client.run(
+                BEGIN,
+                "SAVEPOINT s",
+                "PRAGMA defer_foreign_keys = ON",
+                "ROLLBACK TO s",
+                "INSERT INTO player VALUES(5, 5, NULL)");
+        park();
+        client.run("INSERT INTO team(id) VALUES(5)", "COMMIT");
+        assertThat(client.rows("SELECT team FROM player WHERE id = 5")).isEqualTo("5");
+    }
+
+    @Test
+    void randomTransactionsGiveTheAnswersAndRowsOfPlainSqlite() {
+        for (int seed = 0; seed < Integer.getInteger("transactions", 100); seed++) {
+            Random random = new Random(seed);
+            List<String> sent = new ArrayList<>();
+            begin();
+            for (int i = 0; i < 20; i++) {
+                String form = RANDOM_STATEMENTS.get(random.nextInt(RANDOM_STATEMENTS.size()));
+                String sql = Pattern.compile("#").matcher(form).replaceAll(place -> "" + (1 + random.nextInt(5)));
+                sent.add(sql);
+                // Reserved rowids leave gaps.
+                assertThat(client.ask(sql).replaceFirst(", rowid.*", ""))
+                        .as("seed %d: %s", seed, sent)
+                        .isEqualTo(plain.ask(SqlText.parse(sql).sql()).replaceFirst(", rowid.*", ""));
+                if (random.nextBoolean()) {
+                    park();
+                }
+            }
+            commitAndCompareRows();
+        }
+    }
+
+    private void begin() {
+        client.run(BEGIN);
+        plain.ask("BEGIN");
+    }
+
+    private void compare(Statement statement) {
+        SqlText text = SqlText.parse(statement.sql());
+        String expected = plain.ask(new Statement(text.sql(), statement.positional(), statement.named()));
+        if (text.head().changesSchema()) {
+            client.run(statement.sql()); // SQLite repeats the last count
+        } else {
+            assertThat(client.ask(statement)).as(statement.sql()).isEqualTo(expected);
+        }
+        park();
+    }
+
+    private void park() {
+        if (!leader.log.isLocked()) {
+            leader.park();
+        }
+    }
+
+    private void commitAndCompareRows() {
+        client.run("COMMIT");
+        plain.ask("COMMIT");
+        for (String table : TABLES) {
+            String query = "SELECT * FROM " + table + " ORDER BY 1";
+            assertThat(client.ask(query)).isEqualTo(plain.ask(query));
+        }
+    }
+}
