@@ -33,6 +33,7 @@ final class FrameDispatcher<R> {
         if (frame instanceof Frame.Raft carried) {
             received(from, carried.message());
         } else if (frame instanceof Frame.Proposals given) {
+            core.health.received(from, given);
             core.proposals.received(from, given);
         } else if (frame instanceof Frame.NotMember refusal) {
             notMember(from, refusal.index());

@@ -390,7 +390,7 @@ public final class ReplicaCore<R> {
         tickCount++;
         divergence.tick(contacts::isConnected);
         clocks.tick();
-        health.tick(proposals.waitingWriters());
+        health.tick(proposals.waitingWriters(), proposals.lowestUnanswered());
         streams.tick();
         removed.tick();
         fileComparison.tick();

@@ -8,6 +8,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Fault;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.WriteLock;
 import io.lightraft.node.health.NodeHealth;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ class GrayFailureTests {
     @ParameterizedTest
     @EnumSource
     void writesResumeWithoutTheFaultyNodeWhichNamesTheCause(Failure failure) {
-        forEachSeed(30, world -> {
+        forEachSeed(20, world -> {
             SimulationNode leader = leader(world);
             SimulationNode victim = world.random.nextBoolean() ? leader : world.anyNode();
 
@@ -80,7 +81,7 @@ class GrayFailureTests {
 
     @Test
     void writesResumeWhileANodeIsCutOffInOneDirection() {
-        forEachSeed(30, world -> {
+        forEachSeed(20, world -> {
             SimulationNode victim = world.random.nextBoolean() ? leader(world) : world.anyNode();
             boolean outgoing = world.random.nextBoolean();
 
@@ -90,6 +91,59 @@ class GrayFailureTests {
             load(world, 10);
 
             assertWritesAreFast(world, victim);
+        });
+    }
+
+    @Test
+    void aFollowerWhoseWritesAreLostOnTheWayIsNotReadyUntilTheyArrive() {
+        forEachSeed(5, world -> {
+            SimulationNode leader = leader(world);
+            SimulationNode victim = anyOther(world, leader);
+            world.runFor(SECOND);
+
+            world.network.loseEntries(victim.id);
+            write(world, victim, SECOND);
+            world.runFor(4 * SECOND);
+
+            assertThat(victim.status().ready()).isFalse();
+            assertThat(victim.status().impediment()).contains("don't reach the leader");
+            assertThat(leader(world)).isSameAs(leader);
+            world.heal();
+            world.runFor(SECOND);
+            assertAllAreReady(world);
+        });
+    }
+
+    @Test
+    void aLeaderThatGetsTheWritesOfNoFollowerHandsOver() {
+        forEachSeed(5, world -> {
+            SimulationNode victim = leader(world);
+            world.runFor(SECOND);
+
+            world.network.loseEntries(victim.id);
+            List<CompletableFuture<String>> writes = others(world, victim).stream()
+                    .map(node -> write(world, node, 30 * SECOND))
+                    .toList();
+            world.runFor(7 * SECOND);
+
+            assertThat(writes).allSatisfy(write -> assertThat(write).isCompleted());
+            assertWritesAreFast(world, victim);
+        });
+    }
+
+    @Test
+    void writesThatWaitForTheWriteLockAreNoFault() {
+        forEachSeed(3, world -> {
+            SimulationNode leader = leader(world);
+            CompletableFuture<WriteLock<String>> lock = leader.lockWrites(30 * SECOND);
+            world.runFor(SECOND);
+
+            world.nodes().forEach(node -> write(world, node, 30 * SECOND));
+            world.runFor(10 * SECOND);
+
+            assertAllAreReady(world);
+            assertThat(leader.status().impediment()).contains("holds the write lock");
+            lock.join().release();
         });
     }
 

@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.WriteLock;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -241,6 +243,16 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     void stopPolitely() {
         core().stop("this node is shutting down");
         crash(false);
+    }
+
+    CompletableFuture<WriteLock<String>> lockWrites(int timeoutTicks) {
+        CompletableFuture<WriteLock<String>> granted = new CompletableFuture<>();
+        core().proposals.lockWrites(granted, timeoutTicks, (what, question) -> {
+            CompletableFuture<String> answer = new CompletableFuture<>();
+            post(() -> question.accept(answer));
+            return answer;
+        });
+        return granted;
     }
 
     void failNextFsync() {

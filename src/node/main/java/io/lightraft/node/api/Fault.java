@@ -10,7 +10,8 @@ public enum Fault {
     LOG_STALLED("its disk does not respond"),
     APPLY_STALLED("its database does not respond"),
     RECEIVE_STALLED("it receives no entries"),
-    SEND_STALLED("its entries don't reach the other nodes"),
+    SEND_STALLED("entries don't pass between it and its followers"),
+    FORWARD_STALLED("its clients' writes don't reach the leader"),
     LOG_SLOW("its disk syncs much more slowly than the others"),
     APPLY_SLOW("it applies entries much more slowly than the others"),
     RECEIVE_SLOW("it receives entries much later than the others"),
@@ -47,7 +48,11 @@ public enum Fault {
 
     /** Whether the node makes no progress while others could, so that requests in flight may never be answered. */
     public boolean isStalled() {
-        return this == LOG_STALLED || this == APPLY_STALLED || this == RECEIVE_STALLED || this == SEND_STALLED;
+        return this == LOG_STALLED
+                || this == APPLY_STALLED
+                || this == RECEIVE_STALLED
+                || this == SEND_STALLED
+                || this == FORWARD_STALLED;
     }
 
     /** Whether the node makes progress, but far less than the others. */

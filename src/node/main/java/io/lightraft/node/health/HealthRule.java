@@ -78,6 +78,7 @@ final class HealthRule {
         if (faults.contains(Fault.LOG_STALLED)) {
             return Candidacy.NEVER; // it couldn't store its own vote
         }
-        return worst.keepsUp() ? Candidacy.FREE : Candidacy.LAST_RESORT;
+        // Writes that don't arrive may be the fault of the leader that is being replaced.
+        return worst.keepsUp() || worst == Fault.FORWARD_STALLED ? Candidacy.FREE : Candidacy.LAST_RESORT;
     }
 }

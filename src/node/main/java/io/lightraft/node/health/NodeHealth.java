@@ -60,6 +60,7 @@ public final class NodeHealth {
     private final Effects effects;
     private final PeerProgress peers;
     private final OwnProgress progress;
+    private final ArrivedProposals proposals = new ArrivedProposals();
 
     /** The faults that were logged since this node last kept up. */
     private final Set<Fault> logged = EnumSet.noneOf(Fault.class);
@@ -127,6 +128,10 @@ public final class NodeHealth {
         }
     }
 
+    public void received(long peer, Frame.Proposals frame) {
+        proposals.received(peer, frame);
+    }
+
     public void received(long peer, Frame.Progress report) {
         peers.received(peer, report);
     }
@@ -167,11 +172,16 @@ public final class NodeHealth {
         }
     }
 
-    /** Measures and judges, given how many writers wait for a transaction's write lock. */
-    public void tick(int waitingWriters) {
+    /**
+     * Measures and judges.
+     *
+     * @param waitingWriters how many writers wait for a transaction's write lock
+     * @param unansweredProposal the number of the first proposal that the leader has not answered; 0 for none
+     */
+    public void tick(int waitingWriters, long unansweredProposal) {
         ticks++;
         peers.tick(nowMillis());
-        progress.tick(nowMillis());
+        progress.tick(nowMillis(), unansweredProposal);
         judge();
         boolean writesWait = raft.role() == Role.LEADER
                 && raft.appliedIndex() == appliedIndex
@@ -190,10 +200,10 @@ public final class NodeHealth {
     }
 
     private void report() {
-        Frame report = progress.report(verdict.fault());
+
         for (long peer : raft.otherMembers()) {
             if (contacts.newestRules(peer) >= REPORTS_SINCE) {
-                effects.send(peer, report);
+                effects.send(peer, progress.report(verdict.fault(), proposals.arrivedUpTo(peer, raft.term())));
             }
         }
     }
@@ -350,6 +360,8 @@ public final class NodeHealth {
     private String advice(Fault fault) {
         return switch (fault) {
             case SEND_STALLED, RECEIVE_SLOW -> "check the network of node " + config.nodeId() + " and its MTU";
+            case FORWARD_STALLED ->
+                "check the network between node " + config.nodeId() + " and the leader, and its MTU";
             case RECEIVE_STALLED ->
                 "unless it waits for a snapshot, check the network of node " + config.nodeId() + " and its MTU";
             default -> "check the disk and the load of node " + config.nodeId();

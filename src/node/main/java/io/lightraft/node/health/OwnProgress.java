@@ -18,6 +18,7 @@ import java.util.Set;
  *   log       it is on this node's disk          the majority that committed it
  *   apply     it is in this node's database      the applied index that the others report
  *   send      a majority has this leader's entry this node's own disk, while those of the others are idle
+ *   forward   the leader has a proposal          the leader's reports, which still arrive
  * </pre>
  */
 final class OwnProgress {
@@ -31,12 +32,15 @@ final class OwnProgress {
     private final Stage log = new Stage();
     private final Stage apply = new Stage();
     private final Stage send = new Stage();
+    private final Stage forward = new Stage();
     private final Slowness slowReceive;
     private final Slowness slowLog;
     private final Slowness slowApply;
 
     private long nowMillis;
     private long storedIndex;
+    private long term;
+    private long termStartMillis;
 
     /** How many responses the storage worker owes this node. Responses to peers go out directly. */
     private long missingAnswers;
@@ -79,7 +83,7 @@ final class OwnProgress {
         }
     }
 
-    void tick(long millis) {
+    void tick(long millis, long unansweredProposal) {
         nowMillis = millis;
         long committed = raft.commitIndex();
         long othersCommitted = peers.reachedByMost(Frame.Progress::commit);
@@ -88,6 +92,15 @@ final class OwnProgress {
         log.observe(millis, raft.lastIndex(), Math.max(committed, othersCommitted), storedIndex);
         apply.observe(millis, Math.min(committed, storedIndex), othersApplied, raft.appliedIndex());
         observeSending();
+        if (peers.leaderLacks(unansweredProposal) && raft.term() == term) {
+            forward.observe(millis, unansweredProposal, unansweredProposal, unansweredProposal - 1);
+        } else {
+            forward.clear();
+        }
+        if (raft.term() != term) {
+            term = raft.term();
+            termStartMillis = millis;
+        }
 
         if (workers.isReplacingFile()) {
             List.of(receive, log, apply).forEach(Stage::excusePause);
@@ -109,7 +122,12 @@ final class OwnProgress {
         } else {
             send.clear();
         }
-        if (send.stalledMillis() > patience.stalledMillis()) {
+        // One follower that can't forward may be at fault itself. Early in a term, they mean the previous leader.
+        boolean isBlamed = raft.role() == Role.LEADER
+                && raft.term() == term
+                && nowMillis - termStartMillis > patience.stalledMillis()
+                && peers.majorityReports(Fault.FORWARD_STALLED);
+        if (isBlamed || send.stalledMillis() > patience.stalledMillis()) {
             sendFaultEndMillis = nowMillis + patience.forgetMillis();
             sendFaultCommitIndex = raft.commitIndex();
         } else if (raft.role() == Role.LEADER || raft.commitIndex() > sendFaultCommitIndex) {
@@ -131,6 +149,9 @@ final class OwnProgress {
         if (nowMillis < sendFaultEndMillis) {
             faults.add(Fault.SEND_STALLED);
         }
+        if (forward.stalledMillis() > patience.stalledMillis()) {
+            faults.add(Fault.FORWARD_STALLED);
+        }
         if (slowLog.isSlow()) {
             faults.add(Fault.LOG_SLOW);
         }
@@ -148,7 +169,8 @@ final class OwnProgress {
         return missingAnswers > 0 ? nowMillis - silentSinceMillis : 0;
     }
 
-    Frame.Progress report(Fault fault) {
-        return new Frame.Progress(raft.commitIndex(), raft.appliedIndex(), missingAnswers > 0, fault.label());
+    Frame.Progress report(Fault fault, long arrivedProposals) {
+        return new Frame.Progress(
+                raft.commitIndex(), raft.appliedIndex(), arrivedProposals, missingAnswers > 0, fault.label());
     }
 }

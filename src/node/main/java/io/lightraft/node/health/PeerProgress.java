@@ -70,6 +70,21 @@ final class PeerProgress {
         return indexes.isEmpty() ? 0 : indexes.get((indexes.size() - 1) / 2);
     }
 
+    /** Whether the leader reports that it has not received this node's proposal with that number. */
+    boolean leaderLacks(long proposal) {
+        Report report = reports.get(raft.leaderId());
+        return report != null && report.progress().proposals() < proposal;
+    }
+
+    boolean majorityReports(Fault fault) {
+        int count = 0;
+        for (long id : raft.confState().voters()) {
+            Report report = reports.get(id);
+            count += report != null && report.fault() == fault ? 1 : 0;
+        }
+        return count > raft.confState().voters().size() / 2;
+    }
+
     boolean hasAnyApplied(long index) {
         return reports.values().stream().anyMatch(report -> report.progress().applied() >= index);
     }

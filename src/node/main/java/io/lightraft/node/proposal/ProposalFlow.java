@@ -148,6 +148,11 @@ public final class ProposalFlow<R> {
         return queue.waiting();
     }
 
+    /** See {@link ProposalOrigin#lowestUnanswered}. */
+    public long lowestUnanswered() {
+        return origin.lowestUnanswered();
+    }
+
     public boolean isIdle() {
         return origin.isIdle() && lockedAppends.isEmpty();
     }

@@ -139,8 +139,7 @@ public final class ProposalOrigin<R> {
      */
     void resendIfStuck(long nowMillis) {
         transferring = false;
-        ProposalWindow<R> window = windows.get(leaderTerm);
-        long lowest = leaderId == 0 || window == null || window.isAnswered() ? 0 : window.lowestUnanswered();
+        long lowest = lowestUnanswered();
         if (lowest == 0 || lowest != stuckNumber || leaderTerm != stuckTerm) {
             stuckNumber = lowest;
             stuckTerm = leaderTerm;
@@ -152,6 +151,12 @@ public final class ProposalOrigin<R> {
         if (powerOfTwo || stuckCalls % MAX_STUCK_CALLS == 0) {
             resend(nowMillis);
         }
+    }
+
+    /** Returns the number of the first proposal that the current leader has not answered, or 0 if there is none. */
+    long lowestUnanswered() {
+        ProposalWindow<R> window = windows.get(leaderTerm);
+        return leaderId == 0 || window == null || window.isAnswered() ? 0 : window.lowestUnanswered();
     }
 
     void replies(Frame.ProposalReplies frame) {

@@ -37,7 +37,7 @@ class NodeHealthTests {
     void aStandstillOfWeeksIsStillALongOne() {
         health.setStuckReason("entry 7 can't be applied");
         for (int day = 1; day <= 60; day++) {
-            health.tick(0);
+            health.tick(0, 0);
             assertThat(health.isLongStandstill()).as("on day %d", day).isTrue();
         }
     }
@@ -48,7 +48,7 @@ class NodeHealthTests {
         health.handedOut(new Message.StorageAppend(
                 1, Message.APPEND_THREAD, 1, HardState.EMPTY, List.of(), Snapshot.EMPTY, List.of(answer)));
         for (int day = 1; day <= 30; day++) {
-            health.tick(0);
+            health.tick(0, 0);
         }
         assertThat(health.impediment()).isEqualTo("the disk has not responded for 2592000000 ms");
     }
