@@ -82,6 +82,8 @@ class DeclaredTypesTests extends StatementFixture {
             DECIMAL(10)              | 2.5                                  | 3
             DECIMAL                  | 2.675                                | 2.675
             NUMERIC(19, 2)           | 9999999999999.99                     | 9999999999999.99
+            NUMERIC(19, 4)           | 9999999999999.99                     | 9999999999999.99
+            NUMERIC(38, 2)           | 12345678901234.56                    | 12345678901234.56
             NUMERIC(38, 2)           | 123456789012345678.00                | 123456789012345678
             NUMERIC(19, 2)           | unknown                              | unknown
             TEXT                     | 2026-03-01T10:00                     | 2026-03-01T10:00
@@ -89,6 +91,9 @@ class DeclaredTypesTests extends StatementFixture {
             DATETIME(6)              | 2026-3-1 9:00:00.123450              | 2026-03-01 09:00:00.12345
             timestamp with time zone | 2026-03-01 00:30:00.5+01             | 2026-02-28 23:30:00.500
             TIMESTAMP                | 2026-03-01                           | 2026-03-01 00:00:00.000
+            TIMESTAMP                | -infinity                            | -infinity
+            DATETIME                 | 0000-00-00 00:00:00                  | 0000-00-00 00:00:00
+            DATE                     | 2026-3-1T10:00                       | 2026-03-01
             TIME                     | 9:30                                 | 09:30:00.000
             TIME                     | 24:00:00                             | 24:00:00
             UUID                     | 0A1B2C3D-4E5F-4A6B-8C7D-9E0F1A2B3C4D | 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
@@ -108,6 +113,7 @@ class DeclaredTypesTests extends StatementFixture {
     @ParameterizedTest
     @CsvSource({
         "TIMESTAMP, 2026-03-01T10:00:00Z, 2026-03-01 10:00:00.0",
+        "DATE, 2026-03-01, 2026-03-01 00:00:00.0",
         "TIME, 10:00:00.000000, 10:00",
         "UUID, 0a1b2c3d4e5f4a6b8c7d9e0f1a2b3c4d, 0A1B2C3D-4E5F-4A6B-8C7D-9E0F1A2B3C4D"
     })

@@ -2,12 +2,14 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.text.Comparisons.Kind;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.Parameters;
 import io.lightraft.jdbc.value.UuidForm;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.Calendar;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +43,14 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
         return value instanceof String text && UuidForm.isText(text);
     }
 
-    boolean hasTimeOfDay() {
-        return DateTimes.isDateOrTime(given) && !(given instanceof LocalDate || given instanceof java.sql.Date);
+    /**
+     * Whether it is a date or time that needs no other form for such a column. An instant is never cut to a date, because
+     * the driver can't know in which zone the program means it.
+     */
+    boolean isWrittenFor(DeclaredType column) {
+        if (given instanceof LocalDate || given instanceof java.sql.Date) {
+            return !column.isTimestamp();
+        }
+        return given instanceof LocalDateTime ? !column.isDate() : DateTimes.isDateOrTime(given);
     }
 }

@@ -104,8 +104,8 @@ final class ColumnForms {
             return new Argument(id, catalog.uuidForm(target.column()).write(id), Kind.PLAIN);
         } else if (mode == TypeMode.SQLITE) {
             return argument.isUuid() ? new Argument(given, value, target.kindOf(value)) : argument;
-        } else if (argument.hasTimeOfDay()) {
-            return argument; // the driver has written it in its one form
+        } else if (argument.isWrittenFor(target.column().type())) {
+            return argument;
         }
         // As a double, 2.675f is 2.67499995.
         boolean keepsFloatDigits = given instanceof Float real

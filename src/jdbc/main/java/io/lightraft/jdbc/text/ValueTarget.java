@@ -23,6 +23,8 @@ public record ValueTarget(TableColumn column, ValueUse use) {
         String text = (String) value;
         if (type.isTimestamp()) {
             return orInvalid(dateTimes.timestampForm(text), text, "2026-12-22 10:11:12", "22007");
+        } else if (type.isDate() && (use != ValueUse.COMPARED || DateTimes.isMidnight(text))) {
+            return orInvalid(DateTimes.dateForm(text), text, "2026-12-22", "22007");
         } else if (type.isTime()) {
             return orInvalid(dateTimes.timeForm(text), text, "10:11:12", "22007");
         } else if (type.isUuid()) {

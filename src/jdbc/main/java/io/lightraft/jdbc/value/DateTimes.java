@@ -57,6 +57,9 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
     /** MySQL's TIME also holds durations, and PostgreSQL's 24:00:00. */
     private static final Pattern DURATION = Pattern.compile("-?\\d{2,3}(:[0-5]\\d){2}(\\.\\d+)?");
 
+    /** What PostgreSQL and MySQL have for the times before and after all others. As texts, they sort that way too. */
+    private static final Pattern UNBOUNDED = Pattern.compile("-?infinity|0000-00-00[ 0:.]*");
+
     private static final double JULIAN_DAY_OF_1970 = 2440587.5;
     private static final double MILLIS_OF_DAY = 86_400_000;
 
@@ -161,10 +164,29 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
 
     /** Returns what is written for the timestamp that a text spells. A date is its midnight. */
     public Optional<Object> timestampForm(String text) {
+        if (UNBOUNDED.matcher(text).matches()) {
+            return Optional.of(text);
+        }
         return parseLeniently(text).filter(DateTimeText::hasDate).map(parsed -> {
             ZoneOffset offset = parsed.offset();
             return write(offset == null ? parsed.local() : parsed.local().toInstant(offset), null);
         });
+    }
+
+    /** Returns what is written for the date with which a text begins. */
+    public static Optional<Object> dateForm(String text) {
+        if (UNBOUNDED.matcher(text).matches()) {
+            return Optional.of(text);
+        }
+        return parseLeniently(text)
+                .filter(DateTimeText::hasDate)
+                .map(parsed -> parsed.local().toLocalDate().toString());
+    }
+
+    public static boolean isMidnight(String text) {
+        return parseLeniently(text)
+                .filter(parsed -> parsed.local().toLocalTime().equals(LocalTime.MIDNIGHT))
+                .isPresent();
     }
 
     /** Returns what is written for the time that a text spells. */

@@ -138,6 +138,10 @@ public record DeclaredType(String name, int precision, int scale) {
         return name.startsWith("TIMESTAMP") || name.startsWith("DATETIME");
     }
 
+    public boolean isDate() {
+        return name.equals("DATE");
+    }
+
     public boolean isTime() {
         return name.equals("TIME") || name.equals("TIMETZ") || name.startsWith("TIME ");
     }
