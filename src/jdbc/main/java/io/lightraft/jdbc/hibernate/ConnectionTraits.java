@@ -2,6 +2,7 @@ package io.lightraft.jdbc.hibernate;
 
 import io.lightraft.jdbc.metadata.SchemaNames;
 import io.lightraft.jdbc.value.TimeZoneSource;
+import io.lightraft.jdbc.value.TypeMode;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -24,25 +25,31 @@ import org.jspecify.annotations.Nullable;
  * @param unicodeCase whether all nodes have {@code unicode_lower} and {@code unicode_upper}
  * @param schemaNames those that other persistence units use for the cluster
  */
-record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase, SchemaNames schemaNames) {
+record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase, SchemaNames schemaNames, TypeMode types) {
 
     /** @param metadata null if Hibernate may not connect while it starts */
     static ConnectionTraits of(@Nullable DatabaseMetaData metadata) {
         if (metadata == null) {
-            return new ConnectionTraits(ZoneOffset.UTC, false, true, new SchemaNames());
+            return new ConnectionTraits(ZoneOffset.UTC, false, true, new SchemaNames(), TypeMode.SQLITE);
         }
         try {
             Connection connection = metadata.getConnection();
             ZoneId zone = connection.isWrapperFor(TimeZoneSource.class)
                     ? connection.unwrap(TimeZoneSource.class).zone()
                     : ZoneOffset.UTC;
-            SchemaNames schemaNames = connection.isWrapperFor(SchemaNames.class)
-                    ? connection.unwrap(SchemaNames.class)
-                    : new SchemaNames();
-            return new ConnectionTraits(zone, writesMillis(connection), hasUnicodeCase(connection), schemaNames);
+            return new ConnectionTraits(
+                    zone,
+                    writesMillis(connection),
+                    hasUnicodeCase(connection),
+                    unwrap(connection, SchemaNames.class, new SchemaNames()),
+                    unwrap(connection, TypeMode.class, TypeMode.SQLITE));
         } catch (SQLException e) {
             throw new JDBCException("Could not read the settings of the Lightraft connection", e);
         }
+    }
+
+    private static <T> T unwrap(Connection connection, Class<T> type, T otherwise) throws SQLException {
+        return connection.isWrapperFor(type) ? connection.unwrap(type) : otherwise;
     }
 
     private static boolean writesMillis(Connection connection) throws SQLException {

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.value.TypeMode;
 import java.time.LocalDateTime;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -15,8 +16,11 @@ import org.hibernate.query.sqm.ComparisonOperator;
 import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.sql.ast.SqlAstNodeRenderingMode;
 import org.hibernate.sql.ast.spi.AbstractSqlAstTranslator;
+import org.hibernate.sql.ast.tree.MutationStatement;
 import org.hibernate.sql.ast.tree.SqlAstNode;
 import org.hibernate.sql.ast.tree.Statement;
+import org.hibernate.sql.ast.tree.cte.CteColumn;
+import org.hibernate.sql.ast.tree.cte.CteStatement;
 import org.hibernate.sql.ast.tree.expression.Any;
 import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
 import org.hibernate.sql.ast.tree.expression.CaseSearchedExpression;
@@ -25,8 +29,10 @@ import org.hibernate.sql.ast.tree.expression.Every;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.sql.ast.tree.expression.Literal;
+import org.hibernate.sql.ast.tree.expression.Over;
 import org.hibernate.sql.ast.tree.expression.SelfRenderingExpression;
 import org.hibernate.sql.ast.tree.expression.Summarization;
+import org.hibernate.sql.ast.tree.from.NamedTableReference;
 import org.hibernate.sql.ast.tree.from.QueryPartTableReference;
 import org.hibernate.sql.ast.tree.from.ValuesTableReference;
 import org.hibernate.sql.ast.tree.insert.ConflictClause;
@@ -50,6 +56,8 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     private final Statement outermost;
     private final UuidType uuids;
+    private final ConnectionTraits traits;
+    private final ExactDecimals decimals = new ExactDecimals(this);
     private final IdentityHashMap<Expression, Expression> insertedColumns;
 
     /** Changes with the values around the one that is being rendered. */
@@ -61,6 +69,12 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         super(factory, statement);
         outermost = statement;
         this.uuids = uuids;
+        this.traits = traits;
+        if (statement instanceof MutationStatement write) {
+            NamedTableReference target = write.getTargetTable();
+            decimals.scales.addTable(null, target.getTableExpression());
+            decimals.scales.addTable(target.getIdentificationVariable(), target.getTableExpression());
+        }
         insertedColumns = TimestampSources.insertedColumns(statement);
         dates = new DateTimeFunctions(
                 traits,
@@ -84,6 +98,9 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         if (locks && statement == outermost) {
             appendSql(" for update");
         }
+        if (traits.types() == TypeMode.DECLARED && statement == outermost) {
+            decimals.declareResultScales(statement.getQueryPart());
+        }
     }
 
     /** Renders nothing, because {@link #visitSelectStatement} appends the clause. */
@@ -98,10 +115,39 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
     @Override
     public void visitSelfRenderingExpression(SelfRenderingExpression expression) {
         if (expression instanceof FunctionExpression call) {
-            renderWith(datesFor(expression).within(call), () -> renderCall(expression, call));
+            renderExactly(
+                    expression,
+                    () -> renderWith(datesFor(expression).within(call), () -> renderCall(expression, call)));
         } else {
             super.visitSelfRenderingExpression(expression);
         }
+    }
+
+    private void renderExactly(Expression value, Runnable usual) {
+        if (traits.types() == TypeMode.DECLARED) {
+            decimals.render(value, usual);
+        } else {
+            usual.run();
+        }
+    }
+
+    @Override
+    public void visitOver(Over<?> window) {
+        renderExactly(window, () -> super.visitOver(window));
+    }
+
+    @Override
+    protected boolean renderNamedTableReference(NamedTableReference table, LockMode lockMode) {
+        CteStatement with = getCteStatement(table.getTableExpression());
+        if (with == null) {
+            decimals.scales.addTable(table.getIdentificationVariable(), table.getTableExpression());
+        } else if (!with.isRecursive() && with.getCteDefinition() instanceof SelectStatement query) {
+            List<String> columns = with.getCteTable().getCteColumns().stream()
+                    .map(CteColumn::getColumnExpression)
+                    .toList();
+            decimals.scales.addSubquery(table.getIdentificationVariable(), columns, query.getQueryPart());
+        }
+        return super.renderNamedTableReference(table, lockMode);
     }
 
     private DateTimeFunctions datesFor(Expression value) {
@@ -223,7 +269,7 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         };
     }
 
-    private void render(String pattern, List<? extends SqlAstNode> arguments) {
+    void render(String pattern, List<? extends SqlAstNode> arguments) {
         new PatternRenderer(pattern).render(this, arguments, this);
     }
 
@@ -240,6 +286,10 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     @Override
     public void visitBinaryArithmeticExpression(BinaryArithmeticExpression expression) {
+        renderExactly(expression, () -> renderArithmetic(expression));
+    }
+
+    private void renderArithmetic(BinaryArithmeticExpression expression) {
         List<Expression> operands = List.of(expression.getLeftHandOperand(), expression.getRightHandOperand());
         boolean integers = operands.stream()
                 .map(DateTimeFunctions::mapping)
@@ -384,6 +434,7 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
 
     @Override
     public void visitQueryPartTableReference(QueryPartTableReference table) {
+        decimals.scales.addSubquery(table.getIdentificationVariable(), table.getColumnNames(), table.getQueryPart());
         emulateQueryPartTableReferenceColumnAliasing(table);
     }
 
