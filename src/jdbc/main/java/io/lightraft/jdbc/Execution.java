@@ -44,6 +44,14 @@ final class Execution {
         try {
             Outcome outcome = session.execute(translated.withSql(rewritten.sql), rows, call);
             return new Executed(translated.parsed(), rewritten.returnsKeys, outcome);
+        } catch (SQLException e) {
+            if (!AddedColumns.needsRebuild(translated.parsed(), e)) {
+                throw e;
+            }
+            return new Executed(
+                    translated.parsed(),
+                    rewritten.returnsKeys,
+                    AddedColumns.rebuild(translated.parsed(), connection, call));
         } finally {
             noteSchemaChange(translated);
         }

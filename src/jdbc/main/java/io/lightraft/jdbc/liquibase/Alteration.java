@@ -2,6 +2,7 @@ package io.lightraft.jdbc.liquibase;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.ColumnReferences;
 import io.lightraft.jdbc.text.CreateTable;
@@ -174,7 +175,7 @@ final class Alteration {
             }
         }
         columns.forEach(column -> sql.add("ALTER TABLE " + quote(name) + " DROP COLUMN " + quote(column)));
-        sql.add(TableRebuild.checkReferencesTo(name));
+        sql.add(RebuildScript.checkReferencesTo(name));
         sql.add("RELEASE drop_columns");
         return sql;
     }
@@ -245,7 +246,7 @@ final class Alteration {
         String anyIsNull = Arrays.stream(add.getColumnNames().split(","))
                 .map(column -> quote(column.strip()) + " IS NULL")
                 .collect(Collectors.joining(" OR "));
-        List<String> sql = new ArrayList<>(TableRebuild.checkNoRows(
+        List<String> sql = new ArrayList<>(RebuildScript.checkNoRows(
                 quote(name) + " WHERE " + anyIsNull, "the primary key of " + name + " must be NOT NULL"));
         sql.addAll(rebuild(name, table -> addPrimaryKey(table, add)));
         return sql;
@@ -293,7 +294,7 @@ final class Alteration {
             return List.of(
                     "SAVEPOINT drop_key",
                     "DROP INDEX " + quote(name),
-                    TableRebuild.checkReferencesTo(table),
+                    RebuildScript.checkReferencesTo(table),
                     "RELEASE drop_key");
         }
         return rebuild(table, definition -> {
@@ -310,7 +311,7 @@ final class Alteration {
             if (drop.isCascadeConstraints()) {
                 sql.addAll(rebuild(child, table -> table.remove(key -> key.references(name))));
             } else {
-                sql.addAll(TableRebuild.checkNoRows(
+                sql.addAll(RebuildScript.checkNoRows(
                         referencingRows(child, name),
                         "rows of " + child + " reference " + name + ". Use cascadeConstraints, or delete them"));
             }

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.liquibase;
 
+import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.ColumnDefaults;
 import io.lightraft.jdbc.text.SqlNames;
@@ -103,7 +104,7 @@ final class ColumnSql {
         if (first == null) {
             return List.of();
         }
-        String name = TableRebuild.literal(table);
+        String name = RebuildScript.literal(table);
         String row = "name = " + name + " COLLATE NOCASE";
         return List.of(
                 "INSERT INTO sqlite_sequence SELECT " + name

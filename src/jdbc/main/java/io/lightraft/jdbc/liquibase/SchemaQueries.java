@@ -2,6 +2,7 @@ package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.keys.ColumnTypes;
 import io.lightraft.jdbc.keys.ConnectionQuery;
+import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.keys.UuidColumn;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
@@ -34,16 +35,13 @@ final class SchemaQueries {
                 .findFirst();
     }
 
-    /**
-     * Returns the CREATE statements of what belongs to a table, in the order of their creation.
-     *
-     * @param type {@code index} or {@code trigger}
-     */
-    List<String> definitionsOn(String table, String type) {
-        return firstColumn(
-                "SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND type = ? AND sql NOT NULL ORDER BY rowid",
-                table,
-                type);
+    /** See {@link RebuildScript#statements}. */
+    List<String> rebuild(String table, List<String> columns, String createTable) {
+        try {
+            return new RebuildScript(query, table).statements(columns, List.of(createTable));
+        } catch (SQLException e) {
+            throw failure(e);
+        }
     }
 
     /** Returns the CREATE statements of all triggers, and of all views but one. */

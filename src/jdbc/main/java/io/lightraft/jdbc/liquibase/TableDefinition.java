@@ -102,10 +102,6 @@ final class TableDefinition {
                 && columns.stream().noneMatch(column -> SqlNames.same(column.name, "_rowid_"));
     }
 
-    boolean hasAutoincrement() {
-        return allConstraints().anyMatch(Constraint::isAutoincrement);
-    }
-
     /** Returns the CREATE TABLE statement, with the edits. */
     String sql() {
         return Stream.concat(

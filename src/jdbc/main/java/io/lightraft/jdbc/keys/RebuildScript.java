@@ -1,0 +1,141 @@
+package io.lightraft.jdbc.keys;
+
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Gives the statements that replace a table by one with another definition. The rows wait in a second table meanwhile.
+ * No table is renamed, because SQLite would carry the new name into views and foreign keys.
+ */
+public final class RebuildScript {
+
+    private static final String COPY = "table_being_rebuilt";
+
+    private final TableKeys.Query query;
+    private final String table;
+
+    public RebuildScript(TableKeys.Query query, String table) {
+        this.query = query;
+        this.table = table;
+    }
+
+    /**
+     * Returns the statements, which must run in one transaction.
+     *
+     * @param columns the SQL names of the columns whose values stay
+     * @param creation the statements that create the empty table
+     */
+    public List<String> statements(List<String> columns, List<String> creation) throws SQLException {
+        String names = String.join(", ", columns);
+        String name = quote(table);
+        List<String> sql = new ArrayList<>();
+        sql.add("CREATE TABLE " + COPY + "(" + names + ")"); // without types, so that no value is converted
+        sql.add("INSERT INTO " + COPY + " SELECT " + names + " FROM " + name);
+        boolean keepsCounter = hasAutoincrement(definitions("table")) && hasAutoincrement(creation);
+        sql.addAll(keepsCounter ? keepingCounter(recreate(creation)) : recreate(creation));
+        sql.addAll(definitions("index")); // a foreign key to the table itself may need one
+        // OR ABORT overrules an ON CONFLICT clause, which would drop rows without a word.
+        sql.add("INSERT OR ABORT INTO " + name + "(" + names + ") SELECT * FROM " + COPY);
+        sql.add("DROP TABLE " + COPY);
+        if (TableKey.isTrue(query.run("PRAGMA foreign_keys").get(0)[0])) {
+            sql.addAll(checkReferencesFrom(table));
+        }
+        sql.add(checkReferencesTo(table));
+        sql.addAll(definitions("trigger"));
+        return sql;
+    }
+
+    /** Returns the statements that run an ALTER TABLE … ADD COLUMN while the table is empty. */
+    public List<String> addingColumn(String alterTable) throws SQLException {
+        List<String> creation = new ArrayList<>(definitions("table"));
+        CreateTable definition = creation.isEmpty() ? null : CreateTable.parse(creation.get(0));
+        if (definition == null) {
+            return List.of(alterTable); // SQLite says why it can't be altered
+        }
+        creation.add(alterTable);
+        TableKey key = TableKey.of(query.run(TableKey.QUERY, table));
+        Set<String> columns = new LinkedHashSet<>(key.columns());
+        columns.removeAll(key.generated());
+        String rowid = key.rowidName();
+        if (definition.hasRowid() && rowid != null) {
+            columns.add(rowid); // a full-text index may refer to it
+        }
+        return statements(columns.stream().map(SqlNames::quote).toList(), creation);
+    }
+
+    /** Returns the CREATE statements of the table, or of its indexes or triggers in the order of their creation. */
+    private List<String> definitions(String type) throws SQLException {
+        return query
+                .run(
+                        "SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND type = ? AND sql NOT NULL ORDER BY rowid",
+                        table,
+                        type)
+                .stream()
+                .map(row -> String.valueOf(row[0]))
+                .toList();
+    }
+
+    private static boolean hasAutoincrement(List<String> statements) {
+        return statements.stream()
+                .flatMap(sql -> Stream.ofNullable(CreateTable.parse(sql)))
+                .flatMap(definition -> definition.allConstraints().stream())
+                .anyMatch(CreateTable.Constraint::isAutoincrement);
+    }
+
+    private List<String> recreate(List<String> creation) {
+        // Within a transaction, the PRAGMA only keeps DROP TABLE from deleting or refusing the rows of other tables.
+        List<String> sql = new ArrayList<>(
+                List.of("PRAGMA foreign_keys = OFF", "DROP TABLE " + quote(table), "PRAGMA foreign_keys = ON"));
+        sql.addAll(creation);
+        return sql;
+    }
+
+    /** Saves and restores the table's AUTOINCREMENT counter around statements that drop it. */
+    private List<String> keepingCounter(List<String> recreation) {
+        String saved = COPY + "_counter";
+        List<String> sql = new ArrayList<>();
+        sql.add("CREATE TABLE " + saved + " AS SELECT name, seq FROM sqlite_sequence WHERE name = " + literal(table)
+                + " COLLATE NOCASE");
+        sql.addAll(recreation);
+        sql.add("INSERT INTO sqlite_sequence SELECT * FROM " + saved);
+        sql.add("DROP TABLE " + saved);
+        return sql;
+    }
+
+    /**
+     * Returns statements that fail if a row violates a foreign key. The INSERT alone may not: SQLite only counts
+     * violations, and subtracts one for each row of another table that gets its parent back.
+     */
+    private static List<String> checkReferencesFrom(String table) {
+        return checkNoRows(
+                "pragma_foreign_key_check(" + literal(table) + ")",
+                "rows of " + table + " violate a FOREIGN KEY. Correct or delete them first");
+    }
+
+    /** Returns statements that fail with the message if this FROM clause gives a row. */
+    public static List<String> checkNoRows(String from, String message) {
+        return List.of(
+                "SAVEPOINT check_rows",
+                "CREATE TABLE " + COPY + "(n CONSTRAINT " + quote(message) + " CHECK (n = 0))",
+                "INSERT INTO " + COPY + " SELECT EXISTS (SELECT 1 FROM " + from + ")",
+                "DROP TABLE " + COPY,
+                "RELEASE check_rows");
+    }
+
+    /** Returns a statement that fails with "foreign key mismatch" if a table references a key that is gone. */
+    public static String checkReferencesTo(String table) {
+        return "DELETE FROM " + quote(table) + " WHERE 0";
+    }
+
+    public static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+}
