@@ -6,7 +6,7 @@ import java.util.List;
  * Finds {@code FOR UPDATE} and its variants as the server does, to know which queries take the write lock, and to leave
  * the clause out where no lock is wanted.
  *
- * <pre>FOR {UPDATE | NO KEY UPDATE | SHARE | KEY SHARE} [OF name, …] [NOWAIT | SKIP LOCKED]</pre>
+ * <pre>FOR {UPDATE | NO KEY UPDATE | SHARE | KEY SHARE} [OF name, …] [NOWAIT | SKIP LOCKED | WAIT seconds]</pre>
  */
 public final class LockingClause {
 
@@ -85,6 +85,11 @@ public final class LockingClause {
             }
         }
         at = Math.max(skip(tokens, at, List.of("NOWAIT")), skip(tokens, at, List.of("SKIP", "LOCKED")));
+        if (tokens.is(at, "WAIT")) {
+            do {
+                at++;
+            } while (tokens.word(at).matches("\\d+|\\."));
+        }
         return at == tokens.size() || tokens.is(at, ";", ")", "LIMIT", "FOR") ? at : NO_CLAUSE;
     }
 

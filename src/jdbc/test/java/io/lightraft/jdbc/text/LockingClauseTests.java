@@ -23,6 +23,7 @@ class LockingClauseTests {
     void aQueryWithTheClauseIsALockingRead() {
         assertThat(SqlKind.of("SELECT * FROM t FOR UPDATE LIMIT 1")).isEqualTo(SqlKind.LOCKING_READ);
         assertThat(SqlKind.of("SELECT * FROM t FOR SHARE;")).isEqualTo(SqlKind.LOCKING_READ);
+        assertThat(SqlKind.of("SELECT * FROM t FOR SHARE OF t WAIT 0.25")).isEqualTo(SqlKind.LOCKING_READ);
         assertThat(SqlKind.of("SELECT * FROM t AS for")).isEqualTo(SqlKind.READ);
         assertThat(SqlKind.of("INSERT INTO u SELECT * FROM t FOR SHARE")).isEqualTo(SqlKind.WRITE);
     }
