@@ -167,6 +167,7 @@ final class Execution {
     }
 
     private BoundStatement translate(BoundStatement statement) throws SQLException {
+        connection.claimTables(statement.parsed());
         // A statement with parameters was rewritten when they were bound.
         if (statement.values().isEmpty() && connection.forms.rewrites(statement.parsed())) {
             return connection.forms.rewrite(statement.parsed(), connection.queries(call));

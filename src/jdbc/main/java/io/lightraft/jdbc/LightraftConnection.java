@@ -13,6 +13,7 @@ import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
 import io.lightraft.jdbc.metadata.SchemaNames;
 import io.lightraft.jdbc.text.Escapes;
+import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import io.lightraft.jdbc.value.DateTimes;
@@ -46,6 +47,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     final SequenceTables sequences;
     final ColumnOrigins origins;
     final ColumnForms forms;
+    private final Map<SchemaNames.Level, SchemaNames.Selection> selected = new ConcurrentHashMap<>();
     private int isolation = TRANSACTION_SERIALIZABLE;
     private int savepoints;
 
@@ -321,13 +323,28 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public void setSchema(@Nullable String schema) throws SQLException {
         checkOpen();
-        schemaNames().select("schema", schema);
+        select(SchemaNames.Level.SCHEMA, schema);
     }
 
     @Override
     public void setCatalog(@Nullable String catalog) throws SQLException {
         checkOpen();
-        schemaNames().select("catalog", catalog);
+        select(SchemaNames.Level.CATALOG, catalog);
+    }
+
+    private void select(SchemaNames.Level level, @Nullable String name) {
+        if (name == null || name.isBlank()) {
+            selected.remove(level);
+        } else {
+            selected.put(level, schemaNames().select(level, name));
+        }
+    }
+
+    /** Refuses a statement if one of its tables has been used under another schema or catalog than this connection's. */
+    void claimTables(ParsedSql sql) throws SQLException {
+        for (SchemaNames.Selection selection : selected.values()) {
+            selection.claim(sql.tables());
+        }
     }
 
     private SchemaNames schemaNames() {

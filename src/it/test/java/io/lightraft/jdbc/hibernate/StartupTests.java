@@ -175,17 +175,53 @@ class StartupTests {
     }
 
     @Test
-    void connectionsMaySelectOneSchemaButNotTwo(@TempDir Path directory) throws Exception {
-        try (OneNode own = new OneNode(directory); // a cluster keeps its first name
+    void connectionsMaySelectTwoSchemasButNotShareATable(@TempDir Path directory) throws Exception {
+        try (OneNode own = new OneNode(directory); // a cluster keeps the schemas of its tables
                 Connection one = own.connect();
                 Connection other = own.connect()) {
             one.setSchema("north");
-            other.setSchema("NORTH");
-            other.setSchema(null);
-            one.setCatalog("shop");
+            other.setSchema("south");
+            one.createStatement().execute("CREATE TABLE a(n); SELECT * FROM sqlite_schema");
+            other.createStatement().execute("CREATE TABLE b(n); SELECT * FROM sqlite_schema");
 
-            assertThatThrownBy(() -> other.setSchema("south")).hasMessageContainingAll("north", "south");
-            assertThatThrownBy(() -> other.setCatalog("archive")).hasMessageContainingAll("shop", "archive");
+            for (String sql : List.of(
+                    "SELECT * FROM b, a",
+                    "DELETE FROM a",
+                    "INSERT INTO a VALUES (1)",
+                    "UPDATE a SET n = 1",
+                    "DROP TABLE IF EXISTS a")) {
+                assertThatThrownBy(() -> other.prepareStatement(sql).execute())
+                        .hasMessageContaining("north.a and south.a");
+            }
+
+            other.setSchema("NORTH");
+            other.setCatalog("shop");
+            other.createStatement().execute("DELETE FROM a");
+            one.setSchema(null);
+            one.setCatalog("archive");
+            one.createStatement().execute("DELETE FROM b");
+            assertThatThrownBy(() -> one.createStatement().execute("DELETE FROM a"))
+                    .hasMessageContaining("shop.a and archive.a");
+        }
+    }
+
+    @Test
+    void aMigratedTableMayBeMappedWithAndWithoutItsSchema() throws SQLException {
+        units.sql("CREATE TABLE orders(id INT); INSERT INTO orders VALUES (1)");
+
+        try (SessionFactory db = units.open("none", Live.class, Plain.class)) {
+            assertThat(hql(db, "select l.id from Live l join Plain p on p.id = l.id"))
+                    .containsExactly(1L);
+        }
+        assertThatThrownBy(() -> units.open("none", Live.class, Archived.class))
+                .hasMessageContaining("would be the same table");
+    }
+
+    @Test
+    void aFailedDdlAutoCanBeTolerated() {
+        try (SessionFactory db =
+                units.open("update", Map.of("hibernate.hbm2ddl.halt_on_error", "false"), Expiring.class, Plain.class)) {
+            assertThat(hql(db, "from Plain")).isEmpty();
         }
     }
 

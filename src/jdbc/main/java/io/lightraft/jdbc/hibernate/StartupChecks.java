@@ -81,11 +81,19 @@ final class StartupChecks implements SessionFactoryObserver {
                             qualifier(table.getSchema(), MappingSettings.DEFAULT_SCHEMA))
                     .filter(name -> !name.isEmpty())
                     .collect(Collectors.joining("."));
-            withinUnit.claim(this, schema.isEmpty() ? "public" : schema, table.getName());
+            // Otherwise a migration has created one table of this name, which a mapping without a schema means too.
+            if (createsTables()) {
+                withinUnit.claim(this, schema.isEmpty() ? "public" : schema, table.getName());
+            }
             if (!schema.isEmpty()) {
                 dialect.traits().schemaNames().claim(this, schema, table.getName());
             }
         }
+    }
+
+    private boolean createsTables() {
+        return List.of(Action.CREATE, Action.CREATE_DROP, Action.CREATE_ONLY, Action.UPDATE)
+                .contains(action);
     }
 
     private String qualifier(@Nullable String own, String defaultSetting) {
@@ -130,12 +138,12 @@ final class StartupChecks implements SessionFactoryObserver {
     /** Hibernate only logs a failure of {@code ddl-auto}, and the application would start without the table. */
     @Override
     public void sessionFactoryCreated(SessionFactory created) {
-        boolean createsTables = List.of(Action.CREATE, Action.CREATE_DROP, Action.CREATE_ONLY, Action.UPDATE)
-                .contains(action);
+        boolean toleratesErrors =
+                "false".equalsIgnoreCase(String.valueOf(settings.get(SchemaToolingSettings.HBM2DDL_HALT_ON_ERROR)));
         // A filter or a script may leave out tables on purpose.
         boolean createsAll = !settings.containsKey(SchemaToolingSettings.HBM2DDL_FILTER_PROVIDER)
                 && !settings.containsKey(SchemaToolingSettings.JAKARTA_HBM2DDL_CREATE_SCRIPT_SOURCE);
-        if (!createsTables || !createsAll) {
+        if (!createsTables() || !createsAll || toleratesErrors) {
             return;
         }
         try (StartupConnection database = new StartupConnection(factory)) {
@@ -155,7 +163,8 @@ final class StartupChecks implements SessionFactoryObserver {
                         ? "table " + table.getName()
                         : "column " + table.getName() + "." + column.getName();
                 throw new SchemaManagementException("ddl-auto could not create the " + missing
-                        + ". Hibernate has logged SQLite's error. Correct the mapping, or use a migration.");
+                        + ". Hibernate has logged SQLite's error. Correct the mapping, or use a migration. To start anyway, set "
+                        + SchemaToolingSettings.HBM2DDL_HALT_ON_ERROR + "=false.");
             }
         }
     }

@@ -1,11 +1,12 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.text.SqlNames;
-import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The schema names that this JVM uses for one cluster. A cluster has no schemas, so every name means the same tables. That
@@ -15,36 +16,61 @@ public final class SchemaNames {
 
     private static final String REASON = "Lightraft has no schemas";
 
-    /** The one name that connections may select, by "schema" or "catalog". */
-    private final Map<String, String> selected = new HashMap<>();
+    /** What a connection can select. */
+    public enum Level {
+        CATALOG,
+        SCHEMA
+    }
+
+    /** @param name in upper case */
+    private record Key(Level level, String name) {}
+
+    private final Map<Key, Selection> selections = new ConcurrentHashMap<>();
+
+    /** For each table, the selection under which a statement has first used it. */
+    private final Map<Key, Selection> owners = new ConcurrentHashMap<>();
 
     /** For each user, the schema of each of its tables. */
     private final Map<Object, Map<String, String>> claims = new HashMap<>();
 
-    /**
-     * Accepts the name that a connection selects, unless one has selected another.
-     *
-     * @param kind "schema" or "catalog"
-     */
-    public synchronized void select(String kind, @Nullable String name) throws SQLException {
-        if (name == null || name.isBlank()) {
-            return;
+    /** A name that connections have selected. */
+    public final class Selection {
+        private final Level level;
+        private final String name;
+
+        private Selection(Level level, String name) {
+            this.level = level;
+            this.name = name;
         }
-        String first = selected.putIfAbsent(kind, name);
-        if (first != null && !first.equalsIgnoreCase(name)) {
-            throw new SQLException(
-                    "Cannot use the " + kind + " " + name + " as well as " + first + ": " + REASON
-                            + ", so both would have the same tables. Keep tenants apart with a column, or give each a"
-                            + " cluster.",
-                    "3F000");
+
+        /** Accepts the tables of a statement, unless one has been used under another name. SQLite's own are everybody's. */
+        public void claim(Set<String> tables) throws SQLException {
+            for (String table : tables) {
+                Key key = new Key(level, SqlNames.upper(table));
+                boolean isSqlites = key.name.startsWith("SQLITE_") || key.name.startsWith("PRAGMA_");
+                Selection owner = isSqlites ? this : owners.computeIfAbsent(key, first -> this);
+                if (!owner.equals(this)) {
+                    throw new SQLException(
+                            owner.name + "." + table + " and " + name + "." + table + " would be the same table: "
+                                    + REASON
+                                    + ". Keep tenants apart with a column, or give the tables different names.",
+                            "3F000");
+                }
+            }
         }
-        if (first == null && !isDefault(name)) {
-            System.getLogger("io.lightraft.jdbc")
-                    .log(
-                            Level.WARNING,
-                            "The " + kind + " " + name + " is ignored: " + REASON
-                                    + ". All applications that use this cluster share its tables.");
-        }
+    }
+
+    public Selection select(Level level, String name) {
+        return selections.computeIfAbsent(new Key(level, SqlNames.upper(name)), first -> {
+            if (!isDefault(name)) {
+                System.getLogger("io.lightraft.jdbc")
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "The " + level.name().toLowerCase(Locale.ROOT) + " " + name + " is ignored: " + REASON
+                                        + ". All applications that use this cluster share its tables.");
+            }
+            return new Selection(level, name);
+        });
     }
 
     /** Whether this is what PostgreSQL, H2 or SQLite calls the schema of tables that name none. */
