@@ -7,7 +7,9 @@ public final class DriverFeatures {
     public static final String HEADER = "Lightraft-Features";
 
     public static final String HEARTBEAT = "heartbeat";
-    public static final String ALL = String.join(",", HEARTBEAT, "concurrent", "for-update", "read-committed");
+    public static final String TRANSACTION_STATE = "transaction-state";
+    public static final String ALL =
+            String.join(",", HEARTBEAT, TRANSACTION_STATE, "concurrent", "for-update", "read-committed");
 
     private DriverFeatures() {}
 }

@@ -5,6 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.Features;
+import io.lightraft.jdbc.hrana.HranaStream;
+import io.lightraft.jdbc.hrana.ReplyReader;
+import io.lightraft.jdbc.hrana.Step;
+import io.lightraft.jdbc.hrana.TransactionState;
+import io.lightraft.jdbc.url.ConnectionUrl;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -27,6 +35,8 @@ import java.sql.SQLInvalidAuthorizationSpecException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -157,6 +167,29 @@ class UpgradeTests {
 
             await().atMost(Duration.ofSeconds(20)).until(() -> !hasTransaction("forsaken"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "http"})
+    void theHandshakeNamesTheFeaturesAndEachReplyTheStateOfTheTransaction(String protocol) throws Exception {
+        ConnectionUrl url = new ConnectionUrl(node.url + ADMIN + "&protocol=" + protocol, new Properties());
+        try (HranaStream stream = HranaStream.to(url.cluster(), "linearizable")) {
+            stream.connect(false, new Call(Deadline.NONE));
+
+            assertThat(stream.features()).isEqualTo(Features.ALL);
+            assertThat(stateAfter(stream, "BEGIN CONCURRENT")).isEqualTo(TransactionState.READING);
+            assertThat(stateAfter(stream, "INSERT INTO t VALUES(1)")).isEqualTo(TransactionState.WRITING);
+            assertThat(stateAfter(stream, "CREATE TABLE more(x)")).isEqualTo(TransactionState.LOCKED);
+            assertThat(stateAfter(stream, "ROLLBACK")).isEqualTo(TransactionState.NONE);
+        }
+    }
+
+    private static TransactionState stateAfter(HranaStream stream, String sql) throws IOException {
+        ReplyReader reply = stream.run(List.of(new Step(Step.When.ALWAYS, sql)), true, null, new Call(Deadline.NONE));
+        while (reply.nextStep()) {
+            assertThat(reply.error()).isNull();
+        }
+        return reply.transactionState();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
+import io.lightraft.jdbc.hrana.TransactionState;
 import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.jdbc.text.SqlKind;
 import io.lightraft.jdbc.transaction.Transaction;
@@ -98,9 +99,9 @@ final class Batch {
         boolean startsInTransaction = begins || transaction.isOpen();
 
         SqlKind strongest = part.contains(SqlKind.LOCKING_READ) ? SqlKind.LOCKING_READ : access;
-        boolean isOpen = send(end, begins, strongest, riskOfScript(onlyReads, control != null));
+        TransactionState state = send(end, begins, strongest, riskOfScript(onlyReads, control != null));
 
-        transaction.updateFromNode(isOpen, control, failure);
+        transaction.updateFromNode(state, control, failure);
         session.sender.settings.remember(texts.subList(start, outcomes.size()), startsInTransaction);
         throwFailure();
     }
@@ -210,8 +211,8 @@ final class Batch {
         int end = 0;
         while (end < statements.size()) {
             end = endOfRequest(end);
-            boolean isOpen = send(end, !transaction.isOpen(), SqlKind.WRITE, Risk.IN_TRANSACTION);
-            transaction.updateFromNode(isOpen, null, failure);
+            TransactionState state = send(end, !transaction.isOpen(), SqlKind.WRITE, Risk.IN_TRANSACTION);
+            transaction.updateFromNode(state, null, failure);
             throwFailure();
         }
     }
@@ -230,9 +231,9 @@ final class Batch {
     /**
      * Sends the statements that have not run yet, up to the given index, in one request.
      *
-     * @return whether a transaction is open after them
+     * @return the state of the transaction after them
      */
-    private boolean send(int end, boolean begins, SqlKind access, Risk risk) throws SQLException {
+    private TransactionState send(int end, boolean begins, SqlKind access, Risk risk) throws SQLException {
         List<BoundStatement> part = statements.subList(outcomes.size(), end);
         List<Step> steps = new ArrayList<>(part.size());
         for (BoundStatement statement : part) {
@@ -255,9 +256,9 @@ final class Batch {
      * Reads a reply to its end. The steps that the driver has added around the statements give no outcome.
      *
      * @param firstStep the step of the first statement
-     * @return false if the node reported that no transaction is open after the statements
+     * @return the state of the transaction after the statements
      */
-    private boolean read(ReplyReader reply, int firstStep, int count) throws SQLException {
+    private TransactionState read(ReplyReader reply, int firstStep, int count) throws SQLException {
         try {
             do {
                 int index = reply.step() - firstStep;
@@ -270,7 +271,7 @@ final class Batch {
                     failure = error;
                 }
             } while (reply.nextStep());
-            return reply.isInTransaction();
+            return reply.transactionState();
         } catch (IOException e) { // in a transaction or for reads; the answer to other writes is received in full first
             throw transaction.isOpen() ? Errors.lost(e) : Errors.notDone(e);
         }

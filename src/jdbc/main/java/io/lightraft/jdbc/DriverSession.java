@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.keys.TableKeys;
@@ -112,7 +113,7 @@ final class DriverSession {
                 return execute(statement, kind, rows, call, !autoCommit);
             } catch (SQLException e) {
                 // Nodes of an older release lack FOR UPDATE. The transaction is serializable without it.
-                if (!Errors.isSyntaxError(e)) {
+                if (!sender.mayLack(Feature.FOR_UPDATE, e)) {
                     throw e;
                 }
             }

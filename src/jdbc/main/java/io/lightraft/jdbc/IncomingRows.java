@@ -102,7 +102,7 @@ final class IncomingRows implements Rows.Source {
         }
         finished = true;
         if (inTransaction || change != null) {
-            session.transaction.updateFromNode(reply.isInTransaction(), change, error);
+            session.transaction.updateFromNode(reply.transactionState(), change, error);
         } else {
             reply.closeUnlessOf(session.sender.stream());
         }

@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.RecordedReply;
 import io.lightraft.jdbc.hrana.ReplyReader;
@@ -51,6 +52,11 @@ final class Sender {
 
     HranaStream stream() {
         return stream;
+    }
+
+    /** Whether a failure may mean that the node lacks a feature. Releases that name none show it by a syntax error. */
+    boolean mayLack(Feature feature, SQLException failure) {
+        return !stream.features().has(feature) && Errors.isSyntaxError(failure);
     }
 
     /** Starts a new stream, and leaves the old one to the result set that still reads from it. */

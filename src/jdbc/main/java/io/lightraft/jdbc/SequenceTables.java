@@ -29,7 +29,7 @@ final class SequenceTables {
     void lockFor(String sql, DriverSession session, Call call) throws SQLException {
         boolean draws = sql.endsWith(" values(null)") && sql.startsWith("insert into ");
         // A holder of the write lock must not wait for a turn, whose owner needs that lock to commit.
-        if (draws && !session.isAutoCommit() && !session.transaction.mayHoldLock()) {
+        if (draws && !session.isAutoCommit() && !session.transaction.holdsLock()) {
             session.transaction.awaitTurn(turns, call.deadline());
             session.execute(LOCK, Rows.ALL, call);
         }

@@ -118,7 +118,7 @@ final class SingleStatement {
         return switch (framing) {
             case NONE -> session.sender.send(List.of(statement.step(When.ALWAYS)), risk, call);
             case BEGIN -> {
-                // BeginModes treats all savepoints as the same statement, whatever their names.
+                // AutoBeginPolicy treats all savepoints as the same statement, whatever their names.
                 ParsedSql first = kind == SqlKind.SAVEPOINT ? ParsedSql.of("SAVEPOINT") : statement.parsed();
                 yield session.begin(List.of(statement.step(When.AFTER_SUCCESS)), first, call);
             }

@@ -2,15 +2,16 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
 import io.lightraft.jdbc.hrana.Step.When;
 import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.transaction.AutoBeginPolicy;
+import io.lightraft.jdbc.transaction.AutoBeginPolicy.Choice;
 import io.lightraft.jdbc.transaction.BeginMode;
-import io.lightraft.jdbc.transaction.BeginModes;
-import io.lightraft.jdbc.transaction.BeginModes.Choice;
 import io.lightraft.jdbc.transaction.DeadlockResolver;
 import io.lightraft.jdbc.transaction.Transaction;
 import io.lightraft.jdbc.url.ConnectionUrl;
@@ -26,11 +27,11 @@ final class TransactionStarter {
 
     private static final long ROLLBACK_TIMEOUT_MILLIS = 1_000;
 
-    /** The mode that {@link Property#BEGIN} prescribes, or null if {@link BeginModes} chooses it. */
+    /** The mode that {@link Property#BEGIN} prescribes, or null if {@link AutoBeginPolicy} chooses it. */
     private final @Nullable BeginMode fixed;
 
     private final boolean concurrent;
-    private final BeginModes beginModes;
+    private final AutoBeginPolicy policy;
     private final DeadlockResolver deadlocks;
     private final Sender sender;
     private final Transaction transaction;
@@ -43,7 +44,7 @@ final class TransactionStarter {
             default -> null;
         };
         concurrent = how.equals("concurrent");
-        beginModes = BeginModes.of(url.cluster().hosts());
+        policy = AutoBeginPolicy.of(url.cluster().hosts());
         this.deadlocks = deadlocks;
         this.sender = sender;
         this.transaction = transaction;
@@ -55,15 +56,15 @@ final class TransactionStarter {
         if (prescribed != null) {
             return begin(prescribed, null, steps, firstSql, call);
         }
-        Choice choice = beginModes.choose(firstSql.text(), concurrent);
+        Choice choice = concurrent ? policy.chooseConcurrent(firstSql.text()) : policy.chooseAuto(firstSql.text());
         try {
             return begin(choice.mode, choice, steps, firstSql, call);
         } catch (SQLException e) {
-            if (choice.mode != BeginMode.CONCURRENT || !Errors.isSyntaxError(e)) {
+            if (choice.mode != BeginMode.CONCURRENT || !sender.mayLack(Feature.CONCURRENT, e)) {
                 throw e;
             }
-            beginModes.concurrentIsUnsupported(); // by a node of an older release
-            choice = beginModes.choose(firstSql.text(), concurrent);
+            policy.concurrentIsUnsupported(); // by a node of an older release
+            choice = policy.chooseAuto(firstSql.text());
             return begin(choice.mode, choice, steps, firstSql, call);
         }
     }

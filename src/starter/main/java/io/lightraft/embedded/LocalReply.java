@@ -6,8 +6,10 @@ import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.hrana.TransactionState;
 import io.lightraft.server.hrana.HranaError;
 import io.lightraft.server.hrana.StepSink;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,7 @@ final class LocalReply extends ReplyReader implements StepSink {
 
     private record Failed(int step, ServerError error) {}
 
-    private record End(@Nullable ServerError refusal, boolean inTransaction) {}
+    private record End(@Nullable ServerError refusal, TransactionState transaction) {}
 
     private final LocalStream stream;
     private final Call call;
@@ -100,13 +102,23 @@ final class LocalReply extends ReplyReader implements StepSink {
         collected.add(new Failed(step, cancelled ? ServerError.CANCELLED : convert(error)));
     }
 
+    private static TransactionState convert(TransactionStatus status) {
+        return switch (status) {
+            case NONE -> TransactionState.NONE;
+            case READING -> TransactionState.READING;
+            case WRITING -> TransactionState.WRITING;
+            case LOCKED -> TransactionState.LOCKED;
+            case FAILED -> TransactionState.FAILED;
+        };
+    }
+
     private static ServerError convert(HranaError error) {
         return new ServerError(error.message(), error.code(), error.extendedCode());
     }
 
     /** @param refusal why the whole request was refused, or null for a normal end */
-    void end(@Nullable HranaError refusal, boolean isInTransaction) {
-        collected.add(new End(refusal == null ? null : convert(refusal), isInTransaction));
+    void end(@Nullable HranaError refusal, TransactionStatus status) {
+        collected.add(new End(refusal == null ? null : convert(refusal), convert(status)));
         try {
             handOver();
         } catch (IOException e) {
@@ -228,7 +240,7 @@ final class LocalReply extends ReplyReader implements StepSink {
             if (end.refusal != null) {
                 throw new RefusedException(end.refusal);
             }
-            inTransaction = end.inTransaction;
+            transaction = end.transaction;
             return Part.END_OF_REPLY;
         }
         return Part.OTHER;

@@ -7,6 +7,7 @@ import io.lightraft.server.hrana.HranaError;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,7 @@ final class LocalSession {
         } catch (Error e) { // usually out of memory; the waiting program must be told
             refusal = stream.error(new IllegalStateException(e));
         }
-        boolean inTransaction = stream.hasOpenTransaction();
+        TransactionStatus status = stream.transactionStatus();
         boolean wasEnded;
         synchronized (this) {
             running = false;
@@ -85,7 +86,7 @@ final class LocalSession {
         if (wasEnded) {
             finish();
         }
-        reply.end(refusal, inTransaction);
+        reply.end(refusal, status);
     }
 
     private void finish() {

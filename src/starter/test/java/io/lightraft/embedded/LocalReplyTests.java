@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class LocalReplyTests {
         reply.row(new Object[] {new byte[1 << 20]}); // fills a batch
         FutureTask<Boolean> isStillInterrupted = new FutureTask<>(() -> {
             Thread.currentThread().interrupt();
-            reply.end(null, false);
+            reply.end(null, TransactionStatus.NONE);
             return Thread.interrupted();
         });
         Thread node = new Thread(isStillInterrupted);

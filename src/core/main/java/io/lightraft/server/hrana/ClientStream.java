@@ -9,6 +9,7 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.text.TransactionControl;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -157,14 +158,15 @@ public final class ClientStream {
         return begun || session.isInTransaction();
     }
 
-    /** Whether the engine has a transaction open for the stream. */
-    public boolean hasOpenTransaction() {
-        return session.isInTransaction();
+    /** The state of the transaction that the engine has open for the stream. */
+    public TransactionStatus transactionStatus() {
+        return session.transactionStatus();
     }
 
     /** Whether other writers may have to wait for the open transaction. */
     boolean mayBlockOthers() {
-        return session.isInLeaderTransaction() && !session.hasOnlyRead();
+        TransactionStatus status = transactionStatus();
+        return status == TransactionStatus.LOCKED || status == TransactionStatus.WRITING;
     }
 
     /** Whether a query is running on this node's own file. May be called from any thread. */

@@ -2,6 +2,7 @@ package io.lightraft.server.hrana;
 
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ final class CursorReply implements ReplyWriter, StepSink {
     private final NodeStanding node;
     private @Nullable String portableBaton;
     private boolean mayDeferCommit;
+
+    /** Null unless the client is the driver. */
+    private @Nullable TransactionStatus transaction;
 
     CursorReply(
             HranaRequestBody body,
@@ -47,6 +51,7 @@ final class CursorReply implements ReplyWriter, StepSink {
         if (stream.options().driver()) {
             portableBaton = hints.portableBaton();
             mayDeferCommit = hints.mayDeferCommit();
+            transaction = stream.transactionStatus();
         }
     }
 
@@ -91,6 +96,9 @@ final class CursorReply implements ReplyWriter, StepSink {
     public void finish(@Nullable String baseUrl) {
         begin("replication_index");
         json.writeNullProperty("replication_index");
+        if (transaction != null) {
+            json.writeNumberProperty("transaction_state", Frames.codeOf(transaction));
+        }
         if (portableBaton != null) {
             json.writeStringProperty("portable_baton", portableBaton);
         } else if (mayDeferCommit) {

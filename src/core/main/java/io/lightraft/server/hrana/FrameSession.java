@@ -11,6 +11,7 @@ import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -45,8 +46,9 @@ final class FrameSession implements UpgradedConnection.Handler {
 
     private ReadLevel level = ReadLevel.LINEARIZABLE;
 
-    /** The features that the client has named. */
-    private List<String> features = List.of();
+    // What the client has said in the handshake.
+    private boolean sendsHeartbeats;
+    private boolean knowsStates;
 
     /** Null between requests. */
     private volatile @Nullable RunningRequest running;
@@ -130,9 +132,11 @@ final class FrameSession implements UpgradedConnection.Handler {
             reply.confirm(true);
             return;
         }
-        features = List.of(request.text().split(",", MAX_FEATURES));
+        List<String> features = List.of(request.text().split(",", MAX_FEATURES));
+        sendsHeartbeats = features.contains(DriverFeatures.HEARTBEAT);
+        knowsStates = features.contains(DriverFeatures.TRANSACTION_STATE);
         reply.welcome(DriverFeatures.ALL);
-        if (features.contains(DriverFeatures.HEARTBEAT)) {
+        if (sendsHeartbeats) {
             endpoint.heartbeats.add(this);
         }
     }
@@ -217,12 +221,16 @@ final class FrameSession implements UpgradedConnection.Handler {
         if (hasClientVanished(request)) {
             throw new IOException("the client is silent, and its open transaction would block other writers");
         }
-        reply.end(opened.hasOpenTransaction(), hints.mayDeferCommit(), hints.portableBaton());
+        reply.end(transactionCode(opened.transactionStatus()), hints.mayDeferCommit(), hints.portableBaton());
+    }
+
+    /** An older client learns only whether a transaction is open. */
+    private byte transactionCode(TransactionStatus status) {
+        return knowsStates || status == TransactionStatus.NONE ? Frames.codeOf(status) : 1;
     }
 
     private boolean hasClientVanished(RunningRequest request) {
-        if (!request.leavesLocksToSilentClient(endpoint.maxClientSilence)
-                || !features.contains(DriverFeatures.HEARTBEAT)) {
+        if (!request.leavesLocksToSilentClient(endpoint.maxClientSilence) || !sendsHeartbeats) {
             return false;
         }
         // If this node has paused, the client's heartbeats are still unread.

@@ -110,11 +110,11 @@ final class FrameWriter implements StepSink {
     }
 
     /** Ends the reply with the state of the session, and sends it. */
-    void end(boolean inTransaction, boolean mayDeferCommit, @Nullable String portableBaton) throws IOException {
+    void end(byte transaction, boolean mayDeferCommit, @Nullable String portableBaton) throws IOException {
         lock.lock();
         try {
             put(Frames.END);
-            flag(inTransaction);
+            put(transaction);
             flag(mayDeferCommit);
             optionalText(portableBaton);
             finish();

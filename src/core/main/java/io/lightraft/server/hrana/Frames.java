@@ -1,5 +1,7 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
+
 /** The constants of the driver's binary protocol, which docs/protocol.md describes. The driver has the same. */
 final class Frames {
 
@@ -46,4 +48,15 @@ final class Frames {
     static final byte BLOB = 4;
 
     private Frames() {}
+
+    /** Returns a transaction's state as a reply has it, in frames and over HTTP. */
+    static byte codeOf(TransactionStatus status) {
+        return switch (status) {
+            case NONE -> 0;
+            case READING -> 'R';
+            case WRITING -> 'W';
+            case LOCKED -> 'L';
+            case FAILED -> 'F';
+        };
+    }
 }

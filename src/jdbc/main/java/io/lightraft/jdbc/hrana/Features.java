@@ -10,6 +10,7 @@ public record Features(Set<Feature> supported) {
 
     public enum Feature {
         HEARTBEAT,
+        TRANSACTION_STATE,
         CONCURRENT,
         FOR_UPDATE,
         READ_COMMITTED;

@@ -68,8 +68,8 @@ final class FrameReply extends ReplyReader {
     }
 
     private void readEnd() throws IOException {
-        inTransaction = in.flag();
-        socket.watch.holdsTransaction(inTransaction);
+        transaction = TransactionState.of(in.next());
+        socket.watch.holdsTransaction(isInTransaction());
         stream.state.mayDeferCommit = in.flag();
         stream.state.portableBaton = in.optionalText();
         socket.markAnswered();

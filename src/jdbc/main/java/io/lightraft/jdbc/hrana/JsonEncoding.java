@@ -22,7 +22,7 @@ final class JsonEncoding implements Encoding {
     /** After a baton, this makes the node end the stream's transaction first. */
     private static final String AFTER_COMMIT = ".committed";
 
-    /** An empty statement that runs only outside a transaction. Its error tells that none is open. */
+    /** An empty statement that runs only outside a transaction. Only its error tells whether an older node has one open. */
     private static final String AUTOCOMMIT_PROBE =
             "{\"condition\":{\"type\":\"is_autocommit\"},\"stmt\":{\"sql\":\"\"}}";
 

@@ -42,7 +42,7 @@ final class JsonReply extends ReplyReader {
         }
         if (step == probeStep) {
             if (error != null && error.is(ServerError.NO_STATEMENT)) { // the probe has run
-                inTransaction = false;
+                transaction = TransactionState.NONE;
             }
             error = null;
             return Part.OTHER;
@@ -67,6 +67,8 @@ final class JsonReply extends ReplyReader {
                     skipValue();
                     stream.state.mayDeferCommit = true;
                 }
+                case "transaction_state" ->
+                    transaction = TransactionState.of(readNumber().intValue());
                 case "cols" -> columns = readColumns();
                 case "error" -> error = ServerError.of(json.value());
                 default -> skipValue();

@@ -65,7 +65,7 @@ public final class RecordedReply extends ReplyReader {
                 firstError = reply.error;
             }
         }
-        inTransaction = reply.inTransaction;
+        transaction = reply.transaction;
     }
 
     public @Nullable ServerError firstError() {

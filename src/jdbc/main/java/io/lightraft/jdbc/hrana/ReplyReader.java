@@ -35,7 +35,7 @@ public abstract class ReplyReader {
 
     protected @Nullable Long insertedRowid;
 
-    protected boolean inTransaction = true;
+    protected TransactionState transaction = TransactionState.OPEN;
 
     protected ReplyReader(HranaStream stream, Call call) {
         this.stream = stream;
@@ -152,7 +152,12 @@ public abstract class ReplyReader {
 
     /** Returns false if the node has said that no transaction is open after the request. Valid at the reply's end. */
     public final boolean isInTransaction() {
-        return inTransaction;
+        return transaction != TransactionState.NONE;
+    }
+
+    /** Valid at the reply's end. */
+    public final TransactionState transactionState() {
+        return transaction;
     }
 
     /**

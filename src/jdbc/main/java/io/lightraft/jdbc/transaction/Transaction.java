@@ -2,8 +2,9 @@ package io.lightraft.jdbc.transaction;
 
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.ServerError;
+import io.lightraft.jdbc.hrana.TransactionState;
 import io.lightraft.jdbc.text.SqlKind;
-import io.lightraft.jdbc.transaction.BeginModes.Choice;
+import io.lightraft.jdbc.transaction.AutoBeginPolicy.Choice;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a connection's transaction, as the driver knows it. */
@@ -28,24 +29,12 @@ public final class Transaction {
     /** Where to report how the transaction went. Null if the program has chosen the mode, or after a report. */
     private @Nullable Choice choice;
 
-    /** Whether it is still to be reported how soon the transaction wrote. */
-    private boolean timed;
-
-    private long readNanos;
-
-    /** The time from the answer to the first statement until the first write, or -1 if there was no write yet. */
-    private long nanosToWrite = -1;
-
-    private boolean wrote;
+    /** What the node has last reported. Until a statement is answered, and with an older node, the most it can be. */
+    private TransactionState onNode = TransactionState.NONE;
 
     /** Whether the program asked for IMMEDIATE. Then the driver never releases the write lock. */
     private boolean keepsLock;
 
-    private boolean mayHoldLock;
-    /** Whether a concurrent transaction has written since it last released the lock. Some writes take it. */
-    private boolean mayHaveEscalated;
-
-    private boolean ranForUpdate;
     private @Nullable Runnable endTurn;
     private boolean isSavepoint;
     private String loss = "";
@@ -66,7 +55,7 @@ public final class Transaction {
 
     /** Whether the transaction may have written or locked, so that the outcome of its COMMIT matters. */
     public boolean hasWritten() {
-        return wrote;
+        return onNode != TransactionState.NONE && onNode != TransactionState.READING;
     }
 
     /** Returns the reason why the transaction was lost. */
@@ -74,8 +63,8 @@ public final class Transaction {
         return loss;
     }
 
-    public boolean mayHoldLock() {
-        return state == State.OPEN && mayHoldLock;
+    public boolean holdsLock() {
+        return state == State.OPEN && onNode == TransactionState.LOCKED;
     }
 
     /** Waits for a turn that lasts until the transaction ends, unless it has one. */
@@ -87,21 +76,22 @@ public final class Transaction {
 
     /** Whether the transaction may hold the write lock, and is allowed to release it to resolve a deadlock. */
     boolean mayReleaseLock() {
-        return state == State.OPEN && (mayHoldLock || mayHaveEscalated) && !keepsLock;
+        return state == State.OPEN
+                && (onNode == TransactionState.LOCKED || onNode == TransactionState.OPEN)
+                && !keepsLock;
     }
 
     /** Whether a transaction of this kind has deadlocked before. */
     boolean nests() {
-        return choice != null && choice.kind.nests();
+        return choice != null && choice.nests();
     }
 
     /** Records that the transaction has released the write lock, and continues as a concurrent one. */
     public void becameConcurrent() {
         mode = BeginMode.CONCURRENT;
-        mayHoldLock = false;
-        mayHaveEscalated = false;
+        onNode = TransactionState.WRITING;
         if (choice != null) {
-            choice.kind.markNesting(ranForUpdate);
+            choice.releasedLock();
         }
     }
 
@@ -114,14 +104,17 @@ public final class Transaction {
         state = State.OPEN;
         mode = newMode;
         choice = newChoice;
-        timed = newChoice != null;
-        mayHoldLock = mode == BeginMode.IMMEDIATE;
-        ranForUpdate = false;
-        mayHaveEscalated = false;
-        keepsLock = mayHoldLock && newChoice == null;
-        wrote = first != SqlKind.READ && first != SqlKind.SAVEPOINT;
-        readNanos = System.nanoTime();
-        nanosToWrite = -1;
+        keepsLock = mode == BeginMode.IMMEDIATE && newChoice == null;
+        if (mode == BeginMode.IMMEDIATE) {
+            onNode = TransactionState.LOCKED;
+        } else {
+            onNode = first == SqlKind.READ || first == SqlKind.SAVEPOINT
+                    ? TransactionState.READING
+                    : TransactionState.WRITING;
+        }
+        if (newChoice != null) {
+            newChoice.began();
+        }
         if (first.isWriteOrLock()) {
             willRun(first);
         }
@@ -140,27 +133,18 @@ public final class Transaction {
     /** Records that a statement of this kind is about to run. */
     public void willRun(SqlKind kind) {
         if (state == State.OPEN && (kind.isWriteOrLock() || kind == SqlKind.PRAGMA)) {
-            nanosToWrite = nanosToWrite < 0 ? System.nanoTime() - readNanos : nanosToWrite;
-            wrote = true;
-            ranForUpdate |= kind == SqlKind.LOCKING_READ;
-            mayHaveEscalated |= mode == BeginMode.CONCURRENT;
-            mayHoldLock |= mode == BeginMode.DEFERRED || mode == BeginMode.CONCURRENT && kind == SqlKind.LOCKING_READ;
+            if (choice != null) {
+                choice.willWriteOrLock(kind);
+            }
+            if (mode != BeginMode.READONLY && onNode != TransactionState.LOCKED) {
+                boolean locks =
+                        mode == BeginMode.DEFERRED || (mode == BeginMode.CONCURRENT && kind == SqlKind.LOCKING_READ);
+                onNode = locks ? TransactionState.LOCKED : TransactionState.OPEN;
+            }
         }
-    }
-
-    /**
-     * Reports how soon this transaction wrote. Call it only after the first write or at the end: the transactions that
-     * wait for this report could otherwise get ahead of this one.
-     */
-    private void learn() {
-        if (timed && choice != null) {
-            choice.kind.wroteAfter(nanosToWrite);
-        }
-        timed = false;
     }
 
     private void finish() {
-        learn();
         if (choice != null) {
             choice.finish();
         }
@@ -189,16 +173,16 @@ public final class Transaction {
     /**
      * Updates the state from a node's answer.
      *
-     * @param isOpen whether a transaction is open on the node
      * @param change the kind of the statement if it may have begun or ended a transaction, otherwise null
      * @param failure the statement's error, or null
      */
-    public void updateFromNode(boolean isOpen, @Nullable SqlKind change, @Nullable ServerError failure) {
+    public void updateFromNode(TransactionState reported, @Nullable SqlKind change, @Nullable ServerError failure) {
+        boolean isOpen = reported != TransactionState.NONE;
         if (state == State.OPEN && failure != null && failure.is(ServerError.BUSY) && !failure.isLockNotAvailable()) {
             failedAsBusy(failure.isConflict());
         }
-        if (nanosToWrite >= 0) {
-            learn();
+        if (choice != null) {
+            choice.answered();
         }
         if (isOpen && state != State.OPEN) {
             begin(SqlKind.CONTROL, written, null);
@@ -208,12 +192,15 @@ public final class Transaction {
         } else if (!isOpen && state == State.OPEN) {
             lose(failure == null ? "the node ended the transaction" : failure.message());
         }
+        if (reported != TransactionState.OPEN) {
+            onNode = reported;
+        }
     }
 
     public void end() {
         finish();
         state = State.NONE;
-        wrote = false;
+        onNode = TransactionState.NONE;
         isSavepoint = false;
         whenEnded.run();
     }

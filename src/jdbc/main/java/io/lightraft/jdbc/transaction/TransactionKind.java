@@ -47,16 +47,14 @@ final class TransactionKind {
     /** Set when the score reaches its limit, and cleared when it is back at 0. */
     private volatile boolean contended;
 
-    private volatile long lastConflictNanos;
     private long pauseNanos = MIN_PAUSE_NANOS;
     private long nextProbeNanos;
 
-    /** Whether a transaction has begun since {@link BeginModes} last looked for kinds to forget. */
+    /** Whether a transaction has begun since {@link AutoBeginPolicy} last looked for kinds to forget. */
     volatile boolean used;
 
     TransactionKind(LongSupplier clock) {
         this.clock = clock;
-        lastConflictNanos = clock.getAsLong() - MAX_PAUSE_NANOS;
     }
 
     /**
@@ -106,11 +104,11 @@ final class TransactionKind {
     }
 
     synchronized void conflicted(boolean probe) {
-        lastConflictNanos = clock.getAsLong();
+
         score = Math.min(CONTENDED_SCORE, score + CONFLICT_SCORE);
         if (contended ? probe : score == CONTENDED_SCORE) {
             pauseNanos = contended ? Math.min(MAX_PAUSE_NANOS, 2 * pauseNanos) : MIN_PAUSE_NANOS;
-            nextProbeNanos = lastConflictNanos + pauseNanos;
+            nextProbeNanos = clock.getAsLong() + pauseNanos;
             contended = true;
         }
     }
@@ -127,10 +125,6 @@ final class TransactionKind {
                 }
             }
         }
-    }
-
-    boolean hasConflictedRecently() {
-        return clock.getAsLong() - lastConflictNanos < MAX_PAUSE_NANOS;
     }
 
     /** Whether one of these transactions had to release the write lock to resolve a deadlock. */

@@ -1,5 +1,5 @@
 /**
- * What the driver knows about transactions, without any I/O. {@code Transaction} is the state of one. {@code BeginModes}
+ * What the driver knows about transactions, without any I/O. {@code Transaction} is the state of one. {@code AutoBeginPolicy}
  * learns from earlier ones when to take the write lock, and {@code DeadlockResolver} lets nested ones continue.
  */
 @NullMarked

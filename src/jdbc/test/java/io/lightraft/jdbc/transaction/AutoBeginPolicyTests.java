@@ -5,28 +5,29 @@ import static io.lightraft.jdbc.transaction.BeginMode.DEFERRED;
 import static io.lightraft.jdbc.transaction.BeginMode.IMMEDIATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.jdbc.transaction.BeginModes.Choice;
+import io.lightraft.jdbc.transaction.AutoBeginPolicy.Choice;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the driver chooses the mode of a transaction from what earlier ones did. */
-class BeginModesTests {
+class AutoBeginPolicyTests {
 
     private static final String READ = "SELECT amount FROM account WHERE id = ?";
     private static final String WRITE = "UPDATE account SET amount = 0";
 
     private final AtomicLong now = new AtomicLong();
-    private final BeginModes modes = new BeginModes(now::get);
+    private final AutoBeginPolicy modes = new AutoBeginPolicy(now::get);
 
     private Choice auto(String firstSql) {
-        return modes.choose(firstSql, false);
+        return modes.chooseAuto(firstSql);
     }
 
     private Choice concurrent(String firstSql) {
-        return modes.choose(firstSql, true);
+        return modes.chooseConcurrent(firstSql);
     }
 
     private void pass(Duration time) {
@@ -80,13 +81,13 @@ class BeginModesTests {
 
     @Test
     void aRetryTakesTheLockOnce() {
-        for (boolean concurrent : List.of(false, true)) {
-            modes.choose(READ, concurrent).failed(true);
+        for (Function<String, Choice> begin : List.<Function<String, Choice>>of(this::auto, this::concurrent)) {
+            begin.apply(READ).failed(true);
             assertThat(CompletableFuture.supplyAsync(() -> concurrent(READ)).join().mode)
                     .as("another thread")
                     .isEqualTo(CONCURRENT);
-            assertThat(modes.choose(READ, concurrent).mode).isEqualTo(IMMEDIATE);
-            assertThat(modes.choose(READ, concurrent).mode).isNotEqualTo(IMMEDIATE);
+            assertThat(begin.apply(READ).mode).isEqualTo(IMMEDIATE);
+            assertThat(begin.apply(READ).mode).isNotEqualTo(IMMEDIATE);
         }
     }
 
@@ -109,16 +110,10 @@ class BeginModesTests {
     }
 
     @Test
-    void autoBeginsKindsThatNestAsConcurrentUnlessTheyConflict() {
-        auto(WRITE).kind.markNesting(false);
-        Choice next = auto(WRITE);
-        assertThat(next.mode).isEqualTo(CONCURRENT);
+    void autoStillTakesTheLockForAKindThatHasNested() {
+        auto(WRITE).releasedLock();
 
-        next.failed(true);
-        assertThat(auto(WRITE).mode).as("the retry").isEqualTo(IMMEDIATE);
         assertThat(auto(WRITE).mode).isEqualTo(IMMEDIATE);
-        pass(Duration.ofMinutes(1));
-        assertThat(auto(WRITE).mode).isEqualTo(CONCURRENT);
     }
 
     @Test

@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses how a transaction begins. Programs repeat themselves, so the first statement predicts the rest: it identifies
+ * Chooses how a serializable transaction begins, and holds all that the driver guesses and learns for that.
+ *
+ * <p>Programs repeat themselves, so the first statement predicts the rest: it identifies
  * the transaction's {@link TransactionKind}. The first row that applies decides:
  *
  * <table>
@@ -23,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <tr><th>the transaction</th><th>begin=auto</th><th>begin=concurrent</th></tr>
  * <tr><td>is a thread's retry</td><td>IMMEDIATE</td><td>IMMEDIATE</td></tr>
  * <tr><td>is of a kind that often conflicts, and is not a probe</td><td>IMMEDIATE</td><td>IMMEDIATE</td></tr>
- * <tr><td>is of a kind that nests, without recent conflicts</td><td>CONCURRENT</td><td>CONCURRENT</td></tr>
  * <tr><td>begins with FOR UPDATE NOWAIT</td><td>DEFERRED</td><td>CONCURRENT</td></tr>
  * <tr><td>writes first, or is of a kind that writes soon</td><td>IMMEDIATE</td><td>CONCURRENT</td></tr>
  * <tr><td>any other</td><td>DEFERRED</td><td>CONCURRENT</td></tr>
@@ -31,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A wrong guess costs time or a retry, never correctness. Shared by all connections to a cluster, and thread-safe.
  */
-public final class BeginModes {
+public final class AutoBeginPolicy {
 
     private static final int MAX_KINDS = 1_000;
 
     /** How long to assume that the cluster still lacks BEGIN CONCURRENT. It may be in the middle of an upgrade. */
     private static final long UNSUPPORTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final Map<Set<Host>, BeginModes> CLUSTERS = new ConcurrentHashMap<>();
+    private static final Map<Set<Host>, AutoBeginPolicy> CLUSTERS = new ConcurrentHashMap<>();
 
     private final LongSupplier clock;
 
@@ -50,36 +52,34 @@ public final class BeginModes {
 
     private volatile long supportedFromNanos;
 
-    public static BeginModes of(List<Host> cluster) {
-        return CLUSTERS.computeIfAbsent(Set.copyOf(cluster), hosts -> new BeginModes(System::nanoTime));
+    public static AutoBeginPolicy of(List<Host> cluster) {
+        return CLUSTERS.computeIfAbsent(Set.copyOf(cluster), hosts -> new AutoBeginPolicy(System::nanoTime));
     }
 
-    BeginModes(LongSupplier clock) {
+    AutoBeginPolicy(LongSupplier clock) {
         this.clock = clock;
         supportedFromNanos = clock.getAsLong();
     }
 
-    private static boolean nestsWithoutConflicts(TransactionKind kind) {
-        return kind.nests() && !kind.hasConflictedRecently();
+    /** Chooses for {@code begin=auto}. May wait to see what another transaction with the same first statement does. */
+    public Choice chooseAuto(String firstSql) {
+        return choose(firstSql, kind -> locksAtBegin(firstSql, kind) ? BeginMode.IMMEDIATE : BeginMode.DEFERRED);
     }
 
-    /**
-     * Chooses the mode of a transaction. May wait to see what another one with the same first statement does.
-     *
-     * @param concurrent true for {@code begin=concurrent}, false for {@code begin=auto}
-     */
-    public Choice choose(String firstSql, boolean concurrent) {
+    /** Chooses for {@code begin=concurrent}. */
+    public Choice chooseConcurrent(String firstSql) {
+        boolean supported = clock.getAsLong() - supportedFromNanos >= 0;
+        return supported ? choose(firstSql, kind -> BeginMode.CONCURRENT) : chooseAuto(firstSql);
+    }
+
+    private Choice choose(String firstSql, Function<TransactionKind, BeginMode> withoutConflicts) {
         int key = Pragmas.withoutPositions(firstSql).hashCode();
         TransactionKind kind = kind(key);
         boolean probe = kind.isContended(); // a contended kind only gets past the next test as a probe
         if (isRetry(key) || (probe && !kind.claimProbe())) {
             return new Choice(key, kind, BeginMode.IMMEDIATE, false);
         }
-        boolean supported = clock.getAsLong() - supportedFromNanos >= 0;
-        if (supported && (concurrent || nestsWithoutConflicts(kind))) {
-            return new Choice(key, kind, BeginMode.CONCURRENT, probe);
-        }
-        return new Choice(key, kind, locksAtBegin(firstSql, kind) ? BeginMode.IMMEDIATE : BeginMode.DEFERRED, probe);
+        return new Choice(key, kind, withoutConflicts.apply(kind), probe);
     }
 
     private static boolean locksAtBegin(String firstSql, TransactionKind kind) {
@@ -118,7 +118,7 @@ public final class BeginModes {
         kinds.values().forEach(kind -> kind.used = false);
     }
 
-    /** Records that a node has refused BEGIN CONCURRENT. For a while, modes are chosen as for {@code begin=auto}. */
+    /** Records that an old node has refused BEGIN CONCURRENT. For a while, modes are chosen as for {@code begin=auto}. */
     public void concurrentIsUnsupported() {
         supportedFromNanos = clock.getAsLong() + UNSUPPORTED_NANOS;
     }
@@ -131,6 +131,16 @@ public final class BeginModes {
         private final int key;
         private final boolean probe;
         private @Nullable Runnable endTurn;
+
+        /** Whether the transaction has begun, and it is still to be learned how soon it writes. */
+        private boolean timed;
+
+        private long beganNanos;
+
+        /** The time from the answer to the first statement until the first write, or -1 if there was no write yet. */
+        private long nanosToWrite = -1;
+
+        private boolean ranForUpdate;
 
         private Choice(int key, TransactionKind kind, BeginMode mode, boolean probe) {
             this.key = key;
@@ -150,8 +160,43 @@ public final class BeginModes {
             return mode == BeginMode.IMMEDIATE || kind.releasesForUpdate();
         }
 
+        void began() {
+            timed = true;
+            beganNanos = clock.getAsLong();
+        }
+
+        void willWriteOrLock(SqlKind statement) {
+            nanosToWrite = nanosToWrite < 0 ? clock.getAsLong() - beganNanos : nanosToWrite;
+            ranForUpdate |= statement == SqlKind.LOCKING_READ;
+        }
+
+        /** A write counts only once it is answered, or the transactions that wait to learn from it could get ahead. */
+        void answered() {
+            if (nanosToWrite >= 0) {
+                learn();
+            }
+        }
+
+        private void learn() {
+            if (timed) {
+                kind.wroteAfter(nanosToWrite);
+            }
+            timed = false;
+        }
+
+        /** Whether a transaction of this kind has deadlocked before. */
+        boolean nests() {
+            return kind.nests();
+        }
+
+        /** Records that the transaction had to release the write lock for a nested one. */
+        void releasedLock() {
+            kind.markNesting(ranForUpdate);
+        }
+
         /** Records that the transaction has ended or failed, or did not begin. May be called repeatedly. */
         public void finish() {
+            learn();
             kind.forgetFirst();
             if (endTurn != null) {
                 endTurn.run();
