@@ -199,7 +199,7 @@ final class Batch {
 
     private void runAsOneWrite() throws SQLException {
         List<Step> steps = new ArrayList<>(statements.size() + TRANSACTION_STEPS);
-        steps.add(new Step(When.ALWAYS, "BEGIN IMMEDIATE"));
+        steps.add(new Step(When.ALWAYS, session.isReadCommitted() ? "BEGIN" : "BEGIN IMMEDIATE"));
         statements.forEach(statement -> steps.add(statement.step(When.AFTER_SUCCESS)));
         steps.add(new Step(When.AFTER_SUCCESS, "COMMIT"));
         steps.add(new Step(When.AFTER_FAILURE, "ROLLBACK"));

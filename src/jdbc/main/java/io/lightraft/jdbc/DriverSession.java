@@ -28,7 +28,7 @@ import java.util.concurrent.locks.ReentrantLock;
 final class DriverSession {
 
     private static final long CLOSE_TIMEOUT_MILLIS = 5_000;
-    private static final int RELEASE_TIMEOUT_SECONDS = 30;
+    private static final int BACKGROUND_TIMEOUT_SECONDS = 30;
 
     /** Held while a request is sent or rows are read. Nothing else blocks. */
     final ReentrantLock lock = new ReentrantLock();
@@ -40,6 +40,9 @@ final class DriverSession {
     private final TransactionStarter starter;
     private final DeferredCommit deferredCommit;
     private final UnreadResults unread;
+    private final LeaseRenewal lease;
+    private final boolean keepsLockingClauses;
+    private final boolean readsAreCurrent;
     private volatile boolean autoCommit = true;
     private boolean readOnly;
     private int timeoutMillis;
@@ -51,6 +54,9 @@ final class DriverSession {
         tableKeys = new TableKeys(url.cluster().hosts());
         transaction = new Transaction(tableKeys::transactionEnded);
         deferredCommit = new DeferredCommit(lock, sender);
+        lease = new LeaseRenewal(lock, transaction, this::renewLease);
+        keepsLockingClauses = url.isReadCommitted();
+        readsAreCurrent = List.of("linearizable", "strong").contains(url.get(Property.LEVEL));
         deadlocks = DeadlockResolver.of(url.cluster().hosts());
         starter = new TransactionStarter(url, deadlocks, sender, transaction);
         timeoutMillis = (int) url.number(Property.SOCKET_TIMEOUT);
@@ -74,6 +80,7 @@ final class DriverSession {
     void leave() {
         try {
             deadlocks.leave(transaction, lock, this::releaseWriteLock);
+            lease.afterRequest();
         } finally {
             lock.unlock();
         }
@@ -104,8 +111,10 @@ final class DriverSession {
      */
     Outcome execute(BoundStatement statement, int rows, Call call) throws SQLException {
         SqlKind kind = statement.kind();
-        if (kind != SqlKind.LOCKING_READ) {
-            return execute(statement, kind, rows, call, !autoCommit);
+        if (kind != SqlKind.LOCKING_READ || keepsLockingClauses) {
+            // BEGIN READONLY would keep one snapshot, where READ COMMITTED promises each query its own.
+            boolean standsAlone = kind == SqlKind.READ && readOnly && isReadCommitted() && readsAreCurrent;
+            return execute(statement, kind, rows, call, !autoCommit && !standsAlone);
         }
         // A read-only connection has nothing to protect, and Spring Data makes one for a finder with @Lock.
         if (!readOnly) {
@@ -149,14 +158,26 @@ final class DriverSession {
     /** Continues the open transaction as a concurrent one. If the node refuses, it continues with its lock. */
     private void releaseWriteLock() {
         try {
-            BoundStatement release = new BoundStatement("SET TRANSACTION CONCURRENT");
-            // Not execute(), which would record this thread as the connection's user.
-            beforeStatement(SqlKind.READ);
-            new SingleStatement(this, release, SqlKind.READ, call(RELEASE_TIMEOUT_SECONDS)).run(false, 0);
+            runInBackground("SET TRANSACTION CONCURRENT");
             transaction.becameConcurrent();
         } catch (SQLException e) {
             // If the transaction is lost, the program learns of it with its next statement.
         }
+    }
+
+    private void renewLease() {
+        try {
+            runInBackground("RENEW LEASE");
+        } catch (SQLException e) {
+            // If the transaction is lost, the program learns of it with its next statement.
+        }
+    }
+
+    /** Unlike {@link #execute}, this doesn't record the thread as the connection's user. */
+    private void runInBackground(String sql) throws SQLException {
+        beforeStatement(SqlKind.READ);
+        new SingleStatement(this, new BoundStatement(sql), SqlKind.READ, call(BACKGROUND_TIMEOUT_SECONDS))
+                .run(false, 0);
     }
 
     /** Runs one of the driver's own queries, without beginning a transaction. */
@@ -263,6 +284,19 @@ final class DriverSession {
                     SqlStates.ACTIVE_TRANSACTION);
         }
         readOnly = on;
+    }
+
+    boolean isReadCommitted() {
+        return sender.isolation() == Isolation.READ_COMMITTED;
+    }
+
+    void setIsolation(Isolation isolation) throws SQLException {
+        if (isolation != sender.isolation() && transaction.state() != State.NONE) {
+            throw new SQLException(
+                    "Cannot change the isolation level inside a transaction. Commit or roll back first.",
+                    SqlStates.ACTIVE_TRANSACTION);
+        }
+        sender.setIsolation(isolation);
     }
 
     int timeoutMillis() {

@@ -63,7 +63,12 @@ public final class EmbeddedDataSource implements DataSource, SelfWrapper {
     /** Opens a connection. Waits while there is no leader. */
     @Override
     public Connection getConnection() throws SQLException {
-        return LightraftConnection.open(node.changesSchema() ? urlForSchema : url);
+        if (!node.changesSchema()) {
+            return LightraftConnection.open(url);
+        }
+        Connection migration = LightraftConnection.open(urlForSchema);
+        migration.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+        return migration;
     }
 
     /** Opens a connection and ignores the credentials: a node in the same process needs no login. */

@@ -7,6 +7,7 @@ import io.lightraft.jdbc.hrana.ServerError;
 import java.io.IOException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.sql.SQLNonTransientConnectionException;
@@ -78,6 +79,9 @@ final class Errors {
         if (error.isLockNotAvailable()) { // this class makes frameworks report a locking failure
             return new SQLTransactionRollbackException(message, SqlStates.LOCK_NOT_AVAILABLE, code);
         }
+        if (error.isDeadlock()) {
+            return new SQLTransactionRollbackException(message, SqlStates.DEADLOCK, code);
+        }
         if (error.isNodeUnavailable()) {
             return new SQLTransientConnectionException(message, SqlStates.UNABLE_TO_CONNECT);
         }
@@ -98,6 +102,7 @@ final class Errors {
             case "ARGS_INVALID", "RANGE" -> new SQLException(message, SqlStates.WRONG_PARAMETERS, code);
             case "UNAUTHORIZED", "HTTP_401", "TOO_MANY_GUESSES" ->
                 new SQLInvalidAuthorizationSpecException(message, SqlStates.INVALID_AUTHORIZATION);
+            case ServerError.UNSUPPORTED -> new SQLFeatureNotSupportedException(message, SqlStates.NOT_SUPPORTED);
             case "FORBIDDEN" -> new SQLException(message, SqlStates.INSUFFICIENT_PRIVILEGE);
             default -> invalidSql(message, code);
         };

@@ -48,11 +48,12 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     final ColumnOrigins origins;
     final ColumnForms forms;
     private final Map<SchemaNames.Level, SchemaNames.Selection> selected = new ConcurrentHashMap<>();
-    private int isolation = TRANSACTION_SERIALIZABLE;
+    private int isolation;
     private int savepoints;
 
     private LightraftConnection(ConnectionUrl url) {
         this.url = url;
+        this.isolation = defaultIsolation();
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
         this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)));
@@ -301,7 +302,12 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return session.isReadOnly();
     }
 
-    /** Accepts and remembers any isolation level. Transactions are always serializable, which satisfies every level. */
+    @Override
+    public int defaultIsolation() {
+        return url.isReadCommitted() ? TRANSACTION_READ_COMMITTED : TRANSACTION_SERIALIZABLE;
+    }
+
+    /** Unless the URL allows READ COMMITTED, every level gives serializable transactions: programs depend on that. */
     @Override
     public void setTransactionIsolation(int level) throws SQLException {
         checkOpen();
@@ -311,6 +317,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 && level != TRANSACTION_SERIALIZABLE) {
             throw new SQLException("Invalid transaction isolation level: " + level + ".", SqlStates.INVALID_ARGUMENT);
         }
+        session.setIsolation(level > TRANSACTION_READ_COMMITTED ? Isolation.SERIALIZABLE : Isolation.of(url));
         isolation = level;
     }
 

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.Features.Feature;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.RecordedReply;
+import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.hrana.Step;
@@ -36,12 +37,17 @@ final class Sender {
 
     final SessionSettings settings = new SessionSettings();
 
+    /** The isolation that the program wants, and that which the stream's session has. */
+    private Isolation isolation;
+
+    private Isolation isolationOnNode = Isolation.SERIALIZABLE;
     private volatile HranaStream stream;
     private volatile @Nullable Call running;
     private volatile boolean aborted;
 
     Sender(ConnectionUrl url) {
         this.url = url;
+        isolation = Isolation.of(url);
         stream = newStream();
         settings.remember(url.pragmas(), false);
     }
@@ -52,6 +58,15 @@ final class Sender {
 
     HranaStream stream() {
         return stream;
+    }
+
+    Isolation isolation() {
+        return isolation;
+    }
+
+    /** Takes effect with the next request outside a transaction. */
+    void setIsolation(Isolation wanted) {
+        isolation = wanted;
     }
 
     /** Whether a failure may mean that the node lacks a feature. Releases that name none show it by a syntax error. */
@@ -90,11 +105,43 @@ final class Sender {
         }
     }
 
-    /** Makes sure that there is a stream, and that it has the settings that the program made by PRAGMA. */
+    /** Makes sure that there is a stream, and that it has the settings and the isolation that the program chose. */
     void connect(boolean continuesTransaction, Call call) throws IOException {
         willRun(call);
         stream.connect(continuesTransaction, call);
-        if (stream.isNew() && !settings.isEmpty()) {
+        prepareSession(continuesTransaction, call);
+    }
+
+    private void prepareSession(boolean continuesTransaction, Call call) throws IOException {
+        if (!continuesTransaction && !stream.isNew()) {
+            sendIsolation(call);
+        }
+        if (stream.isNew()) {
+            isolationOnNode = Isolation.SERIALIZABLE;
+            sendSettings(call);
+            sendIsolation(call);
+        }
+    }
+
+    private void sendIsolation(Call call) throws IOException {
+        if (isolation == isolationOnNode) {
+            return;
+        }
+
+        List<Step> set = List.of(new Step(When.ALWAYS, isolation.sessionSql()));
+        ServerError error = RecordedReply.of(stream.run(set, false, null, call), stream, call)
+                .firstError();
+        if (error != null) {
+            boolean isOld = !stream.features().has(Feature.READ_COMMITTED);
+            stream.failOver();
+            throw new RefusedException(isOld ? ServerError.NO_READ_COMMITTED : error);
+        }
+        isolationOnNode = isolation;
+        stream.connect(true, call);
+    }
+
+    private void sendSettings(Call call) throws IOException {
+        if (!settings.isEmpty()) {
             ReplyReader reply = stream.run(settings.steps(), false, null, call);
             while (reply.nextStep()) {
                 // Errors are not checked: these PRAGMAs have succeeded before.
@@ -192,10 +239,27 @@ final class Sender {
                 // On a virtual thread an interrupt closes the socket. So clear it now, and restore it at the end.
                 interrupted |= Thread.interrupted();
             }
-            boolean connected = false;
+            boolean continuesTransaction = risk.continuesTransaction() && !inDoubt;
             try {
-                connect(risk.continuesTransaction() && !inDoubt, call);
-                connected = true;
+                willRun(call);
+                stream.connect(continuesTransaction, call);
+            } catch (IOException e) {
+                failure = e;
+                return Result.NO_NODE;
+            }
+            try {
+                prepareSession(continuesTransaction, call);
+            } catch (IOException e) {
+                failure = e;
+                boolean isFinal = e instanceof RefusedException refused
+                        && !refused.error().mayPassOnNewStream();
+                return isFinal ? Result.NO_NODE : Result.NOT_SENT;
+            }
+            return exchange();
+        }
+
+        private Result exchange() {
+            try {
                 ReplyReader answer = stream.run(steps, risk.mayCommit(), key, call);
                 if (key == null) {
                     answer.nextStep();
@@ -210,7 +274,7 @@ final class Sender {
                 return Result.of(error);
             } catch (IOException e) {
                 failure = e;
-                return connected ? Result.of(e) : Result.NO_NODE;
+                return Result.of(e);
             }
         }
 

@@ -10,6 +10,7 @@ final class SqlStates {
     static final String UNABLE_TO_CONNECT = "08001";
     static final String CONNECTION_CLOSED = "08003";
     static final String OUTCOME_UNKNOWN = "08007";
+    static final String NOT_SUPPORTED = "0A000";
     static final String DATA_EXCEPTION = "22000";
     static final String INVALID_ARGUMENT = "22023";
     static final String CONSTRAINT_VIOLATION = "23000";
@@ -24,6 +25,7 @@ final class SqlStates {
     static final String INVALID_AUTHORIZATION = "28000";
     static final String INVALID_SAVEPOINT = "3B001";
     static final String SERIALIZATION_FAILURE = "40001";
+    static final String DEADLOCK = "40P01";
     static final String SYNTAX_ERROR = "42000";
     static final String INSUFFICIENT_PRIVILEGE = "42501";
     static final String TABLE_NOT_FOUND = "42S02";

@@ -43,7 +43,7 @@ final class TransactionStarter {
             case "deferred" -> BeginMode.DEFERRED;
             default -> null;
         };
-        concurrent = how.equals("concurrent");
+        concurrent = how.equals("concurrent") || url.isReadCommitted();
         policy = AutoBeginPolicy.of(url.cluster().hosts());
         this.deadlocks = deadlocks;
         this.sender = sender;
@@ -52,7 +52,8 @@ final class TransactionStarter {
 
     /** See {@link DriverSession#begin}. */
     ReplyReader begin(List<Step> steps, ParsedSql firstSql, boolean readOnly, Call call) throws SQLException {
-        BeginMode prescribed = readOnly ? BeginMode.READONLY : fixed;
+        BeginMode ofWriter = sender.isolation() == Isolation.READ_COMMITTED ? BeginMode.READ_COMMITTED : fixed;
+        BeginMode prescribed = readOnly ? BeginMode.READONLY : ofWriter;
         if (prescribed != null) {
             return begin(prescribed, null, steps, firstSql, call);
         }

@@ -90,7 +90,8 @@ class LightraftPropertiesTests {
         metadata.get("properties")
                 .forEach(property -> described.add(property.get("name").asString()));
 
-        List<String> known = new ArrayList<>(List.of("lightraft.enabled", "lightraft.jdbc.begin"));
+        List<String> known =
+                new ArrayList<>(List.of("lightraft.enabled", "lightraft.jdbc.isolation", "lightraft.jdbc.begin"));
         known.addAll(names("lightraft.", LightraftProperties.class));
         known.addAll(names("lightraft.backup.", LightraftProperties.Backup.class));
         known.addAll(names("lightraft.limits.", LightraftProperties.Limits.class));

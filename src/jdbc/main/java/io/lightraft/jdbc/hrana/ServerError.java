@@ -42,6 +42,13 @@ public record ServerError(
             "UNAUTHORIZED",
             null);
 
+    public static final String UNSUPPORTED = "UNSUPPORTED";
+
+    public static final ServerError NO_READ_COMMITTED = new ServerError(
+            "The node runs a release without isolation=read-committed. Upgrade all nodes, or remove the property.",
+            UNSUPPORTED,
+            null);
+
     public static final String NO_STATEMENT = "SQL_NO_STATEMENT";
 
     /** Whether the error is specific to this node, so that another node may run the request. */
@@ -49,12 +56,22 @@ public record ServerError(
         return is(NO_LEADER) || is(NODE_STOPPED) || is(NO_DATA);
     }
 
+    /** Whether the error is due to this stream or its node. */
+    public boolean mayPassOnNewStream() {
+        return isNodeUnavailable() || is(STREAM_EXPIRED);
+    }
+
+    /** Whether the transaction was rolled back because it closed a cycle of waits. */
+    public boolean isDeadlock() {
+        return "DEADLOCK".equals(extendedCode);
+    }
+
     /** Whether another transaction has changed what this one has read. */
     public boolean isConflict() {
         return "SQLITE_BUSY_SNAPSHOT".equals(extendedCode);
     }
 
-    /** Whether {@code FOR UPDATE NOWAIT} found the write lock taken. The transaction stays open. */
+    /** Whether a lock was taken, and the statement could wait no longer. The transaction stays open. */
     public boolean isLockNotAvailable() {
         return cause() == ErrorCause.LOCK_NOT_AVAILABLE;
     }

@@ -1,7 +1,6 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.text.EscapeFunctions;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
 
@@ -79,11 +78,6 @@ abstract class FixedAnswers extends SupportedSql {
     @Override
     public String getDatabaseProductName() {
         return "SQLite";
-    }
-
-    @Override
-    public int getDefaultTransactionIsolation() {
-        return Connection.TRANSACTION_SERIALIZABLE;
     }
 
     @Override

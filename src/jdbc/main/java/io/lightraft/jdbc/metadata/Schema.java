@@ -27,4 +27,7 @@ public interface Schema {
         }
         return result(columns, rows);
     }
+
+    /** The isolation level of a new connection, as JDBC numbers it. */
+    int defaultIsolation();
 }

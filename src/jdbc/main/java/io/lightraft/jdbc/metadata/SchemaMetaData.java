@@ -92,6 +92,11 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     }
 
     @Override
+    public int getDefaultTransactionIsolation() {
+        return schema.defaultIsolation();
+    }
+
+    @Override
     public Connection getConnection() {
         return connection;
     }

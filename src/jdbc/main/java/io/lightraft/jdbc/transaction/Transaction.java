@@ -67,6 +67,14 @@ public final class Transaction {
         return state == State.OPEN && onNode == TransactionState.LOCKED;
     }
 
+    /** Whether the transaction may hold row locks, which the leader frees unless it hears from the client. */
+    public boolean hasLease() {
+        return state == State.OPEN
+                && mode == BeginMode.READ_COMMITTED
+                && hasWritten()
+                && onNode != TransactionState.FAILED;
+    }
+
     /** Waits for a turn that lasts until the transaction ends, unless it has one. */
     public void awaitTurn(Turns turns, Deadline deadline) {
         if (endTurn == null) {
@@ -88,7 +96,7 @@ public final class Transaction {
 
     /** Records that the transaction has released the write lock, and continues as a concurrent one. */
     public void becameConcurrent() {
-        mode = BeginMode.CONCURRENT;
+        mode = mode == BeginMode.READ_COMMITTED ? mode : BeginMode.CONCURRENT;
         onNode = TransactionState.WRITING;
         if (choice != null) {
             choice.releasedLock();

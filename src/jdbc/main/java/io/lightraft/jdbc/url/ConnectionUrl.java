@@ -247,6 +247,10 @@ public final class ConnectionUrl {
         return zone;
     }
 
+    public boolean isReadCommitted() {
+        return get(Property.ISOLATION).equals("read-committed");
+    }
+
     public boolean writesMillis() {
         return get(Property.DATES).equals("millis");
     }

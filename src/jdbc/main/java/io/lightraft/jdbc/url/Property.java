@@ -17,6 +17,10 @@ public enum Property {
     CA("", "", "PEM file with the CA certificates to trust. Enables TLS"),
     CONNECT_TIMEOUT("5000", "", "Timeout for connecting to a node, in milliseconds or with a unit (5s)"),
     SOCKET_TIMEOUT("0", "", "Timeout for a statement, in milliseconds or with a unit (5s). 0 means no limit"),
+    ISOLATION(
+            "serializable",
+            "serializable|read-committed",
+            "Isolation of transactions. read-committed locks rows and waits for them, as PostgreSQL does"),
     BEGIN(
             "auto",
             "auto|concurrent|immediate|deferred",

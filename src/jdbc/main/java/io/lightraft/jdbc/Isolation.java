@@ -1,0 +1,18 @@
+package io.lightraft.jdbc;
+
+import io.lightraft.jdbc.url.ConnectionUrl;
+
+/** The isolation levels that a cluster has. */
+enum Isolation {
+    READ_COMMITTED,
+    SERIALIZABLE;
+
+    static Isolation of(ConnectionUrl url) {
+        return url.isReadCommitted() ? READ_COMMITTED : SERIALIZABLE;
+    }
+
+    /** Returns the statement that applies it to a session's auto-commit writes, and to a BEGIN without a mode. */
+    String sessionSql() {
+        return "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL " + name().replace('_', ' ');
+    }
+}
