@@ -8,6 +8,7 @@ import io.lightraft.jdbc.spring.BootDefaults;
 import io.lightraft.jdbc.spring.DialectProvider;
 import io.lightraft.jdbc.spring.SqliteDefaults;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,14 @@ class SpringTests {
     }
 
     @Test
+    void quartzRetriesACheckInBeforeItIsTakenForDead() {
+        Map<String, Object> application =
+                Map.of("spring.datasource.url", "jdbc:lightraft://db1/", "spring.quartz.job-store-type", "jdbc");
+        assertThat(property("spring.quartz.properties.org.quartz.scheduler.dbFailureRetryInterval", application))
+                .isEqualTo("1000");
+    }
+
+    @Test
     void theSameGoesForASecondDataSource() {
         Map<String, Object> application = Map.of(
                 "spring.datasource.url", "jdbc:postgresql://db1/shop",
@@ -108,6 +117,22 @@ class SpringTests {
         assertThat(driver("jdbc:postgresql://db1/shop")).isNull();
         assertThat(driver("${missing}")).isNull();
         assertThat(driver("${spring.datasource.url}")).as("a circle").isNull();
+    }
+
+    @Test
+    void aProgramsOwnInsertOfNullTakesNoLock() throws Exception {
+        try (OneNode node = OneNode.shared();
+                Connection inserting = node.connect("?begin=concurrent");
+                Connection other = node.connect("?begin=concurrent")) {
+            inserting.createStatement().execute("CREATE TABLE ticket(id INTEGER PRIMARY KEY)");
+            inserting.setAutoCommit(false);
+            other.setAutoCommit(false);
+
+            inserting.createStatement().execute("insert into ticket values(null)");
+
+            assertThat(other.createStatement().execute("SELECT 1 FOR UPDATE NOWAIT"))
+                    .isTrue();
+        }
     }
 
     /** Spring Batch draws its ids like this, and then writes inside a Java lock. */

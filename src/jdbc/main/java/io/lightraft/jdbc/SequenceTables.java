@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SequenceTables {
 
     private static final BoundStatement LOCK = new BoundStatement("SELECT 1 FOR UPDATE");
+    private static final String INCREMENTER = "org.springframework.jdbc.support.incrementer.SqliteMaxValueIncrementer";
     private static final Map<Set<Host>, SequenceTables> CLUSTERS = new ConcurrentHashMap<>();
 
     /** The write lock alone is not enough: Spring Batch takes a Java lock next, so it is often released early. */
@@ -27,11 +28,17 @@ final class SequenceTables {
 
     /** If the statement draws an id, locks out others that do until the session's transaction ends. */
     void lockFor(String sql, DriverSession session, Call call) throws SQLException {
-        boolean draws = sql.endsWith(" values(null)") && sql.startsWith("insert into ");
+        boolean draws = sql.endsWith(" values(null)") && sql.startsWith("insert into ") && isCalledByIncrementer();
         // A holder of the write lock must not wait for a turn, whose owner needs that lock to commit.
         if (draws && !session.isAutoCommit() && !session.transaction.holdsLock()) {
             session.transaction.awaitTurn(turns, call.deadline());
             session.execute(LOCK, Rows.ALL, call);
         }
+    }
+
+    /** Any program may send the same text, and must not get the lock for it. */
+    private static boolean isCalledByIncrementer() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(INCREMENTER)));
     }
 }

@@ -30,6 +30,8 @@ public final class SqliteDefaults {
         if ("jdbc".equalsIgnoreCase(application.getProperty("spring.quartz.job-store-type"))) {
             // Otherwise Quartz reads the next triggers first, and logs an error if others change them meanwhile.
             defaults.put("spring.quartz.properties.org.quartz.jobStore.acquireTriggersWithinLock", "true");
+            // After a check-in that conflicts, an instance would sleep until the others take over its running jobs.
+            defaults.put("spring.quartz.properties.org.quartz.scheduler.dbFailureRetryInterval", "1000");
         }
         return defaults;
     }
