@@ -192,6 +192,28 @@ class UpgradeTests {
         return reply.transactionState();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "http"})
+    void anUnpairedSurrogateIsRefusedAndTheTransactionGoesOn(String protocol) throws Exception {
+        try (Connection connection = node.connect(ADMIN + "&protocol=" + protocol);
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES('half' || ?)")) {
+            connection.setAutoCommit(false);
+            insert.setString(1, "\uD83D\uDE00");
+            insert.execute();
+            for (String text : List.of("\uD83D", "\uDE00", "\uDE00\uD83D", "\uD83D\uDE00\uD83Dx")) {
+                insert.setString(1, text);
+                assertThatThrownBy(insert::execute).hasMessageContaining("unpaired surrogate");
+                insert.addBatch();
+                assertThatThrownBy(insert::executeBatch).hasMessageContaining("unpaired surrogate");
+                assertThatThrownBy(
+                                () -> connection.createStatement().execute("INSERT INTO t VALUES('half" + text + "')"))
+                        .hasMessageContaining("unpaired surrogate");
+            }
+            assertThat(number(connection, "SELECT count(*) FROM t WHERE x LIKE 'half%'"))
+                    .isOne();
+        }
+    }
+
     @Test
     void thePropertyKeepsTheDriverFromAsking() throws Exception {
         try (LossyProxy proxy = new LossyProxy(node.url);

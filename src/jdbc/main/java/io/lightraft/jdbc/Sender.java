@@ -157,6 +157,11 @@ final class Sender {
      * @return the reply, positioned at the first statement
      */
     ReplyReader send(List<Step> steps, Risk risk, Call call) throws SQLException {
+        for (Step step : steps) {
+            if (!step.isEncodable()) {
+                throw Errors.of(ServerError.UNPAIRED_SURROGATE);
+            }
+        }
         boolean once = risk == Risk.ATOMIC_WRITE && url.isOn(Property.ONCE);
         return new Request(steps, once ? Risk.KEYED_WRITE : risk, call).send();
     }

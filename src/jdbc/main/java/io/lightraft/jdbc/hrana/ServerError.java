@@ -49,6 +49,10 @@ public record ServerError(
             UNSUPPORTED,
             null);
 
+    /** What a node answers to such a text, which a socket can't carry to it. */
+    public static final ServerError UNPAIRED_SURROGATE =
+            new ServerError("text contains an unpaired surrogate, and can't be stored as UTF-8", "BLOCKED", null);
+
     public static final String NO_STATEMENT = "SQL_NO_STATEMENT";
 
     /** Whether the error is specific to this node, so that another node may run the request. */

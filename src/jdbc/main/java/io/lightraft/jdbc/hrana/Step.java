@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hrana;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,5 +22,24 @@ public record Step(When when, String sql, List<@Nullable Object> values) {
 
     public Step(When when, String sql) {
         this(when, sql, List.of());
+    }
+
+    /** Whether UTF-8 can express all its texts. Java would encode half a surrogate pair as a question mark. */
+    public boolean isEncodable() {
+        for (Object value : values) {
+            if (value instanceof String text && hasUnpairedSurrogate(text)) {
+                return false;
+            }
+        }
+        return !hasUnpairedSurrogate(sql);
+    }
+
+    private static boolean hasUnpairedSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return !StandardCharsets.UTF_8.newEncoder().canEncode(text);
+            }
+        }
+        return false;
     }
 }
