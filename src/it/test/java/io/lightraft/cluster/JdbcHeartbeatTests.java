@@ -162,6 +162,25 @@ class JdbcHeartbeatTests {
     }
 
     @Test
+    void aTimeoutOfAnEndlessUpdateIsReportedAsOne() throws Exception {
+        OneNode node = nodeWithTable();
+        run(open(node.connect()), "INSERT INTO t VALUES(1)");
+        for (String protocol : PROTOCOLS) {
+            for (boolean autoCommit : List.of(true, false)) {
+                try (Connection connection = node.connect("?" + protocol + "&socketTimeout=1s")) {
+                    connection.setAutoCommit(autoCommit);
+                    assertThatThrownBy(
+                                    () -> run(
+                                            connection,
+                                            "UPDATE t SET x = (WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n)"))
+                            .as("%s, auto-commit: %s", protocol, autoCommit)
+                            .isInstanceOf(SQLTimeoutException.class);
+                }
+            }
+        }
+    }
+
+    @Test
     void theWaitersOfAVanishedClientEndTogetherWithItsHolder() throws Exception {
         OneNode node = nodeWithTable();
         NodeProxy network = proxy(node);

@@ -195,6 +195,9 @@ final class Errors {
 
     /** Returns the exception for a transaction whose connection to the node has failed. */
     static SQLException lost(IOException e) {
+        if (hasReason(e, NodeException.Reason.TIMED_OUT) || hasReason(e, NodeException.Reason.CANCELLED)) {
+            return notDone(e); // a retry would end the same way
+        }
         return lost(String.valueOf(e.getMessage()), e);
     }
 

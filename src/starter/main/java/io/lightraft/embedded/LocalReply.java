@@ -68,7 +68,7 @@ final class LocalReply extends ReplyReader implements StepSink {
         this.stream = stream;
         this.call = call;
         this.whole = whole;
-        deadline = call.answerDeadline();
+        deadline = whole ? call.outcomeDeadline() : call.answerDeadline();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Call {
 
     private static final long GRACE_MILLIS = 500;
+    private static final long OUTCOME_GRACE_MILLIS = 5_000;
 
     private static final Closeable NOTHING = () -> {};
     private static final Closeable CANCELLED = () -> {};
@@ -34,6 +35,11 @@ public final class Call {
     /** Returns a deadline a little after the node's. If the node reports the timeout itself, the stream survives. */
     public Deadline answerDeadline() {
         return deadline.plus(GRACE_MILLIS);
+    }
+
+    /** Returns how long to wait for a write at a node that is at work. Only the node can say that nothing was done. */
+    public Deadline outcomeDeadline() {
+        return deadline.plus(OUTCOME_GRACE_MILLIS);
     }
 
     /** Cancels the request that is running, if any, and all later ones of this call. May be called from any thread. */

@@ -272,6 +272,7 @@ final class NodeSocket implements Closeable {
 
     /** Records that the answer has been read to its end, so that the socket is free for the next request. */
     void markAnswered() {
+        input.allowOvertime(Deadline.PASSED);
         answered = true;
         usedNanos = System.nanoTime();
     }
@@ -302,6 +303,11 @@ final class NodeSocket implements Closeable {
     /** Makes reading fail when the node sends nothing for this long, even if it is alive. 0 means no limit. */
     void limitSilence(long millis) {
         input.limitSilence(millis);
+    }
+
+    /** See {@link SocketInput#allowOvertime}. It applies to the next answer. */
+    void allowOvertime(Deadline until) {
+        input.allowOvertime(until);
     }
 
     /** Sets a new deadline for the rest of the answer. */

@@ -45,6 +45,10 @@ final class Patience {
         }
     }
 
+    boolean isNodeWorking() {
+        return last == Report.WORKING && millisWithoutSign < OVERDUE_MILLIS;
+    }
+
     /** @param hasAlternative whether a new socket finds a node that is ready; asked only if this one is in trouble */
     Verdict tick(BooleanSupplier hasAlternative) {
         millisWithoutSign += Ticker.TICK_MILLIS;

@@ -265,6 +265,9 @@ final class RemoteStream extends NetworkStream {
         state.portableBaton = null;
         state.mayDeferCommit = false;
         try {
+            if (whole && features.has(Feature.HEARTBEAT)) {
+                link().socket.allowOvertime(call.outcomeDeadline());
+            }
             boolean isUnkeyedWrite = whole && key == null;
             if (!isUnkeyedWrite) { // such a write is worth the wait: its outcome would be unknown
                 giveUpOnReplacedLeader();

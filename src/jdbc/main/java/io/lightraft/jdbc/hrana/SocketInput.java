@@ -18,6 +18,7 @@ final class SocketInput extends InputStream {
     private final InputStream in;
     private final SocketWatch watch;
     private Deadline deadline = Deadline.NONE;
+    private Deadline overtime = Deadline.PASSED;
     private long maxSilenceMillis;
     private BooleanSupplier isReplaced = () -> false;
 
@@ -30,6 +31,11 @@ final class SocketInput extends InputStream {
 
     void setDeadline(Deadline newDeadline) {
         deadline = newDeadline;
+    }
+
+    /** Lets reads pass their deadline until this one, as long as the node is at work. */
+    void allowOvertime(Deadline until) {
+        overtime = until;
     }
 
     /** Makes reading fail when the node sends nothing for this long, even if it is alive. 0 means no limit. */
@@ -79,6 +85,9 @@ final class SocketInput extends InputStream {
 
     /** Throws if it is time to stop waiting. */
     private void checkAfterSilence(long silentMillis, SocketTimeoutException timeout) throws IOException {
+        if (deadline.hasPassed() && watch.isNodeWorking()) {
+            deadline = Deadline.in(CHECK_MILLIS).or(overtime);
+        }
         boolean silentTooLong = maxSilenceMillis > 0 && silentMillis >= maxSilenceMillis;
         if (deadline.hasPassed() || silentTooLong) {
             throw timeout;

@@ -36,6 +36,7 @@ final class SocketWatch implements Ticker.Listener {
     private final AtomicReference<@Nullable Report> sign = new AtomicReference<>();
 
     private volatile boolean holdsTransaction;
+    private volatile boolean nodeWorks = true;
     private volatile @Nullable String whyClosed;
 
     // Confined to the ticker.
@@ -74,6 +75,11 @@ final class SocketWatch implements Ticker.Listener {
     /** A transaction that ends with the socket needs heartbeats between its requests too, or proxies would close it. */
     void holdsTransaction(boolean holds) {
         holdsTransaction = holds;
+    }
+
+    /** Whether the node's heartbeats are on time, and say that it works on the request. */
+    boolean isNodeWorking() {
+        return nodeWorks;
     }
 
     /** Returns the exception for a failed read or write, which says why if this watch has closed the socket. */
@@ -140,6 +146,7 @@ final class SocketWatch implements Ticker.Listener {
         Alternatives others = now.alternatives;
         // Probes are too rare for a short silence to mean anything.
         Verdict verdict = patience.tick(() -> now.heartbeat != Heartbeat.PROBE && others != null && others.exist());
+        nodeWorks = patience.isNodeWorking();
         if (verdict != Verdict.WAIT) {
             if (others != null) {
                 others.gaveUp(socket.node);
