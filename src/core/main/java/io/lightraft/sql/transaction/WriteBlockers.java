@@ -21,10 +21,16 @@ final class WriteBlockers {
                     + " statement sooner",
             true);
 
+    private static final WriteBlocker HUNG = new WriteBlocker(
+            "its database does not respond to a statement in a transaction; check the disk", /* stuck= */ true);
+
     private WriteBlockers() {}
 
     /** Returns the blocker, or null if there is none. */
     static @Nullable WriteBlocker find(Collection<ServedTransaction> open, Watchdog watchdog, long nowNanos) {
+        if (watchdog.isWriterHung()) {
+            return HUNG;
+        }
         for (ServedTransaction served : open) {
             if (served.transaction.state() instanceof Exclusive) {
                 long millis = served.activity() == State.RUNNING ? served.millisSinceProgress(nowNanos) : 0;

@@ -29,6 +29,7 @@ public final class StatementWatch implements AutoCloseable {
 
     private final SQLiteConnection connection;
     private final Consumer<StatementWatch> onClose;
+    private final HangDetector hang = new HangDetector();
 
     private TimeLimit limit = watchedMillis -> false;
     private boolean running;
@@ -62,8 +63,14 @@ public final class StatementWatch implements AutoCloseable {
     public synchronized void begin(boolean holdsWriteLock) {
         running = true;
         writes = holdsWriteLock;
+        hang.progressed();
         stoppedMillis = 0;
         memoryAtStart = NativeMemory.UNKNOWN;
+    }
+
+    /** Notes that the running statement has taken some steps. */
+    public synchronized void progressed() {
+        hang.progressed();
     }
 
     public synchronized void end() {
@@ -137,6 +144,9 @@ public final class StatementWatch implements AutoCloseable {
             stop(StopReason.TIME);
         }
         watchedMillis += intervalMillis;
+        if (writes) {
+            hang.tick(intervalMillis);
+        }
         return true;
     }
 
@@ -147,6 +157,10 @@ public final class StatementWatch implements AutoCloseable {
 
     public boolean isStuck() {
         return stoppedMillis() > STUCK_MILLIS;
+    }
+
+    synchronized boolean isHungWriter() {
+        return running && hang.isHung();
     }
 
     synchronized boolean holdsWriteLock() {

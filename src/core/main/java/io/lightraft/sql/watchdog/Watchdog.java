@@ -40,6 +40,7 @@ public final class Watchdog implements AutoCloseable {
     private final Executor background;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile boolean writerStuck;
+    private volatile boolean writerHung;
     private volatile int lastStuckCount;
 
     public Watchdog(SqliteStateMachine machine) {
@@ -88,6 +89,11 @@ public final class Watchdog implements AutoCloseable {
         return writerStuck;
     }
 
+    /** Whether a statement waits for a disk that doesn't respond, while it keeps all others from writing. */
+    public boolean isWriterHung() {
+        return writerHung;
+    }
+
     private void check() {
         List<StatementWatch> running = new ArrayList<>();
         for (StatementWatch watch : watches) {
@@ -99,6 +105,7 @@ public final class Watchdog implements AutoCloseable {
         memory.enforce(running);
         writerStuck = running.stream()
                 .anyMatch(watch -> watch.holdsWriteLock() && watch.stoppedMillis() > MAX_BLOCKING_MILLIS);
+        writerHung = running.stream().anyMatch(StatementWatch::isHungWriter);
         listeners.forEach(Runnable::run);
     }
 

@@ -122,11 +122,13 @@ public final class TransactionConnection {
             writer.close();
             throw e;
         }
+        watch = watchdog.watch(writer.connection());
         executor.stopWhen(() -> {
+            watch.progressed();
             steps.addAndGet(StepBudget.STRIDE);
             return workLimit.isExceeded();
         });
-        watch = watchdog.watch(writer.connection());
+
         writer.onRowWritten((table, rowid) -> {
             if (onRowWritten != null) {
                 onRowWritten.accept(table, rowid);
