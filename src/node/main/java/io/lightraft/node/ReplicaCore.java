@@ -260,6 +260,9 @@ public final class ReplicaCore<R> {
     void applied(List<AppliedEntry<R>> entries, List<Message> responses) {
         responses.forEach(raft::step);
         for (AppliedEntry<R> entry : entries) {
+            if (entry.header() != null) {
+                clocks.applied(entry.header().clockMillis());
+            }
             proposals.applied(entry);
             reads.applied(entry.index());
             divergence.applied(entry.index());

@@ -320,7 +320,7 @@ final class SavingLeader {
         } else if (!obsolete.isEmpty()) {
             deleteSome();
         } else if (untilCleaning.isOver(now)) {
-            clean(now, progress);
+            clean(now, progress, status);
         }
     }
 
@@ -378,7 +378,7 @@ final class SavingLeader {
     }
 
     /** The daily check: verifies that nobody else writes to this branch, and queues expired files for deletion. */
-    private void clean(Instant now, Progress progress) {
+    private void clean(Instant now, Progress progress, ReplicaStatus status) {
         untilCleaning = new Pause(now, CLEANUP_INTERVAL);
         try {
             Archive archive = Archive.read(place);
@@ -389,7 +389,9 @@ final class SavingLeader {
                 return;
             }
             if (!options.kept().isZero() && BackupWatch.isComplete(own, progress, schedule.newest())) {
-                obsolete.addAll(obsolete(archive, own, now));
+                // A clock that is ahead of the others must not expire files early.
+                long aheadMillis = Math.max(0, status.condition().clockOffsetMillis());
+                obsolete.addAll(obsolete(archive, own, now.minusMillis(aheadMillis)));
                 if (!obsolete.isEmpty()) {
                     logger.info("deleting {} old backup files", obsolete.size());
                 }

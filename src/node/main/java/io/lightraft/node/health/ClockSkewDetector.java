@@ -53,6 +53,7 @@ public final class ClockSkewDetector {
     private long ownMillis;
 
     private long intervalStartMillis;
+    private long lastEntryMillis;
     private String logged = "";
 
     public ClockSkewDetector(Raft raft, PeerContacts contacts, FrameSender sender) {
@@ -99,9 +100,20 @@ public final class ClockSkewDetector {
         logChange();
     }
 
-    /** Returns this node's time, unless a majority of the voters agree on a very different one. */
+    /** Notes the time in an entry that was applied. */
+    public void applied(long entryMillis) {
+        lastEntryMillis = entryMillis;
+    }
+
+    /**
+     * Returns this node's time, unless it is far from the median. In a tie the earlier clock wins, so that nothing expires
+     * early, unless the log shows that its time is long past.
+     */
     public long clusterMillis() {
-        return nowMillis + (isOutvoted() ? medianMillis() : ownMillis);
+        long median = nowMillis + medianMillis();
+        long own = nowMillis + ownMillis;
+        boolean losesTie = own - median > WRONG_MILLIS && median > lastEntryMillis - WRONG_MILLIS;
+        return losesTie || isOutvoted() ? median : own;
     }
 
     /** Whether a majority of the voters have clocks that are far ahead of this node's, or far behind it. */

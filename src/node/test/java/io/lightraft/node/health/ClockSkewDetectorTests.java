@@ -81,8 +81,24 @@ class ClockSkewDetectorTests {
     }
 
     @Test
-    void withoutAMajorityAgainstItAnEntryHasTheLeadersTime() {
+    void ofTwoClocksTheEarlierCountsUnlessItIsBeforeTheLastEntry() {
         SimulatedCluster cluster = new SimulatedCluster(2, 1);
+        Node leader = cluster.leader();
+
+        leader.wallClockAheadMillis = DAY_MILLIS;
+        write(cluster, leader);
+        assertThat(leader.lastClockMillis).isBetween(0L, cluster.now);
+
+        leader.wallClockAheadMillis = 0;
+        cluster.follower().wallClockAheadMillis = -DAY_MILLIS;
+        cluster.run(50);
+        write(cluster, leader);
+        assertThat(leader.lastClockMillis).isBetween(0L, cluster.now);
+    }
+
+    @Test
+    void aSingleNodesEntriesFollowItsClock() {
+        SimulatedCluster cluster = new SimulatedCluster(1, 1);
         Node leader = cluster.leader();
         leader.wallClockAheadMillis = 40 * DAY_MILLIS;
         write(cluster, leader);
