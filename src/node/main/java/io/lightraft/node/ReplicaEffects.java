@@ -89,6 +89,11 @@ final class ReplicaEffects implements Effects {
     }
 
     @Override
+    public boolean isReceivingFrom(long peer) {
+        return transport.isReceivingFrom(peer);
+    }
+
+    @Override
     public boolean isRunningEntry() {
         return activity() != null;
     }

@@ -216,7 +216,7 @@ class GrayFailureTests {
             boolean isMigration = world.random.nextBoolean();
             int ticks = (1 + world.random.nextInt(isMigration ? 12 : 4)) * SECOND;
             for (SimulationNode node : world.nodes()) {
-                (isMigration ? node.databaseDisk : node.logDisk).slowDown(ticks + world.random.nextInt(ticks / 2));
+                (isMigration ? node.databaseDisk : node.logDisk).slowDown(ticks + world.random.nextInt(ticks));
             }
 
             for (int second = 0; second < 30; second++) {
@@ -226,6 +226,43 @@ class GrayFailureTests {
             }
 
             assertThat(leader(world).status().term()).isEqualTo(term);
+        });
+    }
+
+    @Test
+    void aLargeWriteOnLinksThatAreAllSlowIsNoFault() {
+        forEachSeed(5, world -> {
+            long term = leader(world).status().term();
+            world.runFor(SECOND);
+            world.network.slowDown(8 * SECOND);
+
+            CompletableFuture<String> write = write(world, world.anyNode(), 60 * SECOND);
+            for (int second = 0; second < 30; second++) {
+                world.runFor(SECOND);
+                assertAllAreReady(world);
+            }
+
+            assertThat(write).isCompleted();
+            assertThat(leader(world).status().term()).isEqualTo(term);
+        });
+    }
+
+    @Test
+    void aPauseOfTheLeadersProcessIsNobodysFault() {
+        forEachSeed(5, world -> {
+            leader(world).pause(2 * SECOND);
+
+            for (int i = 0; i < 8 * SECOND; i++) {
+                SimulationNode client = world.anyNode();
+                if (i % (SECOND / 2) == 0 && !client.isPaused()) {
+                    write(world, client, 10 * SECOND);
+                }
+                world.runFor(1);
+                assertThat(world.nodes())
+                        .allMatch(node -> node.status().condition().fault() == Fault.NONE);
+            }
+
+            assertAllAreReady(world);
         });
     }
 

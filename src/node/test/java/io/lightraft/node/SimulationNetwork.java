@@ -30,6 +30,7 @@ final class SimulationNetwork {
     private final Set<Long> cuts = new HashSet<>();
     private final Set<Long> inOrder = new HashSet<>();
     private final Set<Long> losingEntries = new HashSet<>();
+    private int entryMillis;
     private boolean healed;
     private long count;
 
@@ -49,7 +50,7 @@ final class SimulationNetwork {
         if (random.nextDouble() < plan.lossRate()) {
             return;
         }
-        long due = now + 1 + random.nextInt(plan.maxDelayMillis());
+        long due = now + 1 + random.nextInt(plan.maxDelayMillis()) + (hasEntries(frame) ? entryMillis : 0);
         boolean keepsOrder = inOrder.contains(to);
         if (plan.ordered() || keepsOrder) {
             due = lastDue.merge(new Stream(from, to, isBulk(frame) && !keepsOrder), due, Math::max);
@@ -127,6 +128,18 @@ final class SimulationNetwork {
         losingEntries.add(id);
     }
 
+    /** Makes all links so slow that a frame with clients' data takes this long. */
+    void slowDown(int millis) {
+        entryMillis = millis;
+    }
+
+    boolean isCarryingEntries(long from, long to) {
+        PriorityQueue<Flight> inbox = inboxes.get(to);
+        return entryMillis > 0
+                && inbox != null
+                && inbox.stream().anyMatch(flight -> flight.from() == from && hasEntries(flight.frame()));
+    }
+
     boolean losesEntries(long from, long to) {
         return losingEntries.contains(from) || losingEntries.contains(to);
     }
@@ -183,6 +196,9 @@ final class SimulationNetwork {
     }
 
     private static boolean isBulk(Frame frame) {
+        if (frame instanceof Frame.Progress) {
+            return false;
+        }
         return !(frame instanceof Frame.Raft raft)
                 || raft.message() instanceof Message.AppendEntries
                 || raft.message() instanceof Message.AppendEntriesResponse;

@@ -411,6 +411,11 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     }
 
     @Override
+    public boolean isReceivingFrom(long peer) {
+        return world.network.isCarryingEntries(peer, id);
+    }
+
+    @Override
     public boolean isRunningEntry() {
         return !applies.isEmpty();
     }

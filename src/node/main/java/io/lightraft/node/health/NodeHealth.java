@@ -15,6 +15,7 @@ import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,11 @@ import org.slf4j.LoggerFactory;
 public final class NodeHealth {
 
     public interface Effects extends FrameSender {
+
+        /** Whether a large frame from this peer is arriving slowly, but steadily. */
+        default boolean isReceivingFrom(long peer) {
+            return false;
+        }
 
         /** Whether the apply worker is executing or committing an entry, as opposed to waiting. */
         default boolean isRunningEntry() {
@@ -203,7 +209,7 @@ public final class NodeHealth {
 
         for (long peer : raft.otherMembers()) {
             if (contacts.newestRules(peer) >= REPORTS_SINCE) {
-                effects.send(peer, progress.report(verdict.fault(), proposals.arrivedUpTo(peer, raft.term())));
+                effects.send(peer, progress.report(peer, verdict.fault(), proposals.arrivedUpTo(peer, raft.term())));
             }
         }
     }
@@ -254,7 +260,7 @@ public final class NodeHealth {
                     "node {} hands the leadership to node {}: {}",
                     config.nodeId(),
                     NodeId.ofRaftId(successor),
-                    verdict.fault().description());
+                    Objects.requireNonNullElse(whatIsMissing(), verdict.fault().description()));
         }
         // Writes wait during an attempt, so a leader that still takes them tries less often.
         boolean takesWrites = !refusesWrites() && !verdict.fault().isStalled();
@@ -359,11 +365,11 @@ public final class NodeHealth {
 
     private String advice(Fault fault) {
         return switch (fault) {
-            case SEND_STALLED, RECEIVE_SLOW -> "check the network of node " + config.nodeId() + " and its MTU";
+            case SEND_STALLED -> "check the network of node " + config.nodeId() + " and its MTU";
             case FORWARD_STALLED ->
                 "check the network between node " + config.nodeId() + " and the leader, and its MTU";
-            case RECEIVE_STALLED ->
-                "unless it waits for a snapshot, check the network of node " + config.nodeId() + " and its MTU";
+            case RECEIVE_STALLED, RECEIVE_SLOW ->
+                "unless it is catching up, check the network of node " + config.nodeId() + " and its MTU";
             default -> "check the disk and the load of node " + config.nodeId();
         };
     }

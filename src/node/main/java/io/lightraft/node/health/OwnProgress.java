@@ -102,6 +102,9 @@ final class OwnProgress {
             termStartMillis = millis;
         }
 
+        if (missingAnswers > 0 || workers.isReceivingFrom(raft.leaderId())) {
+            receive.excusePause();
+        }
         if (workers.isReplacingFile()) {
             List.of(receive, log, apply).forEach(Stage::excusePause);
         } else {
@@ -169,8 +172,13 @@ final class OwnProgress {
         return missingAnswers > 0 ? nowMillis - silentSinceMillis : 0;
     }
 
-    Frame.Progress report(Fault fault, long arrivedProposals) {
+    Frame.Progress report(long peer, Fault fault, long arrivedProposals) {
         return new Frame.Progress(
-                raft.commitIndex(), raft.appliedIndex(), arrivedProposals, missingAnswers > 0, fault.label());
+                raft.commitIndex(),
+                raft.appliedIndex(),
+                arrivedProposals,
+                workers.isReceivingFrom(peer),
+                missingAnswers > 0,
+                fault.label());
     }
 }

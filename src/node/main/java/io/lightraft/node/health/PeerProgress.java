@@ -73,7 +73,9 @@ final class PeerProgress {
     /** Whether the leader reports that it has not received this node's proposal with that number. */
     boolean leaderLacks(long proposal) {
         Report report = reports.get(raft.leaderId());
-        return report != null && report.progress().proposals() < proposal;
+        return report != null
+                && report.progress().proposals() < proposal
+                && !report.progress().receiving();
     }
 
     boolean majorityReports(Fault fault) {
@@ -89,12 +91,15 @@ final class PeerProgress {
         return reports.values().stream().anyMatch(report -> report.progress().applied() >= index);
     }
 
-    /** Whether a majority without this node answers it, and has nothing to write to its disks. */
+    /** Whether a majority without this node answers it, and is neither receiving nor storing entries. */
     boolean isMajorityIdle() {
         int idle = 0;
         for (long id : raft.confState().voters()) {
             Report report = reports.get(id);
-            if (answers(id) && (report == null || !report.progress().storing())) {
+            if (answers(id)
+                    && (report == null
+                            || !(report.progress().storing()
+                                    || report.progress().receiving()))) {
                 idle++;
             }
         }

@@ -144,6 +144,12 @@ public final class HttpTransport implements Transport {
         }
     }
 
+    @Override
+    public boolean isReceivingFrom(long peer) {
+        PeerLink link = links.get(peer);
+        return link != null && link.isReceiving();
+    }
+
     /**
      * Sends a single request to a peer, outside the streams, and waits for the answer. {@link PeerCallServlet} receives
      * it.

@@ -73,6 +73,7 @@ public final class RaftStreamServlet extends HttpServlet {
             FrameLineReader lines = new FrameLineReader(
                     request.getInputStream(), transport.config().maxLineBytes(), stream::heard);
             for (byte[] line = lines.next(); line != null; line = lines.next()) {
+                stream.lineEnded();
                 if (transport.isClosed()) {
                     return new PeerRefusedException(503, "the node is stopping");
                 }

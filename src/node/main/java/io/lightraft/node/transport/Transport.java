@@ -25,6 +25,11 @@ public interface Transport extends FrameSender, AutoCloseable {
      */
     default void setPeers(Map<Long, String> rpcAddresses) {}
 
+    /** Whether a large frame from this peer is arriving slowly, but steadily. */
+    default boolean isReceivingFrom(long peer) {
+        return false;
+    }
+
     /** Ends all streams, in and out. */
     @Override
     void close();

@@ -67,6 +67,19 @@ class RaftStreamServletTests {
     }
 
     @Test
+    void aLineCountsAsBeingReceivedOnlyWhileMoreOfItArrives() throws IOException {
+        try (RawStream stream = open(1, RUN_1)) {
+            assertThat(stream.status()).isEqualTo(100);
+            assertThat(node.transport.isReceivingFrom(1)).isFalse();
+            await().until(() -> {
+                stream.chunk(" ");
+                return node.transport.isReceivingFrom(1);
+            });
+            await().until(() -> !node.transport.isReceivingFrom(1));
+        }
+    }
+
+    @Test
     void refusesAStreamOfAnotherCluster() throws IOException {
         StreamHead head = new StreamHead("öther", 1, 2, Lane.BULK, 1, RUN_1, "1.0", 1, "");
         assertThat(refusal(head, 409)).contains("belongs to the cluster 'test', but the sender");

@@ -51,7 +51,7 @@ public final class RandomFrames {
             () -> new Frame.Join(uuid()),
             () -> new Frame.Admission(uuid(), bool(), n(), n()),
             () -> new Frame.Clock(n()),
-            () -> new Frame.Progress(n(), n(), n(), bool(), text()),
+            () -> new Frame.Progress(n(), n(), n(), bool(), bool(), text()),
             () -> new Frame.EntryFate(n(), fate(), bool(), list(this::n)));
 
     public RandomFrames(long seed) {

@@ -67,7 +67,7 @@ class WireFormatTests {
             new Frame.Join(RUN),
             new Frame.Admission(RUN, true, 5, 9),
             new Frame.Clock(1_700_000_000_000L),
-            new Frame.Progress(9, 8, 7, true, "log_slow"),
+            new Frame.Progress(9, 8, 7, false, true, "log_slow"),
             new Frame.EntryFate(9, Frame.Fate.GIVEN_UP, true, List.of(3L)));
 
     private final Golden golden = Golden.of("wire-1.txt");

@@ -150,10 +150,12 @@ public sealed interface Frame {
      * only to peers whose release knows this frame.
      *
      * @param proposals the number up to which the receiver's proposals of this term have arrived at the sender
+     * @param receiving whether a large frame of the receiver is slowly arriving at the sender
      * @param storing whether the sender waits for its disk
      * @param fault the label of what is wrong with the sender
      */
-    record Progress(long commit, long applied, long proposals, boolean storing, String fault) implements Frame {}
+    record Progress(long commit, long applied, long proposals, boolean receiving, boolean storing, String fault)
+            implements Frame {}
 
     /**
      * What the sender has done with an entry that it or the receiver can't apply. Sent only to peers whose release

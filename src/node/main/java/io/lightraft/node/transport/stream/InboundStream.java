@@ -3,9 +3,13 @@ package io.lightraft.node.transport.stream;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameHandler;
 import io.lightraft.node.transport.frame.ProtocolException;
+import java.util.concurrent.TimeUnit;
 
 /** A stream of frames from a peer, which this node has accepted. */
 public final class InboundStream {
+
+    /** What arrives of a line at once, before its first packet is lost, doesn't show that the rest will follow. */
+    private static final long SLOW_LINE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final StreamHead head;
     private final String lineage;
@@ -13,6 +17,10 @@ public final class InboundStream {
     private final FrameHandler handler;
     private final long selfId;
     private boolean superseded;
+
+    // These belong to the thread that reads.
+    private boolean withinLine;
+    private long lineStartNanos;
 
     public InboundStream(StreamHead head, String lineage, PeerLink link, FrameHandler handler, long selfId) {
         this.head = head;
@@ -37,6 +45,17 @@ public final class InboundStream {
 
     public void heard() {
         link.heard(head.lane());
+        long now = link.heardAt(head.lane());
+        if (!withinLine) {
+            withinLine = true;
+            lineStartNanos = now;
+        } else if (now - lineStartNanos > SLOW_LINE_NANOS) {
+            link.heardMore();
+        }
+    }
+
+    public void lineEnded() {
+        withinLine = false;
     }
 
     long silentNanos() {

@@ -45,6 +45,8 @@ public final class PeerLink {
     private final Map<Lane, AtomicLong> heardAt = new EnumMap<>(Lane.class);
     private volatile long askedAt = System.nanoTime();
     private volatile boolean closed;
+    private final long receivingNanos;
+    private volatile long receivingUntil = System.nanoTime();
     /** Whether a stream of the peer has ended, and there has been no sign of life since. */
     private boolean ended;
 
@@ -60,6 +62,7 @@ public final class PeerLink {
             LongSupplier epochs) {
         this.peer = peer;
         this.handler = handler;
+        receivingNanos = TimeUnit.MILLISECONDS.toNanos(2L * config.electionTimeoutMillis());
         StreamSender.Shared shared = new StreamSender.Shared(config, client, codec, handler, epochs);
         for (Lane lane : Lane.values()) {
             senders.put(lane, new StreamSender(shared, this, lane));
@@ -128,6 +131,16 @@ public final class PeerLink {
     /** Notes that something has arrived from the peer on this lane. */
     void heard(Lane lane) {
         clock(lane).set(System.nanoTime());
+    }
+
+    /** Notes that more has arrived of a line that has been under way for a while. */
+    void heardMore() {
+        receivingUntil = System.nanoTime() + receivingNanos;
+    }
+
+    /** Whether a large frame is arriving slowly, but steadily. */
+    public boolean isReceiving() {
+        return receivingUntil - System.nanoTime() > 0;
     }
 
     long heardAt(Lane lane) {
