@@ -147,6 +147,20 @@ class ResumeTests {
     }
 
     @Test
+    void aReaderWithManyReadsAScanAndALargeResultCanStillWrite() {
+        Client client = leader.client(
+                "BEGIN",
+                "SELECT zeroblob(1000000)",
+                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 300000) SELECT max(i) FROM n");
+        for (int i = 0; i < 1_200; i++) {
+            client.run("SELECT v FROM t WHERE id = 1");
+        }
+        leader.client(WRITE);
+
+        assertThat(client.run(WRITE).commit()).isEqualTo(Answer.OK);
+    }
+
+    @Test
     void afterAFailedCheckADeferredTransactionStillReadsItsSnapshot() {
         Client client = leader.client("BEGIN", "SELECT v FROM t");
         leader.client("UPDATE t SET v = 0");
@@ -231,8 +245,8 @@ class ResumeTests {
                 leader.park();
             }
 
-            assertThat(client.ask(WRITE)).as("after %s", answer).startsWith("changed 1");
-            assertThat(client.commit()).as("after %s", answer).isEqualTo(Answer.OK);
+            assertThat(client.ask(WRITE)).as("after %.100s", answer).startsWith("changed 1");
+            assertThat(client.commit()).as("after %.100s", answer).isEqualTo(Answer.OK);
         }
     }
 }

@@ -26,20 +26,25 @@ public final class ReplayBudget {
 
     private static final int VALUE_BYTES = 24;
 
-    /** How many budgets a transaction on its own connection may spend before it can no longer be replayed at all. */
+    /**
+     * How much a transaction on its own connection may record before it can no longer be replayed at all. It is replayed
+     * only once, and the alternative is a conflict, so this is generous with work and strict with memory.
+     */
     public enum Retention {
-        /** A reader is replayed at most once, at its first write. */
-        READER(2),
+        READER(6 * STEPS, 256 << 10),
         /** There is only one holder of the write lock, and it may still be asked to release it. */
-        LOCK_HOLDER(32);
+        LOCK_HOLDER(96 * STEPS, 4 << 20);
 
-        private final int budgets;
+        private final long steps;
+        private final long bytes;
 
-        Retention(int budgets) {
-            this.budgets = budgets;
+        Retention(long steps, long bytes) {
+            this.steps = steps;
+            this.bytes = bytes;
         }
     }
 
+    private long keptBytes;
     private long recorded;
     private long replayed;
 
@@ -50,6 +55,7 @@ public final class ReplayBudget {
     }
 
     public void chargeMemory(long bytes) {
+        keptBytes += bytes;
         recorded += STEPS_PER_KEPT_BYTE * bytes;
     }
 
@@ -72,7 +78,7 @@ public final class ReplayBudget {
     }
 
     public boolean exceeds(Retention retention) {
-        return recorded > retention.budgets * STEPS;
+        return recorded > retention.steps || keptBytes > retention.bytes;
     }
 
     /** How much one replay may take. The data may have grown since the first run, but others are waiting. */
