@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -20,6 +21,7 @@ final class Answer implements ResultSink {
 
     private StringJoiner rows = new StringJoiner(" ");
     private String head = OK;
+    private String briefHead = OK;
 
     @Override
     public void columns(List<Column> columns) {
@@ -41,12 +43,19 @@ final class Answer implements ResultSink {
     @Override
     public void changed(long rowsAffected, long lastInsertRowid) {
         head = "changed " + rowsAffected + ", rowid " + lastInsertRowid;
+        briefHead = "changed " + rowsAffected;
     }
 
     @Override
     public void failed(int code, String message) {
         head = FAILED + code + " " + message;
+        briefHead = FAILED + ErrorCode.nameOf(code) + " " + message;
         rows = new StringJoiner(" ");
+    }
+
+    /** The answer without column names and rowid, and with the name of an error's code. */
+    String brief() {
+        return head.endsWith(BEFORE_ROWS) ? "[" + rows + "]" : briefHead;
     }
 
     @Override

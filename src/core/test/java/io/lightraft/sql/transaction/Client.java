@@ -2,11 +2,14 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -19,7 +22,7 @@ final class Client {
     final String key = UUID.randomUUID().toString();
 
     private final Database database;
-    private final Session session;
+    final Session session;
     private Duration timeout = Duration.ofSeconds(20);
 
     Client(Database database) {
@@ -42,13 +45,26 @@ final class Client {
     }
 
     String ask(Statement statement) {
+        return answerTo(statement).toString();
+    }
+
+    /** Returns {@link Answer#brief}, also for a request that was refused as a whole. */
+    String askBriefly(String sql) {
+        try {
+            return answerTo(Statement.of(sql)).brief();
+        } catch (ReplicaException e) {
+            return Answer.FAILED + ErrorCode.nameOf(ErrorCode.of(e)) + " " + e.getMessage();
+        }
+    }
+
+    private Answer answerTo(Statement statement) {
         Answer answer = new Answer();
         try {
             database.run(session, statement, new ReadOptions(ReadLevel.LINEARIZABLE, null, timeout), answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return answer.toString();
+        return answer;
     }
 
     /** Runs statements that must succeed. */
@@ -82,5 +98,9 @@ final class Client {
 
     boolean isInTransaction() {
         return session.isInTransaction();
+    }
+
+    boolean holdsLock() {
+        return session.transactionStatus() == TransactionStatus.LOCKED;
     }
 }

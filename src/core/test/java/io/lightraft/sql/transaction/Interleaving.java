@@ -5,8 +5,10 @@ import io.lightraft.sql.command.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Plays several clients on a leader in a random order, and keeps what each was answered. */
 final class Interleaving {
@@ -68,7 +70,8 @@ final class Interleaving {
     private final Workload workload;
     private final Random random;
     private final List<Observed> all = new ArrayList<>();
-    private final List<Observed> open = new ArrayList<>();
+    private final List<Observed> open = new CopyOnWriteArrayList<>();
+    private int waits;
 
     Interleaving(ScriptedLeader leader, Workload workload, Random random) {
         this.leader = leader;
@@ -105,19 +108,60 @@ final class Interleaving {
         continueUntilUnlocked(begun);
     }
 
-    /** All other writers would wait for the lock's holder, so it goes on until it ends or becomes concurrent. */
+    /** Runs a statement. If it takes the lock, others run into that, and one of them may hold it next. */
     private void continueUntilUnlocked(Observed transaction) {
         step(transaction);
-        while (leader.log.isLocked()) {
+        for (Optional<Observed> holder = holder(); holder.isPresent(); holder = holder()) {
+            playHolder(holder.get());
+        }
+    }
+
+    private Optional<Observed> holder() {
+        return open.stream().filter(one -> one.client.holdsLock()).findAny();
+    }
+
+    /** Only one request waits at a time, as several would race when the lock is released, and no seed could repeat that. */
+    private void playHolder(Observed holder) {
+        CompletableFuture<String> waiter = CompletableFuture.completedFuture("");
+        while (holder.client.holdsLock()) {
+            if (waiter.isDone() && random.nextInt(4) == 0) {
+                waiter.join();
+                waiter = sendAgainst(holder);
+                waits += waiter.isDone() ? 0 : 1;
+            }
             switch (random.nextInt(6)) {
-                case 0, 1 -> transaction.client.ask("SET TRANSACTION CONCURRENT");
-                case 2 -> {
-                    transaction.commit = CompletableFuture.completedFuture(transaction.client.commit());
-                    ended(transaction);
-                }
-                default -> step(transaction);
+                case 0, 1 -> holder.client.ask("SET TRANSACTION CONCURRENT");
+                case 2 -> commit(holder);
+                default -> step(holder);
             }
         }
+        waiter.join();
+    }
+
+    /** Sends another transaction's statement or COMMIT, or a single write. */
+    private CompletableFuture<String> sendAgainst(Observed holder) {
+        finishCommits();
+        Observed other = open.get(random.nextInt(open.size()));
+        return leader.start(() -> {
+            if (other == holder) {
+                writeAlone();
+            } else if (random.nextInt(5) == 0) {
+                commit(other);
+            } else {
+                step(other);
+            }
+            return "";
+        });
+    }
+
+    private void commit(Observed transaction) {
+        transaction.commit = CompletableFuture.completedFuture(transaction.client.commit());
+        ended(transaction);
+    }
+
+    /** How many requests had to wait for the lock's holder. */
+    int waits() {
+        return waits;
     }
 
     private void step(Observed transaction) {

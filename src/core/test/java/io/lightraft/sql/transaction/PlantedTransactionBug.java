@@ -68,6 +68,21 @@ enum PlantedTransactionBug {
             "!holds(state, writer)",
             "state instanceof Reading && !holds(state, writer)",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
+    A_DEPOSED_LEADER_SHOWS_DATA(
+            "transaction/leader/Freshness.java",
+            "level = Level.ASSUMED;",
+            "level = Level.CONFIRMED;",
+            "transaction.ScheduleTests#deposedLeader"),
+    A_WAIT_OUTLIVES_ITS_TRANSACTION(
+            "transaction/leader/LeaderTransaction.java",
+            "current.wakeUp.complete(null)",
+            "{}",
+            "transaction.ScheduleTests#endsOfTransactions"),
+    A_HEAVY_WRITE_KEEPS_THE_TIME_OF_ITS_TRIAL(
+            "transaction/replay/Validator.java",
+            "transcript.updateClock();",
+            "",
+            "transaction.HeavyWriteTests#anUpdateThatIsCommittedLaterHasTheLaterTime"),
     A_NEW_GENERATION_IS_NO_CONFLICT(
             "transaction/replay/Validator.java",
             "Optional.of(Conflict.SCHEMA)",

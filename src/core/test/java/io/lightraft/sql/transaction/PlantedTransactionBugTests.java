@@ -47,6 +47,7 @@ class PlantedTransactionBugTests {
     private static Method test(ClassLoader loader, PlantedTransactionBug bug) throws ClassNotFoundException {
         return Arrays.stream(loader.loadClass(bug.testClass).getDeclaredMethods())
                 .filter(method -> method.getName().equals(bug.testMethod))
+                .filter(method -> method.getReturnType() == void.class) // not the source of its arguments
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("there is no test " + bug.testMethod));
     }

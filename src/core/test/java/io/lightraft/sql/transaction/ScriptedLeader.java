@@ -12,21 +12,18 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
-import io.lightraft.sql.transaction.leader.TransactionCommit;
-import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.report.WaitReason;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -47,7 +44,7 @@ final class ScriptedLeader implements AutoCloseable {
 
     private final Watchdog watchdog;
     private final ReaderPool readers;
-    private final TransactionServer server;
+    final TransactionServer server;
     final Database database;
 
     /** Sends its transactions to the leader in their encoded form, as another node does. */
@@ -55,20 +52,29 @@ final class ScriptedLeader implements AutoCloseable {
 
     private final ExecutorService committers = Executors.newCachedThreadPool();
     private final Semaphore changes = new Semaphore(0);
-    private final AtomicInteger waitingCommits = new AtomicInteger();
+    final ScriptedTime time = new ScriptedTime(changes::release);
+
+    /** The requests from {@link #start} that have no answer yet. */
+    private final List<Request> started = new ArrayList<>();
+
+    private record Request(Thread thread, CompletableFuture<String> answer) {}
 
     ScriptedLeader(Path file) {
         this(file, Rules.NEWEST.version());
     }
 
     ScriptedLeader(Path file, int rules) {
+        this(file, rules, TransactionLimits.DEFAULT);
+    }
+
+    ScriptedLeader(Path file, int rules, TransactionLimits limits) {
         machine = newMachine(file);
-        log = new ScriptedLog(machine, changes::release);
+        log = new ScriptedLog(machine, time, changes::release);
         log.propose(CommandCodec.encode(new Command.RaiseRules(rules)), Duration.ZERO)
                 .join();
         watchdog = new Watchdog(machine, () -> nativeBytes.getAsLong());
         readers = new ReaderPool(machine, watchdog, 2);
-        server = new TransactionServer(log, machine, watchdog, TransactionLimits.DEFAULT, 0, new WatchedTime());
+        server = new TransactionServer(log, machine, watchdog, limits, 0, time);
         database = engine(NodeId.of(0));
         follower = engine(NodeId.of(1));
     }
@@ -151,49 +157,84 @@ final class ScriptedLeader implements AutoCloseable {
 
     /** Like {@link #enqueueCommit}, for any request that commits. */
     CompletableFuture<String> enqueue(Supplier<String> request) {
-        int before = waitingCommits.get();
-        CompletableFuture<String> answer = CompletableFuture.supplyAsync(request, committers);
+        Request sent = send(request);
+        awaitUntil(() -> {
+            Optional<ScriptedTime.Wait> wait = time.waitOf(sent.thread);
+            return sent.answer.isDone()
+                    || (wait.isPresent()
+                            && countWaits(WaitReason.SHARED_WRITER) == 0
+                            && wait.equals(time.waitOf(sent.thread)));
+        });
+        return sent.answer;
+    }
+
+    /** Sends a request that may have to wait for another client, and {@link #settle settles}. */
+    CompletableFuture<String> start(Supplier<String> request) {
+        Request sent = send(request);
+        started.add(sent);
+        settle();
+        return sent.answer;
+    }
+
+    /** Returns once every started request is answered, or waits for a lock of a client that is doing nothing. */
+    void settle() {
+        awaitUntil(() -> {
+            started.removeIf(request -> request.answer.isDone());
+            List<ScriptedTime.Wait> waits = waits();
+            return started.isEmpty()
+                    || (waits.size() + log.waitingWrites() == started.size() && areBlocked() && waits.equals(waits()));
+        });
+    }
+
+    private List<ScriptedTime.Wait> waits() {
+        return started.stream()
+                .flatMap(request -> time.waitOf(request.thread).stream())
+                .toList();
+    }
+
+    /** Whether no wait will end by itself. */
+    private boolean areBlocked() {
+        return server.stats().isLocked() || countWaits(WaitReason.ROW_LOCK) == started.size();
+    }
+
+    private long countWaits(WaitReason reason) {
+        return server.report().open().stream()
+                .filter(one -> one.waitsFor() != null && one.waitsFor().reason() == reason)
+                .count();
+    }
+
+    /** Moves the stopped clock forward: waits time out, and then the timer ends overdue transactions. */
+    void advance(Duration duration) {
+        time.advance(duration);
+        log.expire();
+        settle();
+        server.endOverdue();
+        settle();
+    }
+
+    private Request send(Supplier<String> request) {
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        CompletableFuture<String> answer = CompletableFuture.supplyAsync(
+                () -> {
+                    thread.complete(Thread.currentThread());
+                    return request.get();
+                },
+                committers);
         answer.whenComplete((result, failure) -> changes.release());
-        awaitUntil(() -> answer.isDone() || waitingCommits.get() > before);
-        return answer;
+        return new Request(thread.join(), answer);
     }
 
     private void awaitUntil(BooleanSupplier condition) {
         try {
             while (!condition.getAsBoolean()) {
                 if (!changes.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                    throw new AssertionError("the COMMITs make no progress");
+                    throw new AssertionError(
+                            "the requests make no progress: " + server.report().open());
                 }
+                changes.drainPermits();
             }
         } catch (InterruptedException e) {
             throw new AssertionError(e);
-        }
-    }
-
-    /** The system's time. It tells when a COMMIT begins to wait, which it does once it is queued. */
-    private final class WatchedTime implements TransactionTime {
-
-        @Override
-        public long nanoTime() {
-            return SYSTEM.nanoTime();
-        }
-
-        @Override
-        public void pause(long nanos) {
-            SYSTEM.pause(nanos);
-        }
-
-        @Override
-        public <T> T await(CompletableFuture<T> future, long nanos)
-                throws InterruptedException, ExecutionException, TimeoutException {
-            if (StackWalker.getInstance()
-                    .walk(frames ->
-                            frames.anyMatch(frame -> frame.getClassName().equals(TransactionCommit.class.getName())
-                                    || frame.getMethodName().equals("prepareCommit")))) {
-                waitingCommits.incrementAndGet();
-            }
-            changes.release();
-            return SYSTEM.await(future, nanos);
         }
     }
 

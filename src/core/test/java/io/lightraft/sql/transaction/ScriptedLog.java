@@ -10,6 +10,8 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,23 +29,39 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScriptedLog implements Replicator<List<StatementResult>>, AutoCloseable {
 
+    private sealed interface Waiter {
+        RequestDeadline deadline();
+
+        CompletableFuture<?> answer();
+    }
+
+    private record LockRequest(RequestDeadline deadline, CompletableFuture<WriteLock<List<StatementResult>>> answer)
+            implements Waiter {}
+
+    private record WaitingWrite(
+            byte[] command, RequestDeadline deadline, CompletableFuture<List<StatementResult>> answer)
+            implements Waiter {}
+
     private final SqliteStateMachine machine;
+    private final TransactionTime time;
     private final Runnable onChange;
     private final Log numbering;
     private final ExecutorService loop = Executors.newSingleThreadExecutor();
     private final List<CommittedEntry> entries = new ArrayList<>();
     private final List<CompletableFuture<List<StatementResult>>> results = new ArrayList<>();
     private final List<Integer> groups = new ArrayList<>();
-    private final Deque<CompletableFuture<WriteLock<List<StatementResult>>>> lockRequests = new ArrayDeque<>();
+    private final Deque<Waiter> waiters = new ArrayDeque<>();
     private @Nullable Lock holder;
     private int applied;
     private int awaitedEntries;
     private boolean locksPaused;
     private boolean applyPaused;
     private volatile long term = 1;
+    private volatile boolean deposed;
 
     /** @param onChange runs after entries were appended */
-    ScriptedLog(SqliteStateMachine machine, Runnable onChange) {
+    ScriptedLog(SqliteStateMachine machine, TransactionTime time, Runnable onChange) {
+        this.time = time;
         this.machine = machine;
         this.onChange = onChange;
         numbering = new Log(machine.appliedIndex());
@@ -63,6 +81,29 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     /** Lets this node win another election. */
     synchronized void beginNextTerm() {
         term++;
+        advanceLater();
+    }
+
+    /** Lets another node take over. This one finds out only when it asks a majority. */
+    void deposeUnnoticed() {
+        deposed = true;
+    }
+
+    synchronized long waitingWrites() {
+        return waiters.stream().filter(WaitingWrite.class::isInstance).count();
+    }
+
+    /** Refuses those whose deadline has passed. */
+    void expire() {
+        List<Waiter> late;
+        synchronized (this) {
+            late = waiters.stream()
+                    .filter(waiter -> waiter.deadline().hasPassed())
+                    .toList();
+            waiters.removeAll(late);
+        }
+        late.forEach(waiter -> waiter.answer()
+                .completeExceptionally(new ReplicaException.Busy("busy: timed out waiting for other writers")));
     }
 
     synchronized boolean isLocked() {
@@ -109,7 +150,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         List<CommittedEntry> batch;
         List<CompletableFuture<List<StatementResult>>> waiting;
         synchronized (this) {
-            boolean due = !applyPaused || !lockRequests.isEmpty() || applied < awaitedEntries;
+            boolean due = !applyPaused || !waiters.isEmpty() || applied < awaitedEntries;
             int end = due ? entries.size() : applied;
             batch = List.copyOf(entries.subList(applied, end));
             waiting = List.copyOf(results.subList(applied, end));
@@ -139,10 +180,14 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         CompletableFuture<WriteLock<List<StatementResult>>> request;
         Lock granted = new Lock();
         synchronized (this) {
-            if (locksPaused || isLocked() || unappliedCount() > 0 || lockRequests.isEmpty()) {
+            while (!isLocked() && waiters.peek() instanceof WaitingWrite write) {
+                waiters.remove();
+                propose(write.command, Duration.ZERO).thenAccept(write.answer::complete);
+            }
+            if (locksPaused || isLocked() || unappliedCount() > 0 || waiters.isEmpty()) {
                 return;
             }
-            request = lockRequests.remove();
+            request = ((LockRequest) waiters.remove()).answer;
             holder = granted;
         }
         request.complete(granted);
@@ -151,7 +196,11 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     @Override
     public synchronized CompletableFuture<List<StatementResult>> propose(byte[] command, Duration timeout) {
         if (isLocked()) {
-            return CompletableFuture.failedFuture(new ReplicaException.Busy("a transaction holds the write lock"));
+            WaitingWrite write =
+                    new WaitingWrite(command, RequestDeadline.in(timeout, time), new CompletableFuture<>());
+            waiters.add(write);
+            advanceLater();
+            return write.answer;
         }
         awaitedEntries = entries.size() + 1;
         return append(command);
@@ -159,13 +208,20 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
 
     @Override
     public CompletableFuture<Long> readIndex(Duration timeout) {
+        return deposed
+                ? CompletableFuture.failedFuture(new ReplicaException.NoLeader("the leader changed"))
+                : awaitCommitted(timeout);
+    }
+
+    @Override
+    public CompletableFuture<Long> awaitCommitted(Duration timeout) {
         return CompletableFuture.completedFuture(machine.appliedIndex());
     }
 
     @Override
     public synchronized CompletableFuture<WriteLock<List<StatementResult>>> lockWrites(Duration timeout) {
         CompletableFuture<WriteLock<List<StatementResult>>> request = new CompletableFuture<>();
-        lockRequests.add(request);
+        waiters.add(new LockRequest(RequestDeadline.in(timeout, time), request));
         advanceLater();
         return request;
     }
@@ -213,7 +269,9 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
 
         @Override
         public boolean isContended() {
-            return false;
+            synchronized (ScriptedLog.this) {
+                return !waiters.isEmpty();
+            }
         }
 
         @Override

@@ -29,6 +29,7 @@ class SerializabilityTests {
 
     private final List<Integer> groups = new ArrayList<>();
     private final List<String> commits = new ArrayList<>();
+    private int waits;
 
     @Test
     void everyAnswerAndAllContentAreThoseOfTheSerialOrder() throws SQLException {
@@ -49,6 +50,7 @@ class SerializabilityTests {
                 "%d transactions, %d committed, %d conflicts at COMMIT, %d groups of several%n",
                 commits.size(), commits.stream().filter(Answer.OK::equals).count(), conflicts, shared);
         if (seeds.length >= 4) { // a seed that is run again is not judged
+            assertThat(waits).as("requests that waited for the lock").isGreaterThan(seeds.length);
             assertThat(shared).as("groups of several members").isGreaterThan(seeds.length);
             assertThat(conflicts).as("conflicts at COMMIT").isGreaterThan(seeds.length);
         }
@@ -66,7 +68,9 @@ class SerializabilityTests {
             schema.forEach(plain::ask);
             int first = leader.log.entries().size();
 
-            List<Observed> observed = new Interleaving(leader, workload, random).play(TURNS);
+            Interleaving interleaving = new Interleaving(leader, workload, random);
+            List<Observed> observed = interleaving.play(TURNS);
+            waits += interleaving.waits();
 
             new SerialOrder(plain, observed).check(leader.log.entries(), first);
             assertThat(content(leader.machine.file())).isEqualTo(content(plainFile));

@@ -1,0 +1,75 @@
+package io.lightraft.sql.transaction;
+
+import io.lightraft.sql.transaction.protocol.TransactionTime;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/** A leader's clock that shows which threads wait on it. It follows the system's until a test stops it. Thread-safe. */
+final class ScriptedTime implements TransactionTime {
+
+    /** One call of {@link #await}. */
+    record Wait(CompletableFuture<?> awaited, long deadlineNanos, CompletableFuture<Void> expired) {}
+
+    private final Runnable onWait;
+    private final Map<Thread, Wait> waits = new ConcurrentHashMap<>();
+    private volatile OptionalLong stoppedAt = OptionalLong.empty();
+
+    ScriptedTime(Runnable onWait) {
+        this.onWait = onWait;
+    }
+
+    /** From now on, time passes only through {@link #advance}. */
+    void stop() {
+        stoppedAt = OptionalLong.of(nanoTime());
+    }
+
+    void advance(Duration duration) {
+        stoppedAt = OptionalLong.of(stoppedAt.orElseThrow() + duration.toNanos());
+        waits.values().forEach(this::expireIfDue);
+    }
+
+    private void expireIfDue(Wait wait) {
+        if (wait.deadlineNanos - nanoTime() <= 0) {
+            wait.expired.complete(null);
+        }
+    }
+
+    /** Returns what a thread waits for, unless it is running or about to wake up. */
+    Optional<Wait> waitOf(Thread thread) {
+        return Optional.ofNullable(waits.get(thread)).filter(wait -> !wait.awaited.isDone() && !wait.expired.isDone());
+    }
+
+    @Override
+    public long nanoTime() {
+        return stoppedAt.orElseGet(System::nanoTime);
+    }
+
+    @Override
+    public void pause(long nanos) {
+        SYSTEM.pause(nanos);
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> future, long nanos)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        Wait wait = new Wait(future, nanoTime() + nanos, new CompletableFuture<>());
+        expireIfDue(wait);
+        waits.put(Thread.currentThread(), wait);
+        onWait.run();
+        try {
+            if (stoppedAt.isEmpty()) {
+                return SYSTEM.await(future, nanos);
+            }
+            CompletableFuture.anyOf(future, wait.expired).get();
+            return SYSTEM.await(future, 0);
+        } finally {
+            waits.remove(Thread.currentThread());
+        }
+    }
+}
