@@ -4,7 +4,10 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,12 +22,15 @@ import org.slf4j.LoggerFactory;
  */
 final class NativeMemory {
 
-    static final long UNKNOWN = -1;
+    static final long UNKNOWN = Long.MIN_VALUE;
 
     static final NativeMemory OF_PROCESS = new NativeMemory();
 
     private static final Logger log = LoggerFactory.getLogger(NativeMemory.class);
 
+    private static final List<MemoryPoolMXBean> HEAP_POOLS = ManagementFactory.getMemoryPoolMXBeans().stream()
+            .filter(pool -> pool.getType() == MemoryType.HEAP)
+            .toList();
     private static final Pattern RESIDENT = Pattern.compile("RssAnon:\\s*(\\d+) kB");
 
     /** Less than this above the lowest size is not worth returning to the system. */
@@ -42,7 +48,7 @@ final class NativeMemory {
 
     private NativeMemory() {}
 
-    /** Returns the resident size, or {@link #UNKNOWN} except on Linux. */
+    /** Estimates the resident size, of which only the changes count. {@link #UNKNOWN} except on Linux. */
     static long bytes() {
         try (InputStream status = new FileInputStream("/proc/self/status")) {
             Matcher resident = RESIDENT.matcher(new String(status.readAllBytes(), StandardCharsets.ISO_8859_1));
@@ -50,10 +56,18 @@ final class NativeMemory {
                 return UNKNOWN;
             }
             long residentBytes = Long.parseLong(resident.group(1)) << 10;
-            return Math.max(0, residentBytes - Runtime.getRuntime().totalMemory());
+            return residentBytes - residentHeapBytes();
         } catch (IOException e) {
             return UNKNOWN;
         }
+    }
+
+    /** A page of the heap is resident once it was used. With -Xms that is far less than the heap's size. */
+    private static long residentHeapBytes() {
+        long used = HEAP_POOLS.stream()
+                .mapToLong(pool -> pool.getPeakUsage().getUsed())
+                .sum();
+        return Math.min(used, Runtime.getRuntime().totalMemory());
     }
 
     /** Calls {@link #trim} if the process has grown enough for that to matter. */
