@@ -113,11 +113,15 @@ final class ExhaustedTables {
         if (bindsNull) {
             return false;
         }
-        List<Token> values = SqlLexer.tokens(statement.sql()).stream()
-                .dropWhile(token -> !token.isWord("VALUES"))
-                .skip(1)
+        List<Token> tokens = SqlLexer.tokens(statement.sql());
+        long before =
+                tokens.stream().takeWhile(token -> !token.isWord("VALUES")).count();
+        int first = (int) Math.min(tokens.size(), before + 1);
+        int count = (int) tokens.stream()
+                .skip(first)
                 .takeWhile(token -> !token.isWord("ON") && !token.isWord("RETURNING"))
-                .toList();
+                .count();
+        List<Token> values = tokens.subList(first, first + count);
         for (int i = 1; i < values.size(); i++) {
             boolean beginsValue =
                     values.get(i - 1).isOther('(') || values.get(i - 1).isOther(',');

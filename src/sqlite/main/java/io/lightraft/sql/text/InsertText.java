@@ -42,6 +42,9 @@ public record InsertText(
         /** No expression ends with one of these. SQLite's error names the next token, so that must not change. */
         private static final String OPERATORS = "+-*/%|&~<>=";
 
+        /** A statement with more values or columns is not analyzed, as they would fill the heap. */
+        private static final int MAX_ITEMS = 1 << 19;
+
         private final String sql;
         private final SqlLexer lexer;
         private final List<Value> values = new ArrayList<>();
@@ -73,7 +76,7 @@ public record InsertText(
                 do {
                     columns.add(AsciiCase.lower(token.text()));
                     next();
-                } while (accept(','));
+                } while (columns.size() < MAX_ITEMS && accept(','));
                 columnsEnd = token.start();
                 plain &= accept(')');
             }
@@ -106,6 +109,10 @@ public record InsertText(
                     depth += token.isOther('(') ? 1 : token.isOther(')') ? -1 : 0;
                 }
                 if (start >= previousEnd || OPERATORS.indexOf(sql.charAt(previousEnd - 1)) >= 0) {
+                    return false;
+                }
+                if (values.size() == MAX_ITEMS) {
+                    values.clear();
                     return false;
                 }
                 values.add(new Value(start, previousEnd, parameters));

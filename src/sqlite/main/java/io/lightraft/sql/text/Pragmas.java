@@ -62,6 +62,9 @@ final class Pragmas {
     /** The forms that may follow a pragma's name, with {@code n} for a word and {@code 1} for a number. */
     private static final Pattern ARGUMENT = Pattern.compile("(==?([+-]?1|n)|\\(([+-]?1|n)\\))?");
 
+    /** More than any valid pragma has. */
+    private static final int MAX_TOKENS = 32;
+
     /** A pragma name that SQLite doesn't know, so that it only checks the syntax. */
     private static final String UNKNOWN = "no_such_pragma";
 
@@ -73,6 +76,7 @@ final class Pragmas {
     static SqlText parse(String sql) {
         List<Token> tokens = SqlLexer.tokens(sql).stream()
                 .filter(token -> token.kind() != Token.Kind.SEMICOLON)
+                .limit(MAX_TOKENS)
                 .toList();
         boolean qualified = tokens.size() > 3 && tokens.get(2).isOther('.');
         String schema = qualified ? lower(tokens.get(1)) : "main";

@@ -71,7 +71,9 @@ public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
                 if (isCall && !NO_VALUE.contains(name)) {
                     computed++;
                 } else if (endsColumn(next) && !NO_VALUE.contains(name) && !token.isWord("END")) {
-                    copies = Math.max(copies, selected.merge(name, 1, Integer::sum));
+                    if (selected.size() < QuerySize.MAX_NAMES || selected.containsKey(name)) {
+                        copies = Math.max(copies, selected.merge(name, 1, Integer::sum));
+                    }
                 }
             }
             token = next;

@@ -1,8 +1,7 @@
 package io.lightraft.sql.text;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +73,9 @@ public final class QuerySize {
         }
     }
 
+    /** How many names of one list are kept. SQLite refuses far fewer columns, and a text may have millions. */
+    static final int MAX_NAMES = 1 << 16;
+
     private static final String SELECT = "SELECT";
     private static final Set<String> COMPOUND = Set.of("UNION", "EXCEPT", "INTERSECT");
     private static final Set<String> BEHIND_FROM = Set.of("WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
@@ -112,15 +114,27 @@ public final class QuerySize {
         tokens = SqlLexer.tokens(sql);
         this.schema = schema;
         closes = new int[tokens.size()];
-        Deque<Integer> open = new ArrayDeque<>();
+        // While a parenthesis is open, its element has the index of the enclosing one.
+        int open = -1;
         for (int i = 0; i < closes.length; i++) {
             closes[i] = closes.length;
             if (tokens.get(i).isOther('(')) {
-                open.push(i);
-            } else if (tokens.get(i).isOther(')') && !open.isEmpty()) {
-                closes[open.pop()] = i;
+                closes[i] = open;
+                open = i;
+            } else if (tokens.get(i).isOther(')') && open >= 0) {
+                open = close(open, i);
             }
         }
+        while (open >= 0) {
+            open = close(open, closes.length);
+        }
+    }
+
+    /** Closes a parenthesis, and returns the enclosing one. */
+    private int close(int open, int at) {
+        int enclosing = closes[open];
+        closes[open] = at;
+        return enclosing;
     }
 
     /**
@@ -173,7 +187,7 @@ public final class QuerySize {
     private @Nullable Relation generated(int from, int to) {
         Map<String, Double> columns = new HashMap<>();
         Scope scope = new Scope(null, columns);
-        for (int begin = from, end; begin < to; begin = end + 1) {
+        for (int begin = from, end; begin < to && columns.size() < MAX_NAMES; begin = end + 1) {
             end = comma(begin, to);
             int as = find(begin, end, Set.of("AS"));
             if (as + 1 < end && tokens.get(as + 1).isOther('(') && find(as, end, Set.of("STORED")) == end) {
@@ -225,7 +239,9 @@ public final class QuerySize {
                     break;
                 }
                 Relation query = query(at + 1, closes[at], named, outer).named(columns);
-                named.put(name, kept ? query.kept() : query);
+                if (named.size() < MAX_NAMES) {
+                    named.put(name, kept ? query.kept() : query);
+                }
                 at = closes[at] + 1;
                 if (at >= to || !tokens.get(at).isOther(',')) {
                     break;
@@ -274,7 +290,7 @@ public final class QuerySize {
         Scope scope = new Scope(outer, found);
         double terms = source < tail ? sources(source + 1, tail, known, scope) : 0;
         Map<String, Double> columns = new LinkedHashMap<>();
-        for (int begin = from + 1, end; begin < source; begin = end + 1) {
+        for (int begin = from + 1, end; begin < source && columns.size() < MAX_NAMES; begin = end + 1) {
             end = comma(begin, source);
             int alias = alias(begin, end);
             if (end > begin && tokens.get(end - 1).isOther('*')) {
@@ -318,7 +334,7 @@ public final class QuerySize {
     private double sources(int from, int to, Map<String, Relation> known, Scope scope) {
         double terms = 0;
         boolean expected = true;
-        List<int[]> conditions = new ArrayList<>();
+        BitSet conditions = new BitSet(); // their tokens, counted from the beginning of the clause
         for (int i = from; i < to; i++) {
             Token token = tokens.get(i);
             if (token.isOther('(')) {
@@ -328,7 +344,7 @@ public final class QuerySize {
                 } else if (expected) {
                     terms += sources(i + 1, end, known, scope);
                 } else {
-                    conditions.add(new int[] {i + 1, end});
+                    conditions.set(i + 1 - from, end - from);
                 }
                 expected = false;
                 i = end;
@@ -339,7 +355,7 @@ public final class QuerySize {
                 while (end < to && !tokens.get(end).isOther(',') && !JOINS.contains(word(end))) {
                     end = next(end);
                 }
-                conditions.add(new int[] {i + 1, Math.min(end, to)});
+                conditions.set(i + 1 - from, Math.min(end, to) - from);
                 i = Math.min(end, to) - 1;
             } else if (expected && !(i + 1 < to && tokens.get(i + 1).isOther('.'))) {
                 expected = token.isOther('.');
@@ -350,8 +366,9 @@ public final class QuerySize {
                 }
             }
         }
-        for (int[] condition : conditions) {
-            terms += terms(condition[0], condition[1], known, scope);
+        for (int begin = conditions.nextSetBit(0), end; begin >= 0; begin = conditions.nextSetBit(end)) {
+            end = conditions.nextClearBit(begin);
+            terms += terms(from + begin, from + end, known, scope);
         }
         return terms;
     }
@@ -396,7 +413,7 @@ public final class QuerySize {
     /** Returns the names in a parenthesized list, such as the column list of a view. */
     private List<String> names(int open) {
         List<String> names = new ArrayList<>();
-        for (int i = open + 1; i < closes[open]; i++) {
+        for (int i = open + 1; i < closes[open] && names.size() < MAX_NAMES; i++) {
             if (!tokens.get(i).isOther(',')) {
                 names.add(name(i));
             }

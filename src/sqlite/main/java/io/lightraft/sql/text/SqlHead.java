@@ -24,6 +24,13 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
     /** How the names of the query planner's tables begin. */
     private static final String STATISTICS = "sqlite_stat";
 
+    /** Shares the words, which otherwise take most of the memory of a script of short statements. */
+    public SqlHead {
+        verb = verb.intern();
+        word = word.intern();
+        table = table == null ? null : table.intern();
+    }
+
     public static SqlHead of(String sql) {
         return read(sql, false);
     }

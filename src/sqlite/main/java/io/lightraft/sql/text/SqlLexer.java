@@ -26,10 +26,17 @@ public final class SqlLexer {
         return count;
     }
 
+    /** Returns all tokens, in a list that takes little memory however many they are. Don't copy or change it. */
     public static List<Token> tokens(String text) {
+        List<Token> first = tokens(text, 0, TokenList.KEPT_TOKENS);
+        return first.size() < TokenList.KEPT_TOKENS ? first : new TokenList(text);
+    }
+
+    static List<Token> tokens(String text, int offset, int maxCount) {
         SqlLexer lexer = new SqlLexer(text);
+        lexer.at = offset;
         List<Token> tokens = new ArrayList<>();
-        for (Token token = lexer.next(); token != null; token = lexer.next()) {
+        for (Token token = lexer.next(); token != null && tokens.size() < maxCount; token = lexer.next()) {
             tokens.add(token);
         }
         return tokens;

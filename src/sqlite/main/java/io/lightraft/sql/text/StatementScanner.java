@@ -81,6 +81,20 @@ public final class StatementScanner {
         return statements;
     }
 
+    /** Counts the statements that {@link #split} would return, without creating them. A text counts as at least one. */
+    public static int count(String text) {
+        if (text.indexOf(';') < 0) {
+            return 1;
+        }
+        StatementScanner scanner = new StatementScanner();
+        int count = 0;
+        for (int i = 0; i < text.length(); i++) {
+            boolean ends = scanner.endsAt(text.charAt(i)) || i == text.length() - 1;
+            count += ends && scanner.hasBegun() ? 1 : 0;
+        }
+        return Math.max(1, count);
+    }
+
     /** Appends a semicolon to a statement. It goes on a new line if the statement ends in a line comment. */
     public static String terminated(String sql) {
         StatementScanner scanner = new StatementScanner();

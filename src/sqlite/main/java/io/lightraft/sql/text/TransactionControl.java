@@ -58,6 +58,9 @@ public record TransactionControl(Kind kind, String text) {
 
     static final TransactionControl NOTHING = new TransactionControl(Kind.NONE, "");
 
+    /** More than any control statement has. */
+    private static final int MAX_TOKENS = 32;
+
     private static final Pattern FIRST_WORDS = Pattern.compile("BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|SET|RENEW");
 
     public static TransactionControl parse(String sql) {
@@ -67,6 +70,7 @@ public record TransactionControl(Kind kind, String text) {
         }
         Token[] tokens = SqlLexer.tokens(sql).stream()
                 .filter(token -> token.kind() != Token.Kind.SEMICOLON)
+                .limit(MAX_TOKENS)
                 .toArray(Token[]::new);
         String words = Arrays.stream(tokens).map(TransactionControl::upperCase).collect(Collectors.joining(" "));
         Kind kind = Arrays.stream(Kind.values())

@@ -36,7 +36,7 @@ public final class LongPatterns {
         List<@Nullable Object> values = new ArrayList<>(read.positional());
         values.addAll(read.named().values());
         for (Token token : SqlLexer.tokens(read.sql())) {
-            if (token.kind() == Token.Kind.STRING) {
+            if (token.kind() == Token.Kind.STRING && token.end() - token.start() > FEW_CHARACTERS) {
                 values.add(token.text());
             }
         }
