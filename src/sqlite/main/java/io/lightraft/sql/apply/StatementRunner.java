@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.sql.apply.TextLimits.Guard;
+import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
@@ -24,6 +25,7 @@ import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -84,6 +86,7 @@ final class StatementRunner implements AutoCloseable {
     private final SchemaTraits traits;
     private CommandState command = new CommandState(false, false);
     private long returnableBytes;
+    private List<Column> lastColumns = List.of();
     /** Whether the current statement has started to execute. */
     private boolean ran;
 
@@ -427,8 +430,17 @@ final class StatementRunner implements AutoCloseable {
         // ALTER TABLE ADD CHECK reports the column of a query that it runs internally.
         boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();
         return answers
-                ? new StatementResult.Rows(cursor.columns(), fetched.rows(), counts.rowsAffected(), counts.rowid())
+                ? new StatementResult.Rows(
+                        shared(cursor.columns()), fetched.rows(), counts.rowsAffected(), counts.rowid())
                 : changed;
+    }
+
+    /** Lets the results of a repeated statement share their columns, which may take more memory than their rows. */
+    private List<Column> shared(List<Column> columns) {
+        if (!columns.equals(lastColumns)) {
+            lastColumns = columns;
+        }
+        return lastColumns;
     }
 
     /** Releases this runner's resources, but leaves the writer open. */

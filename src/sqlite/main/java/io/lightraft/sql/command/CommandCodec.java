@@ -8,7 +8,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -414,14 +413,14 @@ public final class CommandCodec {
 
     private static Statement readStatement(DataInputStream in) throws IOException {
         String sql = ValueCodec.readText(in);
-        List<@Nullable Object> positional = new ArrayList<>();
+        PackedValues.Builder positional = new PackedValues.Builder();
         for (int left = ValueCodec.readCount(in); left > 0; left--) {
             positional.add(ValueCodec.readValue(in));
         }
         Map<String, @Nullable Object> named = new LinkedHashMap<>();
         for (int left = ValueCodec.readCount(in); left > 0; left--) {
-            named.put(ValueCodec.readText(in), ValueCodec.readValue(in));
+            named.put(ValueCodec.readText(in).intern(), ValueCodec.readValue(in)); // statements repeat their names
         }
-        return new Statement(sql, positional, named);
+        return new Statement(sql, positional.build(), named.isEmpty() ? Map.of() : named);
     }
 }

@@ -4,8 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -95,13 +93,11 @@ public final class ResultCodec {
         long lastInsertRowid = in.readLong();
         List<Column> columns =
                 ValueCodec.readList(in, () -> new Column(ValueCodec.readText(in), (String) ValueCodec.readValue(in)));
-        List<List<@Nullable Object>> rows = ValueCodec.readList(in, () -> {
-            @Nullable Object[] row = new @Nullable Object[columns.size()];
-            for (int i = 0; i < row.length; i++) {
-                row[i] = ValueCodec.readValue(in);
-            }
-            return Collections.unmodifiableList(Arrays.asList(row));
-        });
-        return new StatementResult.Rows(columns, rows, rowsAffected, lastInsertRowid);
+        int count = ValueCodec.readCount(in);
+        PackedValues.Builder values = new PackedValues.Builder();
+        for (long left = (long) count * columns.size(); left > 0; left--) {
+            values.add(ValueCodec.readValue(in));
+        }
+        return new StatementResult.Rows(columns, values.buildRows(count), rowsAffected, lastInsertRowid);
     }
 }

@@ -1,12 +1,10 @@
 package io.lightraft.sql.connection;
 
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.PackedValues;
 import io.lightraft.sql.function.OverridingFunction;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -85,16 +83,20 @@ public final class Cursor implements AutoCloseable {
 
     /** Reads the remaining rows, but stops once they take more than {@code maxBytes}. */
     public Fetched fetch(long maxBytes) throws SQLException {
-        List<List<@Nullable Object>> rows = new ArrayList<>();
+        PackedValues.Builder values = new PackedValues.Builder();
+        int rows = 0;
         long bytes = 0;
         for (@Nullable Object[] row = next(); row != null; row = next()) {
             bytes += size(row);
             if (bytes > maxBytes) {
-                return new Fetched(rows, bytes, false);
+                return new Fetched(values.buildRows(rows), bytes, false);
             }
-            rows.add(Collections.unmodifiableList(Arrays.asList(row)));
+            for (Object value : row) {
+                values.add(value);
+            }
+            rows++;
         }
-        return new Fetched(rows, bytes, true);
+        return new Fetched(values.buildRows(rows), bytes, true);
     }
 
     /** Returns roughly how much memory a row takes. */
