@@ -56,7 +56,7 @@ class ArchitectureTests {
             entry("sql", Set.of("common", "node", "raft")), // Raft only for the membership that the api carries
             entry("backup", Set.of("common", "node", "node.storage", "raft", "sql")),
             entry("load", Set.of("common", "node", "sql", "backup")),
-            entry("server", Set.of("common", "node")),
+            entry("server", Set.of("common", "node", "sql")),
             entry("server.access", Set.of("common", "node", "sql")),
             entry("server.format", Set.of("common")),
             entry(
@@ -162,6 +162,8 @@ class ArchitectureTests {
                 .definedBy(ROOT + "sql.command")
                 .layer("text")
                 .definedBy(ROOT + "sql.text")
+                .layer("memory")
+                .definedBy(ROOT + "sql.memory")
                 .layer("function")
                 .definedBy(ROOT + "sql.function..")
                 .layer("connection")
@@ -190,6 +192,8 @@ class ArchitectureTests {
                 .mayNotAccessAnyLayer()
                 .whereLayer("text")
                 .mayOnlyAccessLayers("command")
+                .whereLayer("memory")
+                .mayOnlyAccessLayers("command", "text")
                 .whereLayer("function")
                 .mayOnlyAccessLayers("command")
                 .whereLayer("connection")
@@ -206,12 +210,30 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers("command", "text", "function", "connection", "schema", "guard", "table")
                 .whereLayer("apply")
                 .mayOnlyAccessLayers(
-                        "command", "text", "function", "connection", "schema", "analysis", "guard", "table", "feed")
+                        "command",
+                        "text",
+                        "function",
+                        "connection",
+                        "schema",
+                        "analysis",
+                        "guard",
+                        "table",
+                        "feed",
+                        "memory")
                 .whereLayer("watchdog")
                 .mayOnlyAccessLayers("command", "connection", "guard", "apply")
                 .whereLayer("transaction")
                 .mayOnlyAccessLayers(
-                        "command", "text", "connection", "schema", "analysis", "guard", "table", "apply", "watchdog")
+                        "command",
+                        "text",
+                        "connection",
+                        "schema",
+                        "analysis",
+                        "guard",
+                        "table",
+                        "apply",
+                        "watchdog",
+                        "memory")
                 .check(CLASSES);
     }
 

@@ -2,11 +2,13 @@ package io.lightraft.server;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.memory.HeapBudget;
 import java.time.Duration;
 
 /**
  * Limits how many bytes of long requests are in memory at once. Each request is held several times while it is read,
- * replicated and applied, and a full heap would end the node. Nodes of one process share one limit. Thread-safe.
+ * replicated and applied, and a full heap would end the node. Nodes of one process share one limit. Requests wait
+ * here before they are read; what they then decode to comes from the {@link HeapBudget}. Thread-safe.
  */
 public final class RequestMemory {
 
@@ -18,8 +20,12 @@ public final class RequestMemory {
     /** Requests up to this size aren't counted: the number of threads already limits how many there are. */
     private static final int FREE_BYTES = 64 << 10;
 
+    /** Buffers are in memory only once, so they may have this many times the limit. */
+    private static final int BUFFERED_BYTES_PER_BYTE = 4;
+
     private final long bytes;
     private long free;
+    private long buffered;
     /** Whether a request that holds some memory waits for more. */
     private boolean growing;
 
@@ -49,7 +55,7 @@ public final class RequestMemory {
      * @param timeout how long the request may wait for memory, in total
      */
     public Share share(Duration timeout) {
-        return new Share(Deadline.in(timeout));
+        return new Share(timeout);
     }
 
     /**
@@ -59,14 +65,14 @@ public final class RequestMemory {
     private synchronized void acquire(long more, boolean holds, Deadline deadline) throws InterruptedException {
         boolean grows = holds && free < more;
         if (grows && growing) {
-            throw busy();
+            throw HeapBudget.busy();
         }
         growing |= grows;
         try {
             while (free < more || growing && !holds) {
                 long millis = deadline.remaining().toMillis();
                 if (millis == 0) {
-                    throw busy();
+                    throw HeapBudget.busy();
                 }
                 wait(millis);
             }
@@ -79,25 +85,48 @@ public final class RequestMemory {
         }
     }
 
-    private synchronized void release(long taken) {
-        free += taken;
-        notifyAll();
+    private synchronized boolean tryBuffer(long more) {
+        boolean fits = (buffered + more) / BUFFERED_BYTES_PER_BYTE <= bytes;
+        buffered += fits ? more : 0;
+        return fits;
     }
 
-    private static ReplicaException busy() {
-        return new ReplicaException.Busy(
-                "this node has no memory left for another large request. Nothing was done; try again,"
-                        + " or use another node.");
+    private synchronized void release(long taken, long bufferBytes) {
+        free += taken;
+        buffered -= bufferBytes;
+        notifyAll();
     }
 
     /** The memory that one request has claimed. Confined to its thread. */
     public final class Share implements AutoCloseable {
 
-        private final Deadline deadline;
+        private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
+        private Duration patience;
+        private long bufferBytes;
         private long taken;
 
-        private Share(Deadline deadline) {
-            this.deadline = deadline;
+        private Share(Duration patience) {
+            this.patience = patience;
+        }
+
+        /** Returns the claim for what the request decodes to. It is closed with this share. */
+        public HeapBudget.Claim heap() {
+            return heap;
+        }
+
+        /**
+         * Claims a buffer for a request whose length is not known yet. If there are too many of those, it waits for the
+         * whole limit, so that it never has to wait again while it holds some.
+         */
+        public void bufferUpTo(long length) {
+            if (length <= FREE_BYTES || taken > 0) {
+                return;
+            }
+            if (tryBuffer(length - bufferBytes)) {
+                bufferBytes = length;
+            } else {
+                growTo(bytes);
+            }
         }
 
         /**
@@ -113,12 +142,12 @@ public final class RequestMemory {
                 return;
             }
             if (total > bytes) {
-                throw new ReplicaException.Rejected(
-                        "this request needs more memory than the node allows per request. Nothing was done;"
-                                + " send less at once, or give the node a larger heap (-Xmx).");
+                throw HeapBudget.tooLarge();
             }
             try {
+                Deadline deadline = Deadline.in(patience);
                 acquire(total - taken, taken > 0, deadline);
+                patience = deadline.remaining();
                 taken = total;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -128,8 +157,10 @@ public final class RequestMemory {
 
         @Override
         public void close() {
-            if (taken > 0) {
-                release(taken);
+            heap.close();
+            if (taken > 0 || bufferBytes > 0) {
+                release(taken, bufferBytes);
+                bufferBytes = 0;
                 taken = 0;
             }
         }

@@ -5,6 +5,8 @@ import io.lightraft.sql.api.KeyReusedException;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
@@ -51,6 +53,7 @@ final class Writes {
         if (call.session().hasKey() && step.key() == null) {
             throw StatementPlan.notOneWrite(); // as in COMMIT; INSERT …, where the key is not for the INSERT
         }
+        HeapBudget.OF_PROCESS.checkFits(HeapCost.ofOneWrite(step.statements().size()));
         TableDrops.OutgoingStatements outgoing = drops.toLog(call.session(), step.statements());
         Command.Write write = new Command.Write(outgoing.statements(), step.mode(), outgoing.values(), step.key());
         WriteOutcome outcome = run(call, step, write);

@@ -80,6 +80,22 @@ class RequestMemoryTests {
     }
 
     @Test
+    void buffersOfUnknownLengthAreLimitedAndThenTakeTurns() {
+        try (RequestMemory.Share many = memory.share(Duration.ZERO);
+                RequestMemory.Share next = memory.share(Duration.ZERO);
+                RequestMemory.Share last = memory.share(Duration.ZERO)) {
+            many.bufferUpTo(40 * MIB);
+            assertAllIsFree();
+
+            next.bufferUpTo(MIB);
+            next.growTo(10 * MIB);
+
+            assertThatThrownBy(() -> last.bufferUpTo(MIB)).isInstanceOf(ReplicaException.Busy.class);
+        }
+        assertAllIsFree();
+    }
+
+    @Test
     void shortRequestsNeverWait() {
         try (RequestMemory.Share all = memory.share(Duration.ZERO);
                 RequestMemory.Share small = memory.share(Duration.ZERO)) {

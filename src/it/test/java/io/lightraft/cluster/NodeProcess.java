@@ -56,6 +56,10 @@ final class NodeProcess {
         return new NodeProcess(files, node, toml, ChildJvm.lightraft());
     }
 
+    static NodeProcess startWithJavaOptions(ClusterFiles files, int node, String... options) throws IOException {
+        return new NodeProcess(files, node, files.toml(), ChildJvm.lightraft(options));
+    }
+
     /** Starts a node from the jar of any release. */
     static NodeProcess startJar(ClusterFiles files, int node, Path jar) throws IOException {
         return new NodeProcess(

@@ -49,6 +49,10 @@ final class ProcessCluster {
         return add(NodeProcess.startJar(files, node, jar));
     }
 
+    NodeProcess startWithJavaOptions(int node, String... options) throws IOException {
+        return add(NodeProcess.startWithJavaOptions(files, node, options));
+    }
+
     private NodeProcess add(NodeProcess process) {
         nodes[process.node] = process;
         all.add(process);

@@ -7,6 +7,8 @@ import io.lightraft.server.hrana.HranaError;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -43,7 +45,11 @@ final class LocalSession {
         for (Step step : steps) {
             batch.add(new DriverStep(when(step), new Statement(step.sql(), step.values(), Map.of())));
         }
-        submit(reply, () -> stream.run(batch, reading, key, reply));
+        long heapBytes = batch.stream()
+                .map(DriverStep::statement)
+                .mapToLong(HeapCost::of)
+                .sum();
+        submit(reply, withHeap(heapBytes, reading, () -> stream.run(batch, reading, key, reply)));
     }
 
     private static DriverStep.When when(Step step) {
@@ -56,7 +62,16 @@ final class LocalSession {
 
     /** Sends the columns of a statement to the reply, without running the statement. */
     void describe(String sql, ReadOptions reading, LocalReply reply) {
-        submit(reply, () -> stream.describe(sql, reading, reply));
+        submit(reply, withHeap(HeapCost.ofSql(sql), reading, () -> stream.describe(sql, reading, reply)));
+    }
+
+    private static Request withHeap(long bytes, ReadOptions reading, Request request) {
+        return () -> {
+            try (HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim()) {
+                heap.add(bytes, reading.timeout());
+                request.run();
+            }
+        };
     }
 
     private void submit(LocalReply reply, Request request) {

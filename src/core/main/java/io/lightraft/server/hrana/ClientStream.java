@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClientStream {
 
     private static final int OWN_BYTES = 1_000;
+    private static final int BYTES_PER_TEXT = 100;
 
     final SqlEngine engine;
     final Session session;
@@ -179,6 +181,10 @@ public final class ClientStream {
         texts.put(id, sql);
     }
 
+    Optional<String> stored(int id) {
+        return Optional.ofNullable(texts.get(id));
+    }
+
     void forget(int id) {
         texts.remove(id);
     }
@@ -187,7 +193,7 @@ public final class ClientStream {
     long bytes() {
         long bytes = OWN_BYTES;
         for (String text : texts.values()) {
-            bytes += text.length();
+            bytes += BYTES_PER_TEXT + text.length();
         }
         return bytes;
     }

@@ -2,7 +2,10 @@ package io.lightraft.server.hrana;
 
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.hrana.DriverStep.When;
+import io.lightraft.sql.command.PackedValues;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +35,10 @@ final class FrameReader {
         memory.growTo(body.length + (long) BYTES_PER_STEP * count);
         List<DriverStep> steps = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            steps.add(new DriverStep(when(), new Statement(text(), values(), Map.of())));
+            When when = when();
+            String sql = text();
+            memory.heap().add(HeapCost.ofSql(sql));
+            steps.add(new DriverStep(when, new Statement(sql, values(memory.heap()), Map.of())));
         }
         return steps;
     }
@@ -46,12 +52,14 @@ final class FrameReader {
         };
     }
 
-    private List<@Nullable Object> values() {
-        @Nullable Object[] values = new Object[length()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = value();
+    private List<@Nullable Object> values(HeapBudget.Claim heap) {
+        PackedValues.Builder values = new PackedValues.Builder();
+        for (int left = length(); left > 0; left--) {
+            Object value = value();
+            heap.add(HeapCost.ofValue(value));
+            values.add(value);
         }
-        return Arrays.asList(values);
+        return values.build();
     }
 
     private @Nullable Object value() {

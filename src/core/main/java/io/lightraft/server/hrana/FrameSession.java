@@ -11,6 +11,7 @@ import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -184,6 +185,7 @@ final class FrameSession implements UpgradedConnection.Handler {
             run(opened, () -> opened.run(steps, reading, key, reply));
         } else {
             String sql = request.text();
+            memory.heap().add(HeapCost.ofSql(sql));
             run(opened, () -> opened.describe(sql, reading, reply));
         }
     }

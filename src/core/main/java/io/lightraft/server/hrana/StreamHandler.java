@@ -9,6 +9,7 @@ import io.lightraft.server.access.User;
 import io.lightraft.server.hrana.HttpHeartbeats.Registration;
 import io.lightraft.server.hrana.request.HranaRequestBody;
 import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.memory.HeapBudget;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class StreamHandler implements HttpRequestHandler {
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try (Registration running = heartbeats.register(request);
                 RequestMemory.Share memory = bodies.share(ReadOptions.DEFAULT.timeout())) {
-            serve(running, bodies.read(request, memory), request, response);
+            serve(running, bodies.read(request, memory), memory.heap(), request, response);
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone
         } catch (BodyReader.BodyTooLongException e) {
@@ -83,8 +84,14 @@ final class StreamHandler implements HttpRequestHandler {
     }
 
     /** Answers the request, or forwards it to the node that has its stream. */
-    private void serve(Registration running, byte[] bytes, HttpServletRequest request, HttpServletResponse response)
+    private void serve(
+            Registration running,
+            byte[] bytes,
+            HeapBudget.Claim heap,
+            HttpServletRequest request,
+            HttpServletResponse response)
             throws IOException {
+        heap.add(JsonCost.ofBody(bytes));
         HranaRequestBody body = Json.readRequest(bytes);
         RequestOptions options = RequestOptions.of(request);
         String baton = body.baton() == null ? StreamUrl.baton(request) : body.baton();
@@ -103,7 +110,7 @@ final class StreamHandler implements HttpRequestHandler {
             }
             stream = streams.expiredStream(e);
         }
-        checkCapacity(stream, baton);
+        checkCapacity(stream, baton, body, heap);
         User.applyTo(stream.session, request);
         stream.beginRequest(options, request.getHeader(RequestOptions.KEY_HEADER));
         running.request.runsOn(stream);
@@ -112,15 +119,16 @@ final class StreamHandler implements HttpRequestHandler {
 
     /**
      * Refuses the request if the node is too busy, and then keeps its stream under the same baton. A stream with an
-     * open transaction is never refused.
+     * open transaction is refused only for lack of memory.
      */
-    private void checkCapacity(ClientStream stream, @Nullable String baton) {
-        if (stream.isInTransaction()) {
-            return;
-        }
+    private void checkCapacity(
+            ClientStream stream, @Nullable String baton, HranaRequestBody body, HeapBudget.Claim heap) {
         try {
-            clients.checkCapacity();
-        } catch (ReplicaException.Busy e) {
+            heap.add(JsonCost.ofStatements(body, stream));
+            if (!stream.isInTransaction()) {
+                clients.checkCapacity();
+            }
+        } catch (ReplicaException e) {
             // A portable baton makes a new stream each time, so nobody would take a stream that is kept under it.
             if (baton != null && !PortableBaton.isPortable(baton) && !stream.isExpired()) {
                 streams.keep(ClientStreams.withoutSuffix(baton), stream);

@@ -4,8 +4,12 @@ import io.lightraft.common.LargeJson;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.JsonErrors;
 import io.lightraft.server.RequestMemory;
+import io.lightraft.sql.command.PackedValues;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.Charset;
@@ -21,6 +25,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Reads the SQL statements in the body of a request, whatever its media type says: plain text with one statement, or JSON.
@@ -62,7 +68,7 @@ final class RequestBody {
         String type = request.getContentType();
         boolean text = type != null && type.toLowerCase(Locale.ROOT).startsWith("text/plain");
         if (!text || isArray(body)) {
-            List<Statement> statements = parse(body, mayBeEmpty);
+            List<Statement> statements = parse(body, share.heap(), mayBeEmpty);
             share.growTo(body.length + (long) BYTES_PER_STATEMENT * statements.size());
             return statements;
         }
@@ -70,6 +76,7 @@ final class RequestBody {
         if (sql.isBlank()) {
             throw HttpError.badRequest("no statements");
         }
+        share.heap().add(HeapCost.ofSql(sql));
         return List.of(Statement.of(sql));
     }
 
@@ -101,70 +108,107 @@ final class RequestBody {
     }
 
     /**
-     * Parses a JSON array of statements.
+     * Parses a JSON array of statements, and claims their memory as it goes.
      *
      * @param mayBeEmpty whether an empty array is valid
      * @return the statements, without those whose SQL is empty: they have no result
      * @throws HttpError 400 if the body is not such an array
      */
-    private List<Statement> parse(byte[] body, boolean mayBeEmpty) {
-        Object tree;
-        try {
-            tree = LargeJson.MAPPER.readValue(body, Object.class);
+    private static List<Statement> parse(byte[] body, HeapBudget.Claim heap, boolean mayBeEmpty) {
+        try (JsonParser json = LargeJson.MAPPER.createParser(body)) {
+            List<Statement> statements = statements(json, heap, mayBeEmpty);
+            if (json.nextToken() != null) {
+                checkSyntax(body);
+            }
+            return statements;
         } catch (JacksonException e) {
-            throw HttpError.badRequest("invalid JSON body" + JsonErrors.positionAndCause(e) + ". " + ADVICE);
+            throw invalidJson(e);
+        } catch (HttpError wrongShape) {
+            checkSyntax(body);
+            throw wrongShape;
         }
-        if (!(tree instanceof List<?> elements)) {
+    }
+
+    /** Throws unless the body is one JSON value. Keeps nothing of it. */
+    private static void checkSyntax(byte[] body) {
+        try {
+            LargeJson.MAPPER.readValue(body, Void.class);
+        } catch (JacksonException e) {
+            throw invalidJson(e);
+        }
+    }
+
+    private static List<Statement> statements(JsonParser json, HeapBudget.Claim heap, boolean mayBeEmpty) {
+        if (json.nextToken() != JsonToken.START_ARRAY) {
             throw invalidRequest();
         }
-        if (elements.isEmpty() && !mayBeEmpty) {
+        if (json.nextToken() == JsonToken.END_ARRAY && !mayBeEmpty) {
             throw HttpError.badRequest("no statements");
         }
-        List<Statement> statements = new ArrayList<>(elements.size());
-        for (Object element : elements) {
-            Statement statement = statement(element);
+        List<Statement> statements = new ArrayList<>();
+        for (; json.currentToken() != JsonToken.END_ARRAY; json.nextToken()) {
+            Statement statement = statement(json, heap);
             if (!statement.sql().isEmpty()) {
+                heap.add(HeapCost.ofSql(statement.sql()));
                 statements.add(statement);
             }
         }
         return statements;
     }
 
-    private static Statement statement(@Nullable Object element) {
-        if (element instanceof String sql) {
-            return Statement.of(sql);
+    private static Statement statement(JsonParser json, HeapBudget.Claim heap) {
+        if (json.currentToken() == JsonToken.VALUE_STRING) {
+            return Statement.of(json.getString());
         }
-        if (!(element instanceof List<?> parts) || parts.isEmpty() || !(parts.get(0) instanceof String sql)) {
+        if (json.currentToken() != JsonToken.START_ARRAY || json.nextToken() != JsonToken.VALUE_STRING) {
             throw invalidRequest();
         }
-        List<@Nullable Object> positional = new ArrayList<>(parts.size() - 1);
+        String sql = json.getString();
+        PackedValues.Builder positional = new PackedValues.Builder();
         Map<String, @Nullable Object> named = new LinkedHashMap<>();
-        for (Object part : parts.subList(1, parts.size())) {
-            if (part instanceof Map<?, ?> names) {
-                names.forEach((name, value) -> named.put(String.valueOf(name), value(value)));
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            if (json.currentToken() == JsonToken.START_OBJECT) {
+                readNamed(json, heap, named);
             } else {
-                positional.add(value(part));
+                Object value = value(json);
+                heap.add(HeapCost.ofValue(value));
+                positional.add(value);
             }
         }
-        return new Statement(sql, Collections.unmodifiableList(positional), Collections.unmodifiableMap(named));
+        return new Statement(sql, positional.build(), named.isEmpty() ? Map.of() : Collections.unmodifiableMap(named));
     }
 
-    private static @Nullable Object value(@Nullable Object parameter) {
-        if (parameter == null || parameter instanceof Long || parameter instanceof Double) {
-            return parameter;
-        } else if (parameter instanceof Integer number) {
-            return number.longValue();
-        } else if (parameter instanceof BigInteger number) {
-            return number.doubleValue();
-        } else if (parameter instanceof Boolean flag) {
-            return flag ? 1L : 0L;
-        } else if (parameter instanceof String text) {
-            byte[] blob = blobLiteral(text);
-            return blob == null ? text : blob;
-        } else if (parameter instanceof List<?> bytes) {
-            return blob(bytes);
+    private static void readNamed(JsonParser json, HeapBudget.Claim heap, Map<String, @Nullable Object> named) {
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
+            json.nextToken();
+            Object value = value(json);
+            heap.add(HeapCost.ofNamed(name, value));
+            named.put(name.intern(), value); // shared with the entry that is applied
         }
-        throw unsupported("a named parameter has an object as its value");
+    }
+
+    private static @Nullable Object value(JsonParser json) {
+        return switch (json.currentToken()) {
+            case VALUE_NULL -> null;
+            case VALUE_TRUE -> 1L;
+            case VALUE_FALSE -> 0L;
+            case VALUE_NUMBER_FLOAT -> json.getDoubleValue();
+            case VALUE_NUMBER_INT -> integer(json.getNumberValue());
+            case VALUE_STRING -> {
+                String text = json.getString();
+                byte[] blob = blobLiteral(text);
+                yield blob == null ? text : blob;
+            }
+            case START_ARRAY -> blob(json);
+            default -> throw unsupported("a named parameter has an object as its value");
+        };
+    }
+
+    private static Object integer(Number number) {
+        if (number instanceof BigInteger) {
+            return number.doubleValue();
+        }
+        return number.longValue();
     }
 
     private static byte @Nullable [] blobLiteral(String text) {
@@ -173,15 +217,22 @@ final class RequestBody {
         return isBlob ? HEX.parseHex(text, literal.start(1), literal.end(1)) : null;
     }
 
-    private static byte[] blob(List<?> numbers) {
-        byte[] blob = new byte[numbers.size()];
-        for (int i = 0; i < blob.length; i++) {
-            if (!(numbers.get(i) instanceof Integer number) || number < 0 || number > 255) {
+    private static byte[] blob(JsonParser json) {
+        ByteArrayOutputStream blob = new ByteArrayOutputStream();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            if (!json.currentToken().isNumeric()
+                    || !(json.getNumberValue() instanceof Integer number)
+                    || number < 0
+                    || number > 255) {
                 throw unsupported("a blob array has an element that is not a byte (0 to 255)");
             }
-            blob[i] = number.byteValue();
+            blob.write(number);
         }
-        return blob;
+        return blob.toByteArray();
+    }
+
+    private static HttpError invalidJson(JacksonException failure) {
+        return HttpError.badRequest("invalid JSON body" + JsonErrors.positionAndCause(failure) + ". " + ADVICE);
     }
 
     private static HttpError invalidRequest() {

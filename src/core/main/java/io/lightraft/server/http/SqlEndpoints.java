@@ -15,6 +15,7 @@ import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.plan.ParsedRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -81,6 +82,7 @@ final class SqlEndpoints {
     void query(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = body.share(query.timeout())) {
             String sql = query.get("q");
+            memory.heap().add(sql == null ? 0 : HeapCost.ofSql(sql));
             List<Statement> statements = request.getMethod().equals("POST")
                     ? body.statements(request, memory, false)
                     : Stream.ofNullable(sql).map(Statement::of).toList();

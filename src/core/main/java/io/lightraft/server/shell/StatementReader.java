@@ -2,6 +2,7 @@ package io.lightraft.server.shell;
 
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.RequestMemory;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.text.StatementScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -167,17 +168,19 @@ public final class StatementReader implements AutoCloseable {
                         + " lightraft.toml.");
             }
             if (length > MAX_UNCLAIMED_BYTES) {
-                claimMemory();
+                claim(() -> share.growTo(length));
             }
-            text = Arrays.copyOf(text, (int) Math.min(maxBytes, 2L * length));
+            int capacity = (int) Math.min(maxBytes, 2L * length);
+            claim(() -> share.bufferUpTo(capacity));
+            text = Arrays.copyOf(text, capacity);
         }
         text[length++] = (byte) b;
     }
 
     /** Claims memory for the statement read so far. While it waits, nothing is read from the client. */
-    private void claimMemory() throws UnusableInputException {
+    private void claim(Runnable claiming) throws UnusableInputException {
         try {
-            share.growTo(length);
+            claiming.run();
         } catch (ReplicaException e) {
             throw new UnusableInputException("the statement in line " + firstLine + " was not run: " + e.getMessage());
         }
@@ -205,13 +208,14 @@ public final class StatementReader implements AutoCloseable {
     }
 
     private void finish() throws IOException {
-        claimMemory();
+        claim(() -> share.growTo(length));
         boolean command = inCommand || prefix > 0 || isCommandWord();
         String sent = (isCommandWord() ? "." : "") + new String(text, 0, length, StandardCharsets.UTF_8);
         if (firstLine == 1 && HTTP_REQUEST.matcher(sent).lookingAt()) {
             throw new UnusableInputException(
                     "this port accepts plain SQL text (with nc), not HTTP. For SQL over HTTP, use" + " httpBindPort.");
         }
+        claim(() -> share.heap().add(HeapCost.ofSql(sent), timeout));
         String problem = sent.indexOf('\0') >= 0
                 ? "a NUL character"
                 : sent.indexOf('\uFFFD') >= 0 ? problemOfEncoding(ByteBuffer.wrap(text, 0, length)) : "";

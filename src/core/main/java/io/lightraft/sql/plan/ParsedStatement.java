@@ -8,6 +8,7 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlText;
@@ -49,7 +50,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
         for (SqlText text : texts) {
             parsed.add(new ParsedStatement(new Statement(text.sql(), given.positional(), given.named()), text));
         }
-        return parsed;
+        return List.copyOf(parsed);
     }
 
     /**
@@ -67,6 +68,13 @@ public record ParsedStatement(Statement statement, SqlText text) {
         int longestValue = longestValue(); // before any refusal, as an invalid value rejects the whole request
         if (isTooLong) {
             return refused("the statement is longer than " + maxBytes + " bytes (statementBytes)");
+        }
+        int values = statement.positional().size();
+        if (values > Parameters.MAX_NUMBER) {
+            return refused(
+                    SqlErrors.RANGE,
+                    "a statement can have " + Parameters.MAX_NUMBER + " parameters but " + values
+                            + " values were given");
         }
         return longestValue > limits.maxValueBytes()
                 ? refused("string or blob too big: more than " + limits.maxValueBytes() + " bytes (valueBytes)")

@@ -11,6 +11,8 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.transaction.commit.GroupCheck;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.commit.Pacing;
@@ -188,7 +190,19 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      * @throws IOException if the bytes are not a request
      */
     public byte[] handle(NodeId from, byte[] request) throws IOException {
-        return codec.encode(handle(from, codec.request(request)));
+        try (HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim()) {
+            TransactionRequest decoded;
+            try {
+                heap.add(HeapCost.ofBytes(request.length));
+                decoded = codec.request(request);
+                heap.growTo(HeapCost.of(decoded.command().statements()));
+            } catch (
+                    ReplicaException refusal) { // never of a COMMIT, which is small. The session closes the transaction
+                return codec.encode(TransactionReply.ofRollback(
+                        EndReason.ofRefusedHeap(refusal).ending(), List.of(), 0));
+            }
+            return codec.encode(handle(from, decoded));
+        }
     }
 
     /**

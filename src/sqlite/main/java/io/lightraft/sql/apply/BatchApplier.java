@@ -12,6 +12,8 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.InternalTables;
@@ -53,6 +55,10 @@ final class BatchApplier {
     private final WriteGate gate;
     private final WriteAheadLog writeAheadLog;
     private final RunningEntry running;
+
+    /** The decoded writes that are being applied. */
+    private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
+
     private volatile BiConsumer<CommittedEntry, Command> beforeEachCommand = (entry, command) -> {};
 
     /** The index of the entry that was started last. */
@@ -82,7 +88,7 @@ final class BatchApplier {
     /** Applies a batch as {@link SqliteStateMachine#apply} specifies. The caller must hold the write gate. */
     List<List<StatementResult>> apply(List<CommittedEntry> batch) {
         List<List<StatementResult>> results = new ArrayList<>(batch.size());
-        try {
+        try (heap) {
             applyAll(batch, results);
             return results;
         } catch (SQLException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
@@ -124,15 +130,24 @@ final class BatchApplier {
             }
             if (alone) {
                 DecodedEntry whole = entries.assemble(work);
+                claimHeap(whole);
                 OptionalLong versionBefore = schemaVersion(whole);
                 applyTogether(List.of(whole), results);
                 afterOwnTransaction(whole, versionBefore);
+                heap.close();
             } else {
+                claimHeap(work);
                 together.add(work);
             }
         }
         applyTogether(together, results);
         writeAheadLog.afterBatch(database.writer());
+    }
+
+    private void claimHeap(DecodedEntry work) {
+        if (work.command() instanceof Command.Write write) {
+            heap.force(HeapCost.ofApplying(write.statements()));
+        }
     }
 
     /**

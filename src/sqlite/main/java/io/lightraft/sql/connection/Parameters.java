@@ -27,7 +27,7 @@ public final class Parameters {
     private static final Pattern NUMBERED = Pattern.compile("\\?0*([1-9][0-9]{0,5})");
 
     /** The highest parameter number that the driver's build of SQLite allows. */
-    private static final int MAX_NUMBER = 250_000;
+    public static final int MAX_NUMBER = 250_000;
 
     private Parameters() {}
 
@@ -77,6 +77,9 @@ public final class Parameters {
         List<String> names = new ArrayList<>();
         Set<String> known = new HashSet<>();
         for (Token token : SqlLexer.tokens(sql)) {
+            if (names.size() > MAX_NUMBER) {
+                break; // SQLite will refuse it
+            }
             if (token.kind() != Token.Kind.PARAMETER) {
                 continue;
             }

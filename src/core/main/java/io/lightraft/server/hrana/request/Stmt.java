@@ -2,8 +2,8 @@ package io.lightraft.server.hrana.request;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.lightraft.sql.command.PackedValues;
 import io.lightraft.sql.command.Statement;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ public record Stmt(
      * @throws IllegalArgumentException if the values can't be bound
      */
     public Statement statement(String text) {
-        List<@Nullable Object> positional = new ArrayList<>();
+        PackedValues.Builder positional = new PackedValues.Builder();
         Map<String, @Nullable Object> named = new HashMap<>();
         for (Value value : args) {
             positional.add(value.toSqlite());
@@ -54,9 +54,9 @@ public record Stmt(
             }
             named.put(name, bound);
         }
-        if (!positional.isEmpty() && !named.isEmpty()) {
+        if (!args.isEmpty() && !named.isEmpty()) {
             throw new IllegalArgumentException("a statement can't have both args and named_args");
         }
-        return new Statement(text, Collections.unmodifiableList(positional), Collections.unmodifiableMap(named));
+        return new Statement(text, positional.build(), named.isEmpty() ? Map.of() : Collections.unmodifiableMap(named));
     }
 }

@@ -5,6 +5,7 @@ import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.leader.TransactionState.Committing;
@@ -70,6 +71,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private final TransactionRowids rowids;
     private final RowLocks.Locker locker;
     private final Runnable freeSlot;
+    private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
 
     /** Changed only by {@link #tryMove}. */
     private volatile TransactionState state = new Starting();
@@ -140,6 +142,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
         if (to instanceof Ended) {
             record = null;
+            releaseHeap();
             rowids.release();
             locker.close();
             closePages();
@@ -361,9 +364,22 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         if (recorded.loggedBytes() > leader.maxLoggedBytes()) {
             throw EndReason.TOO_LARGE.exception(leader.maxLoggedBytes());
         }
+        claimHeap();
         if (state instanceof Connected connected && recorded instanceof Transcript transcript) {
             transcript.trim(connected instanceof Exclusive ? Retention.LOCK_HOLDER : Retention.READER);
         }
+    }
+
+    private synchronized void claimHeap() throws TransactionEndedException {
+        try {
+            heap.growTo(record().heapBytes());
+        } catch (ReplicaException refusal) {
+            throw EndReason.ofRefusedHeap(refusal).exception();
+        }
+    }
+
+    private synchronized void releaseHeap() {
+        heap.close();
     }
 
     /**

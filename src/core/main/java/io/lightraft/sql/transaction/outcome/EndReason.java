@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.outcome;
 
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 
@@ -22,6 +23,10 @@ public enum EndReason {
             SqlErrors.TIMED_OUT),
     TOO_LARGE(
             "its statements exceed %s bytes (transactionBytes). Split it into smaller transactions", SqlErrors.TOO_BIG),
+    HEAP_TOO_SMALL(
+            "it needs more memory than the leader has. Split it into smaller transactions, or raise -Xmx",
+            SqlErrors.TOO_BIG),
+    HEAP_IN_USE("the leader has no memory left for its statements"),
     TOO_OLD("it lasted longer than %s ms (transactionMs)"),
     IDLE("it was idle for more than %s ms (transactionIdleMs)"),
     LEASE_EXPIRED("its client did not renew the lease on its locks for %s ms"),
@@ -49,6 +54,11 @@ public enum EndReason {
     EndReason(String message, int errorCode) {
         this.message = message;
         this.errorCode = errorCode;
+    }
+
+    /** Returns the reason for a claim that the leader's heap budget has refused. */
+    public static EndReason ofRefusedHeap(ReplicaException refusal) {
+        return refusal instanceof ReplicaException.Rejected ? HEAP_TOO_SMALL : HEAP_IN_USE;
     }
 
     /** The code that the client gets. {@link SqlErrors#NOT_DONE} tells it that a retry may succeed. */

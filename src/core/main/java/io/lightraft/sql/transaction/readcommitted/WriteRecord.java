@@ -8,6 +8,7 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.SqlText;
@@ -115,6 +116,11 @@ public final class WriteRecord implements TransactionRecord {
     @Override
     public long loggedBytes() {
         return end.bytes;
+    }
+
+    @Override
+    public long heapBytes() {
+        return HeapCost.ofArrays(logged.size(), end.bytes);
     }
 
     @Override

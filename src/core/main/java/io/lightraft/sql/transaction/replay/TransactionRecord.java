@@ -19,6 +19,9 @@ public interface TransactionRecord {
 
     long loggedBytes();
 
+    /** Estimates the memory that grows with its statements. */
+    long heapBytes();
+
     /** Returns the encoded command for the log in pieces, for the state with that {@code last_sql_index}. */
     List<byte[]> command(IdempotencyKey key, long base);
 

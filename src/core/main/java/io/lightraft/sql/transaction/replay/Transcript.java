@@ -9,6 +9,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.rowid.RowidInserts;
@@ -256,6 +257,11 @@ public final class Transcript implements TransactionRecord {
     @Override
     public long loggedBytes() {
         return loggedBytes;
+    }
+
+    @Override
+    public long heapBytes() {
+        return HeapCost.ofArrays(logged.size(), loggedBytes);
     }
 
     /**
