@@ -1,5 +1,6 @@
 package io.lightraft.load;
 
+import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -74,11 +75,6 @@ final class SchemaReview {
             "WHEN",
             "WHERE");
 
-    /**
-     * The built-in collations. The connection's own list is no use: it also has every collation that the schema names.
-     */
-    private static final Set<String> COLLATIONS = Set.of("binary", "nocase", "rtrim");
-
     private final JdbcTemplate jdbc;
     private final Set<String> functions;
     private final Set<String> modules;
@@ -118,7 +114,7 @@ final class SchemaReview {
             if (virtual && tokens.get(i).isWord("USING")) {
                 return isUnknown(name, modules) ? Set.of("the module " + name) : Set.of();
             }
-            if (tokens.get(i).isWord("COLLATE") && isUnknown(name, COLLATIONS)) {
+            if (tokens.get(i).isWord("COLLATE") && StandIns.isMissingCollation(name)) {
                 missing.add("the collation " + name);
             } else if (tokens.get(i).isWord("REGEXP") && isUnknown("regexp", functions)) {
                 missing.add("the function regexp()");

@@ -96,6 +96,23 @@ class RemoteCommandsTests extends HttpApiTestBase {
         assertThat(errors.toString(UTF_8).lines()).allMatch(line -> line.contains("discard"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"b.db", "b.sql", "b.db.gz", "b.sql.gz"})
+    void aPlainBackupHasOnlySqlitesCollations(String file) throws IOException {
+        Files.writeString(
+                directory.resolve("first.sql"), "CREATE TABLE t(a COLLATE UNICODE_NOCASE); INSERT INTO t VALUES('é');");
+        assertThat(load("first.sql", "--replace")).isZero();
+
+        assertThat(run("backup", "--plain", address(), directory + "/" + file)).isZero();
+
+        assertThat(errors.toString(UTF_8))
+                .contains("only the case of A to Z: t")
+                .doesNotContain("which no node has");
+        assertThat(load(file, "--replace")).isZero();
+        assertThat(backup("last.sql")).isZero();
+        assertThat(Files.readString(directory.resolve("last.sql"))).contains("t(a COLLATE NOCASE)", "VALUES('é')");
+    }
+
     @Test
     void importsAFileAndReportsABadRow() throws IOException {
         String file = Files.writeString(directory.resolve("Sales 2024.csv"), "7+1.234\n")
