@@ -3,8 +3,11 @@ package io.lightraft.cli.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the import from H2, and what is the same for all sources. */
 @Tag("thorough")
@@ -13,6 +16,11 @@ class H2ImportTests extends DatabaseImportTestBase {
     @Override
     String newDatabase() {
         return "jdbc:h2:" + directory.resolve("shop");
+    }
+
+    @Override
+    String storedName(String name) {
+        return name.toUpperCase(Locale.ROOT);
     }
 
     @Test
@@ -75,13 +83,15 @@ class H2ImportTests extends DatabaseImportTestBase {
         inSource("""
                 CREATE SEQUENCE numbers START WITH 20;
                 CREATE TABLE t(id bigint DEFAULT NEXT VALUE FOR numbers PRIMARY KEY, price numeric(9, 2) CHECK(price > 0),
-                  changed timestamp DEFAULT localtimestamp ON UPDATE localtimestamp, u int, UNIQUE NULLS NOT DISTINCT(u));
+                  changed timestamp DEFAULT localtimestamp ON UPDATE localtimestamp, u int ON UPDATE 1,
+                  UNIQUE NULLS NOT DISTINCT(u));
                 CREATE ALIAS root FOR 'java.lang.Math.sqrt';
                 CREATE SCHEMA archive; CREATE TABLE archive.old(id int); CREATE TABLE bücher(id int)""");
 
         assertThat(imported())
                 .contains(
-                        "ON UPDATE LOCALTIMESTAMP of CHANGED",
+                        "ON UPDATE 1 of U",
+                        "ON UPDATE is a trigger",
                         "function ROOT",
                         "other spellings of BÜCHER.ID",
                         "schema ARCHIVE",
@@ -142,5 +152,44 @@ class H2ImportTests extends DatabaseImportTestBase {
         sourceUrl = "jdbc:h2:relative;PASSWORD=hunter2";
 
         assertThat(refused()).contains("jdbc:h2:relative").doesNotContain("hunter2");
+    }
+
+    @Test
+    void listOfTablesChoosesSequences() throws SQLException {
+        assertListOfTablesChoosesSequences();
+    }
+
+    @Test
+    void idsContinueAfterASequenceOfAnotherSchema() throws SQLException {
+        assertIdsContinueAfterASequenceOfAnotherSchema("NEXT VALUE FOR common.numbers");
+    }
+
+    @Test
+    void ownTypesAndChecksRefuseTheSameRows() throws SQLException {
+        inSource("CREATE DOMAIN positive AS int CHECK(VALUE > 0)");
+        assertSameRules("""
+                a tinyint | 127 | 128
+                a positive, b positive | 1, 1 | 0, 1 | 1, 0
+                a enum('new', 'it''s', '👍', 'no') CHECK(a <> 'no') | 'NEW' | 'it''s' | '👍' | 'old' | 'no'
+                a varchar_ignorecase CHECK(a IN ('é', 'b')) | 'É' | 'c'
+                a varchar CHECK(a ILIKE 'x') | 'X' | 'y'
+                a varchar CHECK(a REGEXP '^a\\d') | 'a1' | 'A1' | 'ab'
+                a int CHECK(a IS DISTINCT FROM 2) | NULL | 2""");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DATABASE_TO_UPPER=FALSE",
+                "MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE",
+                "MODE=MySQL",
+                "MODE=Oracle",
+                "MODE=MSSQLServer"
+            })
+    void compatibilitySettingsDontMatter(String settings) throws SQLException {
+        sourceUrl += ";" + settings;
+        assertSameRules("""
+                id int PRIMARY KEY, boss int REFERENCES rule0 | 1, NULL | 1, NULL | 2, 1 | 3, 9
+                a enum('x', 'y') NOT NULL, b int CHECK(b > 0) | 'x', 1 | 'z', 1 | 'y', 0""");
     }
 }

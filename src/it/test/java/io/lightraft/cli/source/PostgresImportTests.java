@@ -66,6 +66,9 @@ class PostgresImportTests extends DatabaseImportTestBase {
                 varbit        | B'0010'                                | '0010'
                 bigint        | -9223372036854775807                   | -9223372036854775807
                 cents         | -12.50                                 | -12.5
+                cents         | 1.005                                  | 1.01
+                int           | 2.5                                    | 3
+                jsonb         | jsonb_build_array()                    | '[]'
                 numeric       | 1e20                                   | 1.0e+20
                 numeric(5,-2) | 1200                                   | 1200
                 money         | '$1,234.56'                            | 1234.56
@@ -205,8 +208,8 @@ class PostgresImportTests extends DatabaseImportTestBase {
                   total numeric(12, 2) GENERATED ALWAYS AS (price * amount) STORED,
                   half numeric NOT NULL GENERATED ALWAYS AS (price / 2) STORED,
                   made timestamptz DEFAULT now(), token uuid DEFAULT gen_random_uuid(), due date DEFAULT current_date + 7,
-                  CONSTRAINT in_order CHECK(gone >= made), CONSTRAINT sums CHECK(price * 3 <> 0.9),
-                  CONSTRAINT sorted CHECK(kind < 'Z' OR true), CONSTRAINT matches CHECK("E-Mail" LIKE '%'));
+                  CONSTRAINT in_order CHECK(gone >= made), CONSTRAINT sums CHECK(price / 3 <> 0.9),
+                  CONSTRAINT sorted CHECK(kind < 'Z' OR true), CONSTRAINT matches CHECK("E-Mail" ~ '\\w*'));
                 CREATE UNIQUE INDEX by_mail ON "Line ""Items\"""(lower("E-Mail")) WHERE gone IS NULL;
                 CREATE UNIQUE INDEX by_slot ON "Line ""Items\"""(slot) INCLUDE (amount) WHERE state = 'open';
                 CREATE UNIQUE INDEX by_hash ON "Line ""Items\"""(md5(kind));
@@ -285,7 +288,7 @@ class PostgresImportTests extends DatabaseImportTestBase {
                 CREATE SCHEMA archive; CREATE TABLE archive.old(id serial PRIMARY KEY, p int REFERENCES parent)""");
 
         assertThat(imported())
-                .contains("of the domain positive", "DEFERRABLE of later", "exclusion constraint apart")
+                .contains("DEFERRABLE of later", "exclusion constraint apart")
                 .contains("orphaned to parent (some rows have no parent", "check small", "index by_doc (gin)")
                 .contains("materialized view summary", "function touch", "procedure tidy", "in t: trigger touched")
                 .contains(
@@ -293,6 +296,7 @@ class PostgresImportTests extends DatabaseImportTestBase {
         assertThat(imported("--schema", "archive")).contains("to public.parent", "old_id_seq");
 
         assertThat(rows("INSERT INTO t DEFAULT VALUES RETURNING n")).containsExactly("4");
+        assertViolates("CHECK", "UPDATE t SET n = 0");
         assertViolates("NOT NULL", "UPDATE t SET n = NULL");
     }
 
@@ -370,5 +374,62 @@ class PostgresImportTests extends DatabaseImportTestBase {
         imported("--source-user", "reader", "--source-password-file", file, "--table", "t");
 
         assertThat(rows("SELECT * FROM t")).containsExactly("1", "2");
+    }
+
+    @Test
+    void listOfTablesChoosesSequences() throws SQLException {
+        assertListOfTablesChoosesSequences();
+    }
+
+    @Test
+    void idsContinueAfterASequenceOfAnotherSchema() throws SQLException {
+        assertIdsContinueAfterASequenceOfAnotherSchema("nextval('common.numbers')");
+    }
+
+    @Test
+    void ownTypesAndChecksRefuseTheSameRows() throws SQLException {
+        inSource("""
+                CREATE EXTENSION citext; CREATE SCHEMA other; CREATE TYPE other.mood AS ENUM('sad', 'it''s %s', 'no');
+                CREATE DOMAIN positive AS int CHECK(VALUE > 0); CREATE DOMAIN digit AS positive CHECK(VALUE < 10)""");
+        assertSameRules("""
+                a other.mood CHECK(a <> 'no') | 'sad' | 'SAD' | 'it''s %s' | 'no'
+                a digit, b digit | 1, 9 | 0, 1 | 1, 10
+                a jsonb | '{"a": 1}' | '{a: 1}' | NULL
+                a citext CHECK(a IN ('é', 'b')) | 'B' | 'c'
+                a citext CHECK(a::text = lower(a)) | 'b' | 'B'
+                a text CHECK(a ~ '^[a-z]+\\.\\d{2}$') | 'a.12' | 'A.12' | 'ax12'
+                a text CHECK(a !~* '^a' AND a ILIKE '%z') | 'Az' | 'bZ' | 'b'
+                a int, b text, CHECK(num_nonnulls(a, b) = 1) | 1, NULL | 1, 'b' | NULL, NULL
+                a boolean, b int, CHECK(a::int + (b IS NULL)::int = 1) | true, 1 | true, NULL
+                a timestamptz CHECK(a < '2020-01-01 02:00+02') | '2019-12-31 23:59:59Z' | '2020-01-01 00:00:00Z'""");
+    }
+
+    @Test
+    void generatedDecimalsRoundTiesAsInTheSource() throws SQLException {
+        inSource("""
+                CREATE TABLE t(net numeric(9, 2), gross numeric(9, 2) GENERATED ALWAYS AS (net * 1.05) STORED);
+                INSERT INTO t SELECT n / 100.0 FROM generate_series(-5000, 5000) n""");
+
+        assertThat(imported()).doesNotContain("nothing updates them");
+
+        assertThat(rows("INSERT INTO t VALUES(100.10) RETURNING gross")).containsExactly("105.11");
+    }
+
+    @Test
+    void roleThatMayNotReadSequencesImportsAndIsToldWhatToGrant() throws SQLException {
+        inSource("""
+                CREATE USER app PASSWORD 'secret'; CREATE SEQUENCE tickets; CREATE TABLE closed(a int);
+                CREATE TABLE a(id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY); INSERT INTO a DEFAULT VALUES;
+                CREATE TABLE b(id serial PRIMARY KEY); SELECT setval('b_id_seq', 8);
+                GRANT ALL ON a, b TO app; GRANT USAGE ON b_id_seq TO app""");
+        sourceUrl = sourceUrl.replace("user=postgres", "user=app&password=secret");
+        assertThat(refused()).contains("closed", "GRANT");
+
+        String report = imported("--table", "a,b,tickets");
+
+        assertThat(report).contains("sequence tickets (this user may not read it");
+        assertThat(remarksOn("a.id", report)).contains("GRANT SELECT", "GENERATED ALWAYS");
+        assertThat(rows("INSERT INTO a DEFAULT VALUES RETURNING id")).containsExactly("2");
+        assertThat(rows("INSERT INTO b DEFAULT VALUES RETURNING id")).containsExactly("9");
     }
 }

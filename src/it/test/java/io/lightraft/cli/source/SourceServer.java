@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A real database server on the loopback address, with its files in a temporary directory. */
-final class SourceServer {
+public final class SourceServer {
 
     private static final Duration START_TIME = Duration.ofMinutes(2);
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
@@ -41,7 +41,7 @@ final class SourceServer {
     }
 
     /** Starts PostgreSQL. Only the user postgres needs no password. */
-    static SourceServer postgres(Path directory) throws IOException, InterruptedException {
+    public static SourceServer postgres(Path directory) throws IOException, InterruptedException {
         File[] versions = new File("/usr/lib/postgresql").listFiles();
         assumeTrue(versions != null && versions.length > 0, "PostgreSQL is not installed");
         Path bin = versions[0].toPath().resolve("bin");
@@ -77,6 +77,25 @@ final class SourceServer {
         return new SourceServer(server, "jdbc:mariadb://127.0.0.1:" + port + "/%s?user=root&allowMultiQueries=true");
     }
 
+    /** Starts the MySQL that is installed in the directory {@code MYSQL_HOME}. */
+    static SourceServer mySql(Path directory) throws IOException, InterruptedException {
+        Path program = Path.of(System.getenv().getOrDefault("MYSQL_HOME", "/usr/local/mysql"), "bin", "mysqld");
+        assumeTrue(Files.exists(program), "MySQL is not installed in MYSQL_HOME");
+        String command = program + " --no-defaults --innodb-redo-log-capacity=8M --innodb-flush-log-at-trx-commit=0"
+                + " --innodb-flush-method=nosync --innodb-doublewrite=OFF --skip-log-bin --performance-schema=OFF"
+                + (IS_ROOT ? " --user=root" : "");
+        String data = "--datadir=" + directory.resolve("data");
+        finish(start(directory, command + " --initialize-insecure", data), directory);
+        int port = Ports.free(1).get(0);
+        Process server = start(
+                directory,
+                command + " --bind-address=127.0.0.1 --socket=mysql.sock --mysqlx=OFF"
+                        + " --character-set-server=utf8mb4 --collation-server=utf8mb4_0900_ai_ci --port=" + port,
+                data);
+        return new SourceServer(
+                server, "jdbc:mysql://127.0.0.1:" + port + "/%s?user=root&allowMultiQueries=true&sslMode=DISABLED");
+    }
+
     private static Process start(Path directory, String words, String lastArgument) throws IOException {
         List<String> command = new ArrayList<>(Stream.of(words.split(" ")).toList());
         command.add(lastArgument);
@@ -93,7 +112,7 @@ final class SourceServer {
     }
 
     /** Creates an empty database, and returns its URL. */
-    String newDatabase() throws SQLException {
+    public String newDatabase() throws SQLException {
         String name = "shop" + ++databases;
         try (Connection connection = DriverManager.getConnection(urlPattern.formatted(""));
                 Statement create = connection.createStatement()) {
@@ -102,7 +121,7 @@ final class SourceServer {
         return urlPattern.formatted(name);
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         process.destroy();
         process.waitFor();
     }

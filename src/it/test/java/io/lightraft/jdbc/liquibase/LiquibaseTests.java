@@ -237,6 +237,16 @@ class LiquibaseTests {
     }
 
     @Test
+    void aNewTypeRemovesTheLimitThatAnImportKeptFromTheOldOne() throws Exception {
+        sql("CREATE TABLE book(v VARCHAR(2) CONSTRAINT \"v fits VARCHAR(2)\" CHECK(length(v) <= 2) CHECK(v <> ''))");
+
+        update("", "{modifyDataType: {tableName: book, columnName: v, newDataType: text}}");
+
+        assertThat(sql("INSERT INTO book VALUES ('long') RETURNING v")).containsExactly("long");
+        assertThatThrownBy(() -> sql("INSERT INTO book VALUES ('')")).hasMessageContaining("CHECK");
+    }
+
+    @Test
     void aDescendingIntegerKeyIsNotTheRowidWhichARebuildMustKeep() throws Exception {
         sql("CREATE TABLE ranked(id INTEGER PRIMARY KEY DESC, v TEXT)");
         sql("INSERT INTO ranked(rowid, id, v) VALUES (40, 7, 'x')");

@@ -200,6 +200,9 @@ final class Alteration {
         return rebuild(modify.getTableName(), table -> {
             Column column = table.column(modify.getColumnName());
             String type = ColumnSql.type(modify.getNewDataType(), database);
+            // An import keeps the limits of the old type in a check named like "title fits VARCHAR(20)".
+            column.constraints.removeIf(constraint ->
+                    constraint.kind().equals("CHECK") && constraint.name().matches(".+ fits [A-Z\\d][A-Z\\d(), ]*"));
             // An INTEGER key has 64 bits already, and would not be generated under another name.
             boolean staysRowid = table.primaryKey().equals(List.of(column))
                     && column.type.equalsIgnoreCase("INTEGER")

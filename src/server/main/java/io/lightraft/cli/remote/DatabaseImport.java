@@ -4,9 +4,6 @@ import io.lightraft.cli.source.CopyOptions;
 import io.lightraft.cli.source.DatabaseCopy;
 import io.lightraft.cli.source.Report;
 import io.lightraft.cli.source.Source;
-import io.lightraft.sql.schema.ClusterSchema;
-import io.lightraft.sql.schema.SchemaObject;
-import io.lightraft.sql.schema.SchemaReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -71,14 +68,14 @@ final class DatabaseImport {
             throws IOException {
         CopyOptions copyOptions = copyOptions(options);
         Source source = new Source(url, login(), driverJars);
-        List<String> takenNames = namesInCluster(node);
+        HttpQueries cluster = new HttpQueries(node, "/db/query");
         Path file = Files.createTempFile("lightraft-import-", ".db"); // only this user can read it
         file.toFile().deleteOnExit(); // in case the process is interrupted
         Closeable deletion = () -> Files.deleteIfExists(file);
         try (deletion) {
             Report report;
             try (ProgressLine progress = new ProgressLine(errors)) {
-                report = new DatabaseCopy(source, copyOptions, progress::show).writeTo(file, takenNames);
+                report = new DatabaseCopy(source, copyOptions, progress::show).writeTo(file, cluster);
             }
             if (options.containsKey("dry-run")) {
                 report.lines(Map.of()).forEach(out::println);
@@ -117,14 +114,6 @@ final class DatabaseImport {
             login.setProperty("password", Files.readString(passwordFile).replaceFirst("\\R\\z", ""));
         }
         return login;
-    }
-
-    /** Asked first, so that a wrong login or a name that is taken shows before the long part. */
-    private static List<String> namesInCluster(Transfers node) throws IOException {
-        return ClusterSchema.read(new HttpQueries(node, "/db/query"), SchemaReader::objects).stream()
-                .filter(object -> object.type() != SchemaObject.Type.TRIGGER)
-                .map(SchemaObject::name)
-                .toList();
     }
 
     private static void send(Transfers node, Path file, Report report, PrintStream out, PrintStream errors)

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
         description = {
             "Create or fill a table from CSV, TSV, JSON or NDJSON, or add the tables of a SQLite file.",
             "All rows are imported, or none. FILE may be compressed with gzip; - is standard input.",
-            "In place of FILE, a JDBC URL copies a PostgreSQL, MariaDB or H2 database: see --driver."
+            "In place of FILE, a JDBC URL copies a PostgreSQL, MySQL, MariaDB or H2 database: see --driver."
         })
 public final class ImportCommand extends FileCommand {
 

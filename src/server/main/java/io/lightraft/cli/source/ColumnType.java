@@ -1,24 +1,43 @@
 package io.lightraft.cli.source;
 
+import io.lightraft.sql.text.Token;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a type of the source becomes.
  *
  * @param storage whether the values are stored as what they are
  * @param template the SQL that reads a value in the source, with {@code %s} for the value
- * @param remark how the column differs from the source's, for the report
+ * @param remarks how this type differs from the source's, beyond what {@link ColumnRemarks} says of its kind
  */
-record ColumnType(ValueKind kind, Declaration declaration, Storage storage, String template, Optional<String> remark) {
+record ColumnType(
+        ValueKind kind,
+        Declaration declaration,
+        Storage storage,
+        String template,
+        Optional<Limit> limit,
+        List<String> remarks) {
+
+    /**
+     * The values that the source's type accepts. SQLite's types accept all, so it becomes a CHECK.
+     *
+     * @param name completes the constraint's name, as in "title fits VARCHAR(20)"
+     * @param condition makes the condition from the column's quoted name
+     */
+    record Limit(String name, UnaryOperator<String> condition) {}
 
     /**
      * The type in SQLite.
      *
      * @param name Hibernate's validation and the driver's {@code getObject} go by it
-     * @param scale the digits after a decimal's point, if their number is fixed
+     * @param scale the digits after the point of a decimal or of the seconds, if their number is fixed
      */
-    record Declaration(String name, Optional<String> collation, OptionalInt scale) {}
+    record Declaration(String name, Collation collation, OptionalInt scale) {}
 
     enum Storage {
         NATIVE,
@@ -34,9 +53,9 @@ record ColumnType(ValueKind kind, Declaration declaration, Storage storage, Stri
     private static final String VALUE = "%s";
 
     static final ColumnType BOOLEAN = of(ValueKind.BOOLEAN, "BOOLEAN");
-    static final ColumnType SMALLINT = of(ValueKind.INTEGER, "SMALLINT");
-    static final ColumnType INTEGER = of(ValueKind.INTEGER, "INTEGER");
-    static final ColumnType BIGINT = of(ValueKind.INTEGER, "BIGINT");
+    static final ColumnType SMALLINT = of(ValueKind.INTEGER, "SMALLINT").signed(Short.SIZE);
+    static final ColumnType INTEGER = of(ValueKind.INTEGER, "INTEGER").signed(Integer.SIZE);
+    static final ColumnType BIGINT = of(ValueKind.INTEGER, "BIGINT").signed(Long.SIZE);
     static final ColumnType NUMERIC = of(ValueKind.DECIMAL, "NUMERIC");
     static final ColumnType FLOAT = of(ValueKind.FLOAT, "FLOAT");
     static final ColumnType DOUBLE = of(ValueKind.DOUBLE, "DOUBLE");
@@ -48,12 +67,14 @@ record ColumnType(ValueKind kind, Declaration declaration, Storage storage, Stri
     static final ColumnType OFFSET_TIME = of(ValueKind.OFFSET_TIME, "TIME");
     static final ColumnType INSTANT = of(ValueKind.INSTANT, "TIMESTAMP");
     static final ColumnType DATE_TIME = of(ValueKind.DATE_TIME, "TIMESTAMP");
-    static final ColumnType INTERVAL =
-            textFor(ValueKind.TEXT, "TEXT").withRemark("intervals are text in ISO 8601, such as P1DT2H");
-    static final ColumnType ENUM = TEXT.withRemark("enums are text, which sorts alphabetically and accepts any value");
+    static final ColumnType INTERVAL = textFor(ValueKind.TEXT, "TEXT")
+            .withRemark("intervals are text in ISO 8601, such as P1DT2H. Compare and add them in the application");
+    static final ColumnType ENUM = of(ValueKind.LABEL, "TEXT");
+    static final ColumnType JSON = of(ValueKind.JSON, "TEXT").limitedTo("JSON", SourceFunctions::isJson);
 
     /** The dialect for Hibernate knows arrays by this name. */
-    static final ColumnType ARRAY = textFor(ValueKind.TEXT, "JSON ARRAY TEXT").withRemark("arrays are JSON text");
+    static final ColumnType ARRAY =
+            textFor(ValueKind.TEXT, "JSON ARRAY TEXT").withRemark("arrays are JSON text. Search them with json_each()");
 
     static ColumnType of(ValueKind kind, String declared) {
         return of(kind, declared, Storage.NATIVE);
@@ -64,8 +85,8 @@ record ColumnType(ValueKind kind, Declaration declaration, Storage storage, Stri
     }
 
     private static ColumnType of(ValueKind kind, String declared, Storage storage) {
-        Declaration declaration = new Declaration(declared, Optional.empty(), OptionalInt.empty());
-        return new ColumnType(kind, declaration, storage, VALUE, Optional.empty());
+        Declaration declaration = new Declaration(declared, Collation.BINARY, OptionalInt.empty());
+        return new ColumnType(kind, declaration, storage, VALUE, Optional.empty(), List.of());
     }
 
     /** Returns a decimal type. One with a negative scale is declared without limits. */
@@ -74,20 +95,31 @@ record ColumnType(ValueKind kind, Declaration declaration, Storage storage, Stri
             return NUMERIC;
         }
         String name = "NUMERIC(" + precision + ", " + scale + ")";
-        return NUMERIC.declaredAs(new Declaration(name, Optional.empty(), OptionalInt.of(scale)));
+        String bound = "1e" + (precision - scale);
+        return NUMERIC.declaredAs(new Declaration(name, Collation.BINARY, OptionalInt.of(scale)))
+                .limitedTo(name, column -> column + " > -" + bound + " AND " + column + " < " + bound);
     }
 
     static ColumnType varchar(long length) {
-        return of(ValueKind.TEXT, withLength("VARCHAR", length));
+        return text("VARCHAR", length);
     }
 
     /** Returns the type for CHAR, whose values are padded with spaces that comparisons ignore. */
     static ColumnType padded(long length) {
-        return of(ValueKind.TEXT, withLength("CHAR", length)).collate("RTRIM");
+        return text("CHAR", length).collate(Collation.RTRIM);
     }
 
-    private static String withLength(String name, long length) {
-        return length > NO_LIMIT ? name + "(" + length + ")" : name;
+    private static ColumnType text(String name, long length) {
+        if (length <= NO_LIMIT) {
+            return of(ValueKind.TEXT, name);
+        }
+        String declared = name + "(" + length + ")";
+        return of(ValueKind.TEXT, declared).limitedTo(declared, column -> "length(" + column + ") <= " + length);
+    }
+
+    static ColumnType enumOf(List<String> labels) {
+        String list = labels.stream().map(Token::literal).collect(Collectors.joining(", ", "(", ")"));
+        return ENUM.limitedTo("ENUM", column -> column + " IN " + list);
     }
 
     static ColumnType largeObjectText(String template) {
@@ -99,27 +131,59 @@ record ColumnType(ValueKind kind, Declaration declaration, Storage storage, Stri
     /** Returns the type for values that have no form in the driver. */
     static ColumnType unknown(String sourceType) {
         return textFor(ValueKind.TEXT, "TEXT")
-                .withRemark("values of the type " + sourceType + " are text, as the source prints them");
+                .withRemark("values of the type " + sourceType
+                        + " are text, as the source prints them. Check, compare and sort them in the application");
     }
 
     ColumnType ignoringCase() {
-        return collate("UNICODE_NOCASE");
+        return collate(Collation.UNICODE_NOCASE);
     }
 
-    private ColumnType collate(String collation) {
-        return declaredAs(new Declaration(declaration.name, Optional.of(collation), declaration.scale));
+    ColumnType collate(Collation collation) {
+        return declaredAs(new Declaration(declaration.name, collation, declaration.scale));
+    }
+
+    ColumnType withScale(int digits) {
+        return declaredAs(new Declaration(declaration.name, declaration.collation, OptionalInt.of(digits)));
     }
 
     private ColumnType declaredAs(Declaration other) {
-        return new ColumnType(kind, other, storage, template, remark);
+        return new ColumnType(kind, other, storage, template, limit, remarks);
+    }
+
+    ColumnType signed(int bits) {
+        long largest = Long.MAX_VALUE >> (Long.SIZE - bits);
+        return limitedTo(bits + " BITS", column -> column + " BETWEEN " + (-largest - 1) + " AND " + largest);
+    }
+
+    ColumnType unsigned(int bits) {
+        String largest = Long.toUnsignedString(-1L >>> (Long.SIZE - bits));
+        return limitedTo(bits + " BITS UNSIGNED", column -> column + " BETWEEN 0 AND " + largest);
+    }
+
+    ColumnType notNegative() {
+        return limitedTo(
+                declaration.name + " UNSIGNED",
+                column -> column + " >= 0"
+                        + limit.map(other -> " AND " + other.condition.apply(column))
+                                .orElse(""));
+    }
+
+    ColumnType limitedTo(String name, UnaryOperator<String> condition) {
+        return new ColumnType(kind, declaration, storage, template, Optional.of(new Limit(name, condition)), remarks);
+    }
+
+    ColumnType unlimited() {
+        return new ColumnType(kind, declaration, storage, template, Optional.empty(), remarks);
     }
 
     ColumnType readAs(String sql) {
-        return new ColumnType(kind, declaration, storage, sql, remark);
+        return new ColumnType(kind, declaration, storage, sql, limit, remarks);
     }
 
     ColumnType withRemark(String text) {
-        return new ColumnType(kind, declaration, storage, template, Optional.of(text));
+        List<String> all = Stream.concat(remarks.stream(), Stream.of(text)).toList();
+        return new ColumnType(kind, declaration, storage, template, limit, all);
     }
 
     /** Returns the type that {@code --text} gives the column. */
@@ -138,17 +202,12 @@ record ColumnType(ValueKind kind, Declaration declaration, Storage storage, Stri
         return kind == ValueKind.TEXT || storage == Storage.AS_TEXT;
     }
 
-    /** Whether comparisons and functions see the same values as in the source. */
-    boolean isPlain() {
-        return declaration.collation.isEmpty() && storage == Storage.NATIVE;
-    }
-
     String select(String value) {
         return template.replace(VALUE, value);
     }
 
     String definition() {
         return declaration.name
-                + declaration.collation.map(name -> " COLLATE " + name).orElse("");
+                + (declaration.collation == Collation.BINARY ? "" : " COLLATE " + declaration.collation);
     }
 }

@@ -1,16 +1,19 @@
 package io.lightraft.cli.source;
 
+import io.lightraft.backup.dump.PlainDatabase;
 import io.lightraft.cli.source.SourceTable.Column;
 import io.lightraft.sql.connection.NativeLibrary;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.function.AddedFunctions;
+import io.lightraft.sql.schema.ClusterSchema;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.ZoneOffset;
 import java.util.Collection;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Consumer;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
@@ -37,25 +40,43 @@ public final class DatabaseCopy {
     /**
      * Fills an empty file.
      *
-     * @param takenNames the tables, views and indexes that the cluster already has
+     * @param cluster reads the database that the file will be added to
      * @throws IOException with a message for the user
      */
-    public Report writeTo(Path file, Collection<String> takenNames) throws IOException {
+    public Report writeTo(Path file, ClusterSchema.Client cluster) throws IOException {
+        ObjectNames names = new ObjectNames(namesIn(cluster), report);
         NativeLibrary.load(Path.of(System.getProperty("java.io.tmpdir")));
         try (Connection from = source.connect();
                 SQLiteConnection to = SqliteConnections.open(file.toString(), scratchFile())) {
+            Dialect dialect = source.dialect(from);
             from.setAutoCommit(false);
-            for (String statement : source.dialect().begin()) {
+            for (String statement : dialect.begin()) {
                 SqliteConnections.execute(from, statement);
             }
             AddedFunctions.define(to);
             to.setAutoCommit(false);
-            copy(from, to, new ObjectNames(takenNames, report));
+            report.advise(
+                    "Add types=declared to the JDBC URL, so that decimals, times and UUIDs take the form of their columns.");
+            report.advise("Review native SQL, which is SQLite's now: " + dialect.queryDifferences()
+                    + ". An integer column keeps a fraction, so round() what you store. See docs/postgresql.md.");
+            copy(from, dialect, to, cluster, names);
+            if (!PlainDatabase.isPlain(to)) {
+                report.advise(
+                        "The tables use a collation or functions that sqlite3 lacks. For a file that it can use, run: lightraft backup --plain FILE");
+            }
             to.commit();
             return report;
         } catch (SQLException e) {
             throw new IOException(withEnding(String.valueOf(e.getMessage())) + "Nothing was imported.", e);
         }
+    }
+
+    /** Asked first, so that a wrong login or a name that is taken shows before the long part. */
+    private static List<String> namesIn(ClusterSchema.Client cluster) throws IOException {
+        return ClusterSchema.read(cluster, SchemaReader::objects).stream()
+                .filter(object -> object.type() != SchemaObject.Type.TRIGGER)
+                .map(SchemaObject::name)
+                .toList();
     }
 
     /** Ends a message so that another sentence can follow: with a period and a space, unless it ends with its line. */
@@ -71,8 +92,8 @@ public final class DatabaseCopy {
         return config;
     }
 
-    private void copy(Connection from, Connection to, ObjectNames names) throws SQLException {
-        Dialect dialect = source.dialect();
+    private void copy(Connection from, Dialect dialect, Connection to, ClusterSchema.Client cluster, ObjectNames names)
+            throws SQLException {
         SourceCatalog catalog = new SourceCatalog(from, dialect, options, report);
         catalog.read();
         Collection<SourceTable> tables = catalog.tables().values();
@@ -80,8 +101,13 @@ public final class DatabaseCopy {
             names.reserve(table.name());
             remarkOnTypes(table);
         }
-        SchemaWriter schema =
-                new SchemaWriter(to, catalog.tables(), new DefaultTranslator(from, options.zone()), names, report);
+        SchemaWriter schema = new SchemaWriter(
+                to,
+                new ForeignKeys(to, catalog.tables(), cluster, report),
+                new ExpressionTranslator(dialect, options.zone()),
+                new DefaultTranslator(from, options.zone()),
+                names,
+                report);
         RowCopier rows = new RowCopier(from, dialect, to, options, progress);
         forEach(catalog.parentsFirst(), schema::create);
         forEach(tables, table -> report.addTable(table.name(), rows.copy(table)));
@@ -89,20 +115,13 @@ public final class DatabaseCopy {
         new IdGenerators(from, to, catalog, names, report).copy();
         forEach(tables, schema::createIndexes);
         forEach(tables, schema::complete);
+        schema.finish();
     }
 
     private void remarkOnTypes(SourceTable table) {
-        boolean isUtc = options.zone().normalized().equals(ZoneOffset.UTC);
         for (Column column : table.columns()) {
-            Optional<String> remark = column.type().remark();
-            if (remark.isPresent()) {
-                report.remark(table.nameOf(column), remark.get());
-            } else if (column.type().kind() == ValueKind.DATE_TIME && isUtc) {
-                report.remark(
-                        table.nameOf(column),
-                        "timestamps without a zone are unchanged, but a Date or Timestamp now reads them as UTC"
-                                + " (see --zone)");
-            }
+            ColumnRemarks.of(table, column, options.zone())
+                    .forEach(remark -> report.remark(table.nameOf(column), remark));
         }
     }
 

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Properties;
+import java.util.Optional;
 
 /**
  * What differs between database products. JDBC's metadata lacks expressions, sequences and much else, so a dialect has
@@ -12,8 +12,14 @@ import java.util.Properties;
  */
 interface Dialect {
 
-    /** Adds properties for the driver. */
-    default void configure(String url, Properties properties) {}
+    /** Stands for a character that the catalog doesn't show. An expression with it isn't translated. */
+    String LOST_CHARACTER = "\uFFFD";
+
+    /** The remark for a key that is GENERATED ALWAYS. */
+    String ACCEPTS_IDS = "an INSERT may give an id, despite GENERATED ALWAYS. Leave the column out";
+
+    /** The remark for an INVISIBLE column. */
+    String NOW_VISIBLE = "invisible columns are visible. Name the columns in SELECT and INSERT";
 
     /** The statements that begin a transaction with one snapshot, and fix the format of values. */
     List<String> begin();
@@ -27,14 +33,38 @@ interface Dialect {
     /** Keeps others from changing a table in ways that a snapshot doesn't hide. */
     default void protect(Connection connection, String source) throws SQLException {}
 
+    /** Whether a table may have columns that the catalog doesn't show to this user. */
+    default boolean hidesColumns(Connection connection, SourceTable table) throws SQLException {
+        return false;
+    }
+
     /**
-     * Selects, in order, {@code table_name}, {@code name}, {@code nullable}, {@code default_value}, {@code
-     * generated_as}, for an identity column the query for its {@code next_id}, and whatever {@link #type} needs.
+     * Selects, in order, {@code table_name}, {@code name}, {@code nullable}, {@code on_update}, {@code generated_as},
+     * for an identity column the query for its {@code next_id}, and whatever {@link #type} and {@link #defaultValue} need.
      */
     String columns();
 
     /** Maps the type in a row of {@link #columns}. */
     ColumnType type(Connection connection, ResultSet column) throws SQLException;
+
+    /** Returns the default in a row of {@link #columns}, as SQL that the source can run. */
+    default Optional<String> defaultValue(Connection connection, SourceTable table, ResultSet column)
+            throws SQLException {
+        return Optional.ofNullable(column.getString("default_value"));
+    }
+
+    /** Rewrites an expression from the catalog, so that its strings have no escape but the doubled quote. */
+    default String withStandardStrings(String expression) {
+        return expression;
+    }
+
+    /** Returns the name under which {@link SourceFunctions} knows a function. */
+    default String function(String name) {
+        return name;
+    }
+
+    /** Says how SQLite answers queries differently, whatever their columns. */
+    String queryDifferences();
 
     /**
      * Selects, in order, each part of each index that SQLite can have: {@code table_name}, {@code name}, {@code
@@ -53,10 +83,16 @@ interface Dialect {
         return key.getString("actions");
     }
 
-    /** Selects {@code table_name}, {@code name} and {@code expression} of each CHECK constraint. */
+    /**
+     * Selects {@code table_name}, {@code name} and {@code expression} of each CHECK that is enforced, and the {@code
+     * column_name} for that of a domain.
+     */
     String checks();
 
-    /** Selects each sequence's {@code name}, and the {@code query} for its next value and its increment. */
+    /**
+     * Selects each sequence's {@code name}, and the {@code query} for its next value and its increment. The value is NULL
+     * if the user may not read it.
+     */
     String sequences();
 
     /** Selects a {@code description} of all that the other queries omit, with its {@code table_name} if it has one. */

@@ -3,15 +3,19 @@ package io.lightraft.cli.source;
 import static io.lightraft.sql.text.Token.literal;
 import static io.lightraft.sql.text.Token.quoted;
 
+import io.lightraft.cli.source.SourceCatalog.Sequence;
 import io.lightraft.cli.source.SourceTable.Column;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,24 +25,31 @@ import java.util.regex.Pattern;
  */
 final class IdGenerators {
 
-    /** A default such as {@code nextval('s'::regclass)} or {@code NEXT VALUE FOR s}. Captures the sequence's name. */
-    private static final Pattern NEXT_VALUE = Pattern.compile(
-            "(?i)\\(?(?:nextval\\('?|NEXT VALUE FOR )(?:[^()]*\\.)?[\"`]?([^\"`'.()]+)[\"`]?(?:'::regclass)?\\)*");
+    /** A default such as {@code nextval('s'::regclass)} or {@code NEXT VALUE FOR s}. */
+    private static final Pattern NEXT_VALUE = Pattern.compile("(?i)\\(?(?:nextval\\(\\(?'?|NEXT VALUE FOR )"
+            + "(?:[\"`]?(?<schema>[^\"`'()]+)[\"`]?\\.)?[\"`]?(?<name>[^\"`'.()]+)[\"`]?"
+            + "(?:'(?:::text\\))?::regclass)?\\)*");
 
-    private record Position(long next, long increment) {}
+    private static final String UNREADABLE =
+            "this user may not read the sequence, so ids continue after the highest one, and may repeat those of deleted rows. To avoid that, GRANT SELECT on it and import again";
 
-    /**
-     * A column whose ids come from a sequence.
-     *
-     * @param byDefault whether its default says so. Otherwise only the sequence's name does
-     */
-    private record Use(SourceTable table, Column column, boolean byDefault) {}
+    /** The state of a sequence. Its next value is empty if the user may not read it. */
+    private record Position(OptionalLong next, long increment) {}
+
+    /** A column whose ids come from a sequence. */
+    private record Use(SourceTable table, Column column) {}
 
     private final Connection source;
     private final Connection target;
     private final SourceCatalog catalog;
     private final ObjectNames names;
     private final Report report;
+
+    /** The columns whose defaults draw from each sequence. */
+    private final Map<Sequence, List<Use>> usesByDefault = new HashMap<>();
+
+    /** The keys by the names, in lower case, that Hibernate or PostgreSQL would give to their sequences. */
+    private final Map<String, List<Use>> usesByName = new HashMap<>();
 
     IdGenerators(Connection source, Connection target, SourceCatalog catalog, ObjectNames names, Report report) {
         this.names = names;
@@ -50,7 +61,8 @@ final class IdGenerators {
 
     /** Whether the source generates the column's values, and SQLite can too. */
     static boolean isAutoincrement(SourceTable table, Column column) {
-        boolean isGenerated = column.nextIdQuery() != null || sequenceOf(column).isPresent();
+        boolean isGenerated =
+                column.nextIdQuery() != null || nextValueCall(column).matches();
         return isGenerated && isIntegerKey(table, column);
     }
 
@@ -58,72 +70,95 @@ final class IdGenerators {
         return column.type().kind() == ValueKind.INTEGER && table.primaryKey().equals(List.of(column.name()));
     }
 
-    private static Optional<String> sequenceOf(Column column) {
-        Matcher call = NEXT_VALUE.matcher(String.valueOf(column.defaultValue()));
-        return call.matches() ? Optional.of(call.group(1)) : Optional.empty();
+    private static Matcher nextValueCall(Column column) {
+        return NEXT_VALUE.matcher(String.valueOf(column.defaultValue()));
+    }
+
+    private Optional<Sequence> sequenceOf(Column column) throws SQLException {
+        Matcher call = nextValueCall(column);
+        return call.matches() ? catalog.findSequence(call.group("schema"), call.group("name")) : Optional.empty();
     }
 
     /** Call this after the rows are copied. */
     void copy() throws SQLException {
         for (SourceTable table : catalog.tables().values()) {
             for (Column column : table.columns()) {
+                noteUse(new Use(table, column));
                 if (isAutoincrement(table, column)) {
                     continueAutoincrement(table, column);
                 }
             }
         }
-        for (Map.Entry<String, String> sequence : catalog.sequences().entrySet()) {
-            copySequence(sequence.getKey(), sequence.getValue());
+        for (Sequence sequence : catalog.sequences().values()) {
+            copySequence(sequence);
+        }
+    }
+
+    private void noteUse(Use use) throws SQLException {
+        sequenceOf(use.column)
+                .ifPresent(sequence -> usesByDefault
+                        .computeIfAbsent(sequence, key -> new ArrayList<>())
+                        .add(use));
+        if (isIntegerKey(use.table, use.column)) {
+            for (String suffix : List.of("_seq", "_" + use.column.name() + "_seq")) {
+                String name = (use.table.name() + suffix).toLowerCase(Locale.ROOT);
+                usesByName.computeIfAbsent(name, key -> new ArrayList<>()).add(use);
+            }
         }
     }
 
     private void continueAutoincrement(SourceTable table, Column column) throws SQLException {
-        Optional<String> query = Optional.ofNullable(column.nextIdQuery())
-                .or(() -> sequenceOf(column).map(catalog.sequences()::get));
-        long last = highestId(table, column);
-        if (query.isPresent()) {
-            last = Math.max(last, position(query.get()).next - 1);
+        Optional<Sequence> sequence = sequenceOf(column);
+        if (sequence.isPresent()
+                && !sequence.get().equals(catalog.sequences().get(sequence.get().name()))) {
+            report.remark(
+                    table.nameOf(column),
+                    "ids continue where " + sequence.get().schema() + "."
+                            + sequence.get().name()
+                            + " stands, but each table counts by itself. For the sequence, import its schema");
         }
+        Optional<String> query = Optional.ofNullable(column.nextIdQuery()).or(() -> sequence.map(Sequence::query));
+        OptionalLong next = query.isPresent() ? position(query.get()).next : OptionalLong.empty();
+        if (next.isEmpty()) {
+            report.remark(table.nameOf(column), UNREADABLE);
+        }
+        long last = Math.max(highestId(table, column), next.orElse(1) - 1);
         SqliteConnections.execute(target, "DELETE FROM sqlite_sequence WHERE name = " + literal(table.name()));
         SqliteConnections.execute(
                 target, "INSERT INTO sqlite_sequence VALUES(" + literal(table.name()) + ", " + last + ")");
     }
 
-    private void copySequence(String name, String query) throws SQLException {
-        List<Use> uses = usesOf(name);
+    private void copySequence(Sequence sequence) throws SQLException {
+        String name = sequence.name();
+        List<Use> byDefault = usesByDefault.getOrDefault(sequence, List.of());
+        List<Use> uses = new ArrayList<>(byDefault);
+        uses.addAll(usesByName.getOrDefault(name.toLowerCase(Locale.ROOT), List.of()));
         if (uses.isEmpty() && !catalog.isChosen(name)) {
             report.leaveOut("sequence " + name + " (not in --table)");
             return;
         }
-        Position position = position(query);
+        Position position = position(sequence.query());
         if (position.increment < 0) {
             report.leaveOut("sequence " + name + " (it counts down)");
             return;
+        }
+        if (position.next.isEmpty() && uses.isEmpty()) {
+            report.leaveOut("sequence " + name + " (this user may not read it: GRANT SELECT on it)");
+            return;
+        } else if (position.next.isEmpty()) {
+            report.remark(name, UNREADABLE);
         }
         long next = nextValue(position, uses);
         names.reserve(name);
         SqliteConnections.execute(target, "CREATE TABLE " + quoted(name) + "(next_val BIGINT)");
         SqliteConnections.execute(target, "INSERT INTO " + quoted(name) + " VALUES(" + next + ")");
         report.addSequence(name, next);
-        remarkOnNumbering(position, uses);
-    }
-
-    private List<Use> usesOf(String sequence) {
-        List<Use> uses = new ArrayList<>();
-        for (SourceTable table : catalog.tables().values()) {
-            for (Column column : table.columns()) {
-                boolean byDefault = sequenceOf(column).equals(Optional.of(sequence));
-                if (byDefault || isConventionalName(sequence, table, column)) {
-                    uses.add(new Use(table, column, byDefault));
-                }
-            }
-        }
-        return uses;
+        remarkOnNumbering(position, byDefault);
     }
 
     /** Hibernate takes the value as the last id of a block that is one increment long. No id in it may be in use. */
     private long nextValue(Position position, List<Use> uses) throws SQLException {
-        long next = position.next;
+        long next = position.next.orElse(1);
         for (Use use : uses) {
             long highest = highestId(use.table, use.column);
             if (highest > 0) {
@@ -136,20 +171,13 @@ final class IdGenerators {
     /** AUTOINCREMENT counts in steps of 1, and for each table separately. */
     private void remarkOnNumbering(Position position, List<Use> uses) {
         List<String> columns = uses.stream()
-                .filter(use -> use.byDefault && isAutoincrement(use.table, use.column))
+                .filter(use -> isAutoincrement(use.table, use.column))
                 .map(use -> use.table.nameOf(use.column))
                 .toList();
         if (columns.size() > 1 || position.increment > 1) {
             columns.forEach(
                     column -> report.remark(column, "without an id, a new row gets its table's highest id plus 1"));
         }
-    }
-
-    /** Whether Hibernate or PostgreSQL would give this name to the sequence of the column. */
-    private static boolean isConventionalName(String sequence, SourceTable table, Column column) {
-        boolean isNamedAfterIt = sequence.equalsIgnoreCase(table.name() + "_seq")
-                || sequence.equalsIgnoreCase(table.name() + "_" + column.name() + "_seq");
-        return isNamedAfterIt && isIntegerKey(table, column);
     }
 
     /** Returns 0 if there is no positive id. */
@@ -160,7 +188,12 @@ final class IdGenerators {
     }
 
     private Position position(String query) throws SQLException {
-        return Queries.list(source, query, row -> new Position(row.getLong(1), row.getLong(2)))
+        return Queries.list(
+                        source,
+                        query,
+                        row -> new Position(
+                                row.getObject(1) == null ? OptionalLong.empty() : OptionalLong.of(row.getLong(1)),
+                                row.getLong(2)))
                 .get(0);
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 /** PostgreSQL 12 and later. A partitioned table is copied as one table. */
 final class PostgresDialect implements Dialect {
 
+    private static final String INSUFFICIENT_PRIVILEGE = "42501";
     private static final int FETCH_BYTES = 4 << 20;
     private static final int MAX_FETCH_ROWS = 5_000;
 
@@ -35,12 +36,29 @@ final class PostgresDialect implements Dialect {
                   WHERE c.relkind IN ('r', 'p') AND NOT c.relispartition)
             """;
 
-    /** Adds {@code q}, all sequences. They are read directly, because pg_sequences hides a value that is not used yet. */
+    /**
+     * Adds {@code q}, all sequences. They are read directly if that is allowed, because pg_sequence_last_value hides a
+     * value that is not used yet.
+     */
     private static final String WITH_SEQUENCES = WITH_TABLES + """
-            , q AS (SELECT seqrelid, seqincrement,
-                      format('SELECT last_value + CASE WHEN is_called THEN %1$s ELSE 0 END, %1$s FROM %2$s',
-                        seqincrement, seqrelid::regclass) AS query
-                    FROM pg_sequence)
+            , q AS NOT MATERIALIZED (SELECT seqrelid, seqincrement, seqcycle, format(CASE
+                      WHEN has_sequence_privilege(seqrelid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
+                        THEN 'SELECT last_value + CASE WHEN is_called THEN %1$s ELSE 0 END, %1$s FROM %2$s'
+                      WHEN has_sequence_privilege(seqrelid, 'SELECT, USAGE')
+                        THEN 'SELECT coalesce(pg_sequence_last_value(%3$s) + %1$s, %4$s), %1$s'
+                      ELSE 'SELECT NULL, %1$s' END, seqincrement, seqrelid::regclass, seqrelid, seqstart) AS query
+                    FROM pg_sequence JOIN pg_class ON oid = seqrelid)
+            """;
+
+    /** Adds {@code c}, which has each column with its type, and again with each type that a domain is based on. */
+    private static final String WITH_COLUMNS = WITH_SEQUENCES + """
+            , c AS (SELECT attrelid, attnum, atttypid AS type, atttypmod AS modifier, attnotnull AS required,
+                      NULL::text COLLATE "C" AS domain_default
+                    FROM pg_attribute JOIN t ON t.oid = attrelid WHERE attnum > 0 AND NOT attisdropped
+                    UNION ALL
+                    SELECT attrelid, attnum, typbasetype, typtypmod, required OR typnotnull,
+                      coalesce(domain_default, pg_get_expr(typdefaultbin, 0))
+                    FROM c JOIN pg_type y ON y.oid = c.type AND typtype = 'd')
             """;
 
     @Override
@@ -49,6 +67,7 @@ final class PostgresDialect implements Dialect {
                 "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY",
                 "SET LOCAL TimeZone = 'UTC'",
                 "SET LOCAL IntervalStyle = iso_8601",
+                "SET LOCAL standard_conforming_strings = on",
                 "SET LOCAL extra_float_digits = 3",
                 "SET LOCAL statement_timeout = 0",
                 "SET LOCAL idle_in_transaction_session_timeout = 0",
@@ -68,27 +87,31 @@ final class PostgresDialect implements Dialect {
     /** After a TRUNCATE, or an ALTER TABLE that rewrites it, a table is empty in older snapshots. */
     @Override
     public void protect(Connection connection, String source) throws SQLException {
-        SqliteConnections.execute(connection, "LOCK TABLE " + source + " IN ACCESS SHARE MODE");
+        try {
+            SqliteConnections.execute(connection, "LOCK TABLE " + source + " IN ACCESS SHARE MODE");
+        } catch (SQLException e) {
+            if (INSUFFICIENT_PRIVILEGE.equals(e.getSQLState())) {
+                throw new CopyException(
+                        e.getMessage()
+                                + ". GRANT this user USAGE on the schema and SELECT on the whole table, or list the other tables with --table");
+            }
+            throw e;
+        }
     }
 
-    /** The recursion follows domains to their base type. */
     @Override
     public String columns() {
-        return WITH_SEQUENCES + """
-                , c AS (SELECT attrelid, attnum, atttypid AS type, atttypmod AS modifier, attnotnull AS required,
-                          NULL::text COLLATE "C" AS domain_default
-                        FROM pg_attribute JOIN t ON t.oid = attrelid WHERE attnum > 0 AND NOT attisdropped
-                        UNION ALL
-                        SELECT attrelid, attnum, typbasetype, typtypmod, required OR typnotnull,
-                          coalesce(domain_default, pg_get_expr(typdefaultbin, 0))
-                        FROM c JOIN pg_type y ON y.oid = c.type AND typtype = 'd')
+        return WITH_COLUMNS + """
                 SELECT t.relname AS table_name, t.source, attname AS name, NOT required AS nullable,
                   CASE WHEN attgenerated = '' THEN coalesce(pg_get_expr(adbin, adrelid), domain_default) END
                     AS default_value,
                   CASE WHEN attgenerated <> '' THEN pg_get_expr(adbin, adrelid) END AS generated_as,
                   (SELECT query FROM q JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = seqrelid
-                   WHERE deptype = 'i' AND refobjid = t.oid AND refobjsubid = c.attnum) AS next_id,
+                   WHERE deptype = 'i' AND refclassid = 'pg_class'::regclass AND refobjid = t.oid
+                   AND refobjsubid = c.attnum AND attidentity <> '') AS next_id,
                   CASE WHEN typcategory = 'A' THEN '[]' WHEN typtype = 'e' THEN 'enum' ELSE typname END AS type_name,
+                  ARRAY(SELECT enumlabel::text FROM pg_enum WHERE enumtypid = y.oid ORDER BY enumsortorder) AS labels,
+                  NULL AS on_update, attidentity = 'a' AS is_always_generated,
                   modifier, EXISTS(SELECT FROM pg_largeobject_metadata) AS has_large_objects
                 FROM c JOIN t ON t.oid = c.attrelid JOIN pg_attribute USING (attrelid, attnum)
                 JOIN pg_type y ON y.oid = c.type AND typtype <> 'd'
@@ -117,9 +140,11 @@ final class PostgresDialect implements Dialect {
                 holdsIdsOfLargeObjects(connection, column)
                         ? ColumnType.largeObjectText("convert_from(lo_get((%s)::oid), 'UTF8')")
                         : ColumnType.TEXT;
-            case "name", "char", "json", "jsonb", "xml" -> ColumnType.TEXT;
+            case "name", "char", "xml" -> ColumnType.TEXT;
+            case "json", "jsonb" -> ColumnType.JSON;
             case "citext" -> ColumnType.TEXT.ignoringCase();
-            case "enum" -> ColumnType.ENUM;
+            case "enum" ->
+                ColumnType.enumOf(List.of((String[]) column.getArray("labels").getArray()));
             case "[]" -> ColumnType.ARRAY.readAs("to_json(%s)");
             case "bytea" -> ColumnType.BLOB;
             case "oid" -> largeObjectOrNumber(connection, column);
@@ -132,7 +157,15 @@ final class PostgresDialect implements Dialect {
             case "interval" -> ColumnType.INTERVAL;
             default -> ColumnType.unknown(name);
         };
-        return type.kind().isTemporal() ? type.readAs("(%s)::text") : type;
+        if (type.kind().isTemporal()) {
+            return (modifier < 0 ? type : type.withScale(modifier)).readAs("(%s)::text");
+        }
+        return column.getBoolean("is_always_generated") ? type.withRemark(ACCEPTS_IDS) : type;
+    }
+
+    @Override
+    public String queryDifferences() {
+        return "ORDER BY puts NULL first, and a cast to a date gives a number";
     }
 
     /** The upper half of the size is the precision. Its lowest bits are the scale, which may be negative. */
@@ -195,15 +228,21 @@ final class PostgresDialect implements Dialect {
                 JOIN pg_attribute a ON a.attrelid = conrelid AND a.attnum = conkey[n]
                 JOIN pg_attribute b ON b.attrelid = confrelid AND b.attnum = confkey[n]
                 JOIN rule u ON u.code = confupdtype::text JOIN rule d ON d.code = confdeltype::text
-                WHERE contype = 'f' AND conparentid = 0
+                WHERE contype = 'f' AND conparentid = 0 AND to_jsonb(k) ->> 'conenforced' IS DISTINCT FROM 'false'
                 ORDER BY conname, n""";
     }
 
     @Override
     public String checks() {
-        return WITH_TABLES + """
-                SELECT relname AS table_name, conname AS name, pg_get_expr(conbin, conrelid) AS expression
-                FROM pg_constraint JOIN t ON t.oid = conrelid WHERE contype = 'c' ORDER BY conname""";
+        return WITH_COLUMNS + """
+                SELECT relname AS table_name, conname::text AS name, pg_get_expr(conbin, conrelid) AS expression,
+                  NULL AS column_name
+                FROM pg_constraint k JOIN t ON t.oid = conrelid
+                WHERE contype = 'c' AND to_jsonb(k) ->> 'conenforced' IS DISTINCT FROM 'false'
+                UNION ALL SELECT relname, conname || ' of ' || attname, pg_get_expr(conbin, 0), attname
+                FROM c JOIN pg_constraint ON contypid = c.type AND contype = 'c' JOIN t ON t.oid = c.attrelid
+                JOIN pg_attribute USING (attrelid, attnum)
+                ORDER BY 2""";
     }
 
     @Override
@@ -232,9 +271,10 @@ final class PostgresDialect implements Dialect {
                 UNION ALL SELECT NULL, 'event trigger ' || evtname FROM pg_event_trigger
                 UNION ALL SELECT NULL, 'large objects that no imported column refers to, if there are any'
                   WHERE EXISTS(SELECT FROM pg_largeobject_metadata)
-                UNION ALL SELECT NULL, format('%s of the domain %s', pg_get_constraintdef(k.oid), contypid::regtype)
-                  FROM pg_constraint k WHERE contype = 'c' AND contypid <> 0
-                  AND connamespace <> 'information_schema'::regnamespace
+                UNION ALL SELECT NULL, 'CYCLE of the sequence ' || relname
+                  FROM q JOIN pg_class c ON c.oid = seqrelid JOIN s ON s.oid = relnamespace WHERE seqcycle
+                UNION ALL SELECT relname, format('constraint %s (NOT ENFORCED)', conname)
+                  FROM pg_constraint k JOIN t ON t.oid = conrelid WHERE to_jsonb(k) ->> 'conenforced' = 'false'
                 UNION ALL SELECT relname, 'trigger ' || tgname
                   FROM pg_trigger JOIN t ON t.oid = tgrelid WHERE NOT tgisinternal
                 UNION ALL SELECT relname, 'rule ' || rulename FROM pg_rewrite JOIN t ON t.oid = ev_class
@@ -286,7 +326,7 @@ final class PostgresDialect implements Dialect {
     private static String size(SourceTable.Column column) {
         return switch (column.type().kind()) {
             case BYTES -> "coalesce(octet_length(" + column.select() + "), 0)";
-            case TEXT -> "coalesce(octet_length((" + column.select() + ")::text), 0)";
+            case TEXT, JSON -> "coalesce(octet_length((" + column.select() + ")::text), 0)";
             default -> String.valueOf(SMALL_VALUE_BYTES);
         };
     }

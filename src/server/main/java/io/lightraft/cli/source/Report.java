@@ -3,9 +3,11 @@ package io.lightraft.cli.source;
 import io.lightraft.server.format.CellText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** What was copied, what is different now, and what was left out. */
 public final class Report {
@@ -14,6 +16,7 @@ public final class Report {
     private final List<String> sequences = new ArrayList<>();
     private final Map<String, List<String>> differences = new LinkedHashMap<>();
     private final List<String> leftOut = new ArrayList<>();
+    private final Set<String> advice = new LinkedHashSet<>();
 
     void addTable(String name, long rows) {
         sourceRows.put(name, rows);
@@ -26,6 +29,11 @@ public final class Report {
     /** Notes how a column or key differs from the source's. Those with the same remark share a line. */
     void remark(String subject, String remark) {
         differences.computeIfAbsent(remark, key -> new ArrayList<>()).add(subject);
+    }
+
+    /** Adds something to do that concerns the whole database, unless it is there already. */
+    void advise(String sentences) {
+        advice.add(sentences);
     }
 
     void leaveOut(String description) {
@@ -56,8 +64,14 @@ public final class Report {
                         .map(entry -> entry.getKey() + ": " + String.join(", ", entry.getValue()))
                         .toList());
         List<String> omitted = new ArrayList<>(leftOut);
-        omitted.add("users, privileges and comments, and the enforcement of types and lengths");
+        omitted.add("users, privileges and comments");
         addSection(lines, "Left out:", omitted);
+        List<String> steps = new ArrayList<>(advice);
+        if (!leftOut.isEmpty()) {
+            steps.add(
+                    "Write what was left out in SQLite's SQL, as a view, trigger, index or CHECK, or move it into the application.");
+        }
+        addSection(lines, "What to do next:", steps);
         return lines.stream().map(CellText::onOneLine).toList();
     }
 

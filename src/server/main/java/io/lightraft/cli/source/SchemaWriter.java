@@ -5,7 +5,6 @@ import static io.lightraft.sql.text.Token.quoted;
 
 import io.lightraft.cli.source.SourceTable.Check;
 import io.lightraft.cli.source.SourceTable.Column;
-import io.lightraft.cli.source.SourceTable.ForeignKey;
 import io.lightraft.cli.source.SourceTable.Index;
 import io.lightraft.cli.source.SourceTable.Part;
 import io.lightraft.sql.connection.Queries;
@@ -14,6 +13,8 @@ import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,19 +28,25 @@ import java.util.stream.Collectors;
 final class SchemaWriter {
 
     private final Connection target;
-    private final Map<String, SourceTable> tables;
+    private final ForeignKeys foreignKeys;
+    private final ExpressionTranslator expressions;
     private final DefaultTranslator defaults;
     private final ObjectNames objectNames;
     private final Report report;
 
+    /** The complete CREATE statements, by the tables' names. */
+    private final Map<String, String> definitions = new LinkedHashMap<>();
+
     SchemaWriter(
             Connection target,
-            Map<String, SourceTable> tables,
+            ForeignKeys foreignKeys,
+            ExpressionTranslator expressions,
             DefaultTranslator defaults,
             ObjectNames objectNames,
             Report report) {
         this.target = target;
-        this.tables = tables;
+        this.foreignKeys = foreignKeys;
+        this.expressions = expressions;
         this.defaults = defaults;
         this.objectNames = objectNames;
         this.report = report;
@@ -52,32 +59,117 @@ final class SchemaWriter {
         SqliteConnections.execute(target, createTable(table, parts));
     }
 
-    /** Adds constraints and defaults. None of them changes how rows are stored, so the definition is just replaced. */
+    /** Chooses a table's constraints and defaults, which {@link #finish} then adds. */
     void complete(SourceTable table) throws SQLException {
         List<String> parts = new ArrayList<>();
+        boolean allValuesFit = holds(
+                table,
+                table.columns().stream()
+                        .flatMap(column -> limitOf(column).stream())
+                        .toList());
         for (Column column : table.columns()) {
-            parts.add(nameAndType(table, column) + constraints(table, column));
+            String definition = nameAndType(table, column) + constraints(table, column);
+            if (allValuesFit || holds(table, limitOf(column).stream().toList())) {
+                definition += limitConstraint(column);
+            } else {
+                report.leaveOut(
+                        table.name(), "the limits of the type of " + column.name() + " (some rows violate them)");
+            }
+            parts.add(definition);
         }
         primaryKey(table).ifPresent(parts::add);
-        for (ForeignKey key : table.foreignKeys()) {
-            foreignKey(table, key).ifPresent(parts::add);
-        }
+        parts.addAll(foreignKeys.constraints(table));
         for (Check check : table.checks()) {
             check(table, check).ifPresent(parts::add);
         }
+        definitions.put(table.name(), createTable(table, parts));
+        createUpdateTrigger(table);
+    }
+
+    /** Replaces the definitions, which doesn't change how rows are stored. SQLite then reads the whole schema again. */
+    void finish() throws SQLException {
         SqliteConnections.execute(target, "PRAGMA writable_schema = ON");
-        SqliteConnections.execute(
-                target,
-                "UPDATE sqlite_schema SET sql = " + literal(createTable(table, parts)) + " WHERE name = "
-                        + literal(table.name()));
+        for (Map.Entry<String, String> table : definitions.entrySet()) {
+            SqliteConnections.execute(
+                    target,
+                    "UPDATE sqlite_schema SET sql = " + literal(table.getValue()) + " WHERE name = "
+                            + literal(table.getKey()));
+        }
         SqliteConnections.execute(target, "PRAGMA writable_schema = RESET");
     }
 
     /** Call this for all tables before {@link #complete}, which looks rows up in the parents of foreign keys. */
     void createIndexes(SourceTable table) throws SQLException {
+        Set<String> leading = new HashSet<>(table.primaryKey().stream().limit(1).toList());
         for (Index index : table.indexes()) {
             createIndex(table, index);
+            leading.add(index.parts().get(0).text());
         }
+        for (Column column : table.columns()) {
+            boolean ignoresCase = column.type().declaration().collation() == Collation.UNICODE_NOCASE;
+            if (ignoresCase && column.type().kind() == ValueKind.TEXT && leading.contains(column.name())) {
+                createPrefixIndex(table, column);
+            }
+        }
+    }
+
+    /** LIKE searches only an index with SQLite's own NOCASE. */
+    private void createPrefixIndex(SourceTable table, Column column) throws SQLException {
+        String name = objectNames.forIndex(table.name(), table.name() + "_" + column.name() + "_prefix");
+        SqliteConnections.execute(
+                target,
+                "CREATE INDEX " + quoted(name) + " ON " + quoted(table.name()) + "(" + quoted(column.name())
+                        + " COLLATE NOCASE)");
+        report.remark(name, "LIKE 'abc%' needs indexes of its own. Drop those that no query uses");
+    }
+
+    /** ON UPDATE becomes a trigger, which sets the columns that the UPDATE has left as they were. */
+    private void createUpdateTrigger(SourceTable table) throws SQLException {
+        List<String> assignments = new ArrayList<>();
+        List<String> outdated = new ArrayList<>();
+        for (Column column : table.columns()) {
+            String expression = column.onUpdate();
+            if (expression == null) {
+                continue;
+            }
+            Optional<String> now = DefaultTranslator.isCurrentTime(expression)
+                    ? defaults.translate(expression, column.type())
+                    : Optional.empty();
+            if (now.isEmpty()) {
+                report.leaveOut(table.name(), "ON UPDATE " + expression + " of " + column.name());
+                continue;
+            }
+            assignments.add("%1$s = iif(new.%1$s IS old.%1$s, %2$s, %1$s)".formatted(quoted(column.name()), now.get()));
+            outdated.add("new.%1$s IS old.%1$s AND new.%1$s IS NOT %2$s".formatted(quoted(column.name()), now.get()));
+            report.remark(
+                    table.nameOf(column),
+                    "ON UPDATE is a trigger, which also fires if no value changes. Exclude such rows with WHERE");
+        }
+        if (!assignments.isEmpty()) {
+            SqliteConnections.execute(target, """
+                    CREATE TRIGGER %s AFTER UPDATE ON %s WHEN %s
+                    BEGIN UPDATE %2$s SET %4$s WHERE _rowid_ = new._rowid_; END""".formatted(
+                            quoted(objectNames.forIndex(table.name(), table.name() + "_on_update")),
+                            quoted(table.name()),
+                            String.join(" OR ", outdated),
+                            String.join(", ", assignments)));
+        }
+    }
+
+    private static Optional<String> limitOf(Column column) {
+        return column.type().limit().map(limit -> limit.condition().apply(quoted(column.name())));
+    }
+
+    /** As a part of the column's definition, it doesn't keep the column from being dropped. */
+    private String limitConstraint(Column column) {
+        Optional<ColumnType.Limit> limit = column.type().limit();
+        if (limit.isEmpty()) {
+            return "";
+        }
+        report.advise(
+                "Lengths, ranges and enums are checks, named like \"title fits VARCHAR(20)\". To widen a column, use ALTER TABLE ... DROP CONSTRAINT.");
+        return " CONSTRAINT " + quoted(column.name() + " fits " + limit.get().name()) + " CHECK("
+                + limitOf(column).orElseThrow() + ")";
     }
 
     private static String createTable(SourceTable table, List<String> parts) {
@@ -132,6 +224,10 @@ final class SchemaWriter {
         Optional<String> value = defaults.translate(expression, column.type());
         if (value.isEmpty()) {
             report.leaveOut(table.name(), "DEFAULT " + expression + " of " + column.name());
+        } else if (DefaultTranslator.isCurrentTime(expression) && column.type().kind() != ValueKind.INSTANT) {
+            report.remark(
+                    table.nameOf(column),
+                    "the default is the time in UTC or in --zone, not in the session's zone. For another, give the value");
         }
         return value.filter(sql -> !sql.equals("NULL"))
                 .map(sql -> " DEFAULT " + sql)
@@ -139,7 +235,7 @@ final class SchemaWriter {
     }
 
     private String generated(SourceTable table, Column column, String expression) throws SQLException {
-        Optional<String> value = ExpressionTranslator.translateValue(table, expression, column.type());
+        Optional<String> value = expressions.translateValue(table, expression, column);
         boolean isAllowed = value.isPresent() && !table.primaryKey().contains(column.name());
         if (isAllowed && holds(table, quoted(column.name()) + " IS (" + value.orElseThrow() + ") COLLATE BINARY")) {
             return notNull(table, column) + " GENERATED ALWAYS AS (" + value.orElseThrow() + ") STORED";
@@ -152,54 +248,13 @@ final class SchemaWriter {
     }
 
     private Optional<String> check(SourceTable table, Check check) throws SQLException {
-        Optional<String> condition = ExpressionTranslator.translate(table, check.expression());
+        Optional<String> condition = expressions.translate(table, check);
         if (condition.isPresent() && holds(table, condition.get())) {
             return Optional.of("CONSTRAINT " + quoted(check.name()) + " CHECK(" + condition.get() + ")");
         }
         String reason = condition.isPresent() ? " (some rows violate it)" : "";
         report.leaveOut(table.name(), "check " + check.name() + ", " + check.expression() + reason);
         return Optional.empty();
-    }
-
-    private Optional<String> foreignKey(SourceTable table, ForeignKey key) throws SQLException {
-        SourceTable parent = tables.get(key.parent());
-        String obstacle;
-        if (parent == null) {
-            obstacle = "that table is not imported";
-        } else if (!isUnique(parent, key.parentColumns())) {
-            obstacle = "the columns there are not unique";
-        } else if (!holds(table, hasParent(table, key))) {
-            obstacle = "some rows have no parent there";
-        } else {
-            return Optional.of("CONSTRAINT " + quoted(key.name()) + " FOREIGN KEY" + names(key.columns())
-                    + " REFERENCES " + quoted(key.parent()) + names(key.parentColumns()) + key.actions());
-        }
-        report.leaveOut(table.name(), "foreign key " + key.name() + " to " + key.parent() + " (" + obstacle + ")");
-        return Optional.empty();
-    }
-
-    private static boolean isUnique(SourceTable table, List<String> columns) {
-        List<List<String>> keys = new ArrayList<>(List.of(table.primaryKey()));
-        for (Index index : table.indexes()) {
-            if (index.unique() && index.predicate() == null) {
-                keys.add(index.parts().stream().map(Part::text).toList());
-            }
-        }
-        return keys.stream().anyMatch(key -> Set.copyOf(key).equals(Set.copyOf(columns)));
-    }
-
-    /** Returns the condition that a row meets the foreign key. As in SQLite's own check, the parent's collation counts. */
-    private static String hasParent(SourceTable table, ForeignKey key) {
-        List<String> alternatives = new ArrayList<>();
-        List<String> matches = new ArrayList<>();
-        for (int i = 0; i < key.columns().size(); i++) {
-            String column = quoted(table.name()) + "." + quoted(key.columns().get(i));
-            alternatives.add(column + " IS NULL");
-            matches.add("_lightraft_parent." + quoted(key.parentColumns().get(i)) + " = " + column);
-        }
-        alternatives.add("EXISTS(SELECT 1 FROM " + quoted(key.parent()) + " _lightraft_parent WHERE "
-                + String.join(" AND ", matches) + ")");
-        return String.join(" OR ", alternatives);
     }
 
     private void createIndex(SourceTable table, Index index) throws SQLException {
@@ -217,12 +272,11 @@ final class SchemaWriter {
         report.leaveOut(table.name(), (index.unique() ? "unique index " : "index ") + index.name() + parts + where);
     }
 
-    private static Optional<String> indexDefinition(SourceTable table, Index index) {
+    private Optional<String> indexDefinition(SourceTable table, Index index) {
         List<String> parts = new ArrayList<>();
         for (Part part : index.parts()) {
-            Optional<String> sql = part.isColumn()
-                    ? Optional.of(quoted(part.text()))
-                    : ExpressionTranslator.translate(table, part.text());
+            Optional<String> sql =
+                    part.isColumn() ? Optional.of(quoted(part.text())) : expressions.translate(table, part.text());
             if (sql.isEmpty()) {
                 return Optional.empty();
             }
@@ -231,7 +285,7 @@ final class SchemaWriter {
         String list = "(" + String.join(", ", parts) + ")";
         return index.predicate() == null
                 ? Optional.of(list)
-                : ExpressionTranslator.translate(table, index.predicate()).map(where -> list + " WHERE " + where);
+                : expressions.translate(table, index.predicate()).map(where -> list + " WHERE " + where);
     }
 
     private boolean holds(SourceTable table, String condition) throws SQLException {
@@ -239,7 +293,12 @@ final class SchemaWriter {
         return Queries.list(target, violation, row -> true).isEmpty();
     }
 
-    private static String names(List<String> columns) {
+    /** Checks all conditions in one scan. Joined with AND, those of a wide table would be nested too deeply. */
+    private boolean holds(SourceTable table, List<String> conditions) throws SQLException {
+        return conditions.isEmpty() || holds(table, "0 NOT IN (" + String.join(", ", conditions) + ")");
+    }
+
+    static String names(List<String> columns) {
         return columns.stream().map(Token::quoted).collect(Collectors.joining(", ", "(", ")"));
     }
 }

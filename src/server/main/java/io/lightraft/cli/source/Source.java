@@ -27,22 +27,29 @@ public final class Source {
         this.driverJars = driverJars;
     }
 
-    Dialect dialect() throws CopyException {
-        String subprotocol = url.split(":", -1)[1]; // jdbc:SUBPROTOCOL:...
-        return switch (subprotocol) {
+    /** Asks the server what it is, because the drivers of MySQL and MariaDB connect to both. */
+    Dialect dialect(Connection connection) throws SQLException {
+        return switch (subprotocol()) {
             case "postgresql" -> new PostgresDialect();
-            case "mariadb" -> new MariaDbDialect();
-            case "h2" -> new H2Dialect();
-            default ->
-                throw new CopyException("only jdbc:postgresql, jdbc:mariadb and jdbc:h2 URLs are supported."
-                        + " Import a SQLite file by its name, and other databases as CSV");
+            case "h2" -> new H2Dialect(connection.getMetaData());
+            default -> MySqlFamilyDialect.of(connection);
         };
     }
 
+    private String subprotocol() {
+        return url.split(":", -1)[1]; // jdbc:SUBPROTOCOL:...
+    }
+
     Connection connect() throws SQLException, IOException {
+        if (!List.of("postgresql", "mysql", "mariadb", "h2").contains(subprotocol())) {
+            throw new CopyException("only jdbc:postgresql, jdbc:mysql, jdbc:mariadb and jdbc:h2 URLs are supported."
+                    + " Import a SQLite file by its name, and other databases as CSV");
+        }
         Properties properties = new Properties();
         properties.putAll(login);
-        dialect().configure(url, properties);
+        if (subprotocol().equals("h2")) {
+            H2Dialect.configure(url, properties);
+        }
         try {
             for (Driver driver : ServiceLoader.load(Driver.class, driverLoader())) {
                 if (driver.acceptsURL(url)) {

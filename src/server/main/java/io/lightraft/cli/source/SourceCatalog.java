@@ -12,10 +12,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.RowCallbackHandler;
@@ -27,11 +29,18 @@ final class SourceCatalog {
     private final Dialect dialect;
     private final CopyOptions options;
     private final Report report;
+    private final Optional<String> currentSchema;
     private final String schema;
 
     private final Map<String, SourceTable> tables = new LinkedHashMap<>();
-    private final Map<String, String> sequences = new LinkedHashMap<>();
+
+    /** The sequences by their names, for each schema that was asked for. */
+    private final Map<String, Map<String, Sequence>> sequences = new HashMap<>();
+
     private final Set<String> chosen = new HashSet<>();
+
+    /** A sequence, with the query for its next value and its increment. */
+    record Sequence(String schema, String name, String query) {}
 
     private interface TableRowHandler {
         void accept(SourceTable table, ResultSet row) throws SQLException;
@@ -42,16 +51,12 @@ final class SourceCatalog {
         this.dialect = dialect;
         this.options = options;
         this.report = report;
-        schema = options.schema() != null ? options.schema() : currentSchema();
-    }
-
-    private String currentSchema() throws SQLException {
-        String current = Queries.list(connection, dialect.currentSchema(), row -> row.getString(1))
-                .get(0);
-        if (current == null) {
-            throw new CopyException("the connection has no current schema. Name one with --schema NAME");
-        }
-        return current;
+        currentSchema = Optional.ofNullable(Queries.list(connection, dialect.currentSchema(), row -> row.getString(1))
+                .get(0));
+        schema = Optional.ofNullable(options.schema())
+                .or(() -> currentSchema)
+                .orElseThrow(
+                        () -> new CopyException("the connection has no current schema. Name one with --schema NAME"));
     }
 
     void read() throws SQLException {
@@ -59,7 +64,6 @@ final class SourceCatalog {
             String name = row.getString("name");
             tables.put(name, new SourceTable(name, row.getString("source")));
         });
-        forEach(dialect.sequences(), row -> sequences.put(row.getString("name"), row.getString("query")));
         choose();
         for (SourceTable table : tables.values()) {
             dialect.protect(connection, table.source());
@@ -68,9 +72,17 @@ final class SourceCatalog {
         leaveOutTablesWithoutColumns();
         checkNamedColumns();
         checkLargeObjects();
-        forEachOfTables(dialect.indexes(), SourceCatalog::addIndexPart);
+        forEachOfTables(dialect.indexes(), this::addIndexPart);
         forEachOfTables(dialect.foreignKeys(), this::addForeignKeyColumn);
-        forEachOfTables(dialect.checks(), SourceCatalog::addCheck);
+        forEachOfTables(dialect.checks(), this::addCheck);
+        for (SourceTable table : tables.values()) {
+            if (dialect.hidesColumns(connection, table)) {
+                table.removeKeysOfHiddenColumns();
+                report.leaveOut(
+                        table.name(),
+                        "the columns that this user may not read, with their keys (GRANT SELECT on the whole table)");
+            }
+        }
         forEach(dialect.leftOut(), this::reportLeftOut);
     }
 
@@ -99,14 +111,40 @@ final class SourceCatalog {
     private void addAfterParents(String name, Set<String> visited, List<SourceTable> ordered) {
         SourceTable table = tables.get(name);
         if (table != null && visited.add(name)) {
-            table.foreignKeys().forEach(key -> addAfterParents(key.parent(), visited, ordered));
+            table.foreignKeys().forEach(key -> addAfterParents(key.qualifiedParent(), visited, ordered));
             ordered.add(table);
         }
     }
 
-    /** Returns, for all sequences of the schema, the query for the next value and the increment. */
-    Map<String, String> sequences() {
-        return sequences;
+    /** Returns the sequences of the schema by name. */
+    Map<String, Sequence> sequences() throws SQLException {
+        return sequencesIn(schema);
+    }
+
+    /** Finds the sequence that a default names. It may be in any schema. */
+    Optional<Sequence> findSequence(@Nullable String qualifier, String name) throws SQLException {
+        for (String candidate :
+                qualifier != null ? List.of(qualifier) : List.of(currentSchema.orElse(schema), schema)) {
+            Sequence found = sequencesIn(candidate).get(name);
+            if (found != null) {
+                return Optional.of(found);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<String, Sequence> sequencesIn(String owner) throws SQLException {
+        Map<String, Sequence> known = sequences.get(owner);
+        if (known != null) {
+            return known;
+        }
+        Map<String, Sequence> found = new LinkedHashMap<>();
+        forEachIn(owner, dialect.sequences(), row -> {
+            String name = row.getString("name");
+            found.put(name, new Sequence(owner, name, row.getString("query")));
+        });
+        sequences.put(owner, found);
+        return found;
     }
 
     /** Whether the user asked for this table or sequence, or for all. */
@@ -114,13 +152,13 @@ final class SourceCatalog {
         return options.tables().isEmpty() || chosen.contains(name);
     }
 
-    private void choose() throws CopyException {
-        if (tables.isEmpty()) {
+    private void choose() throws SQLException {
+        if (tables.isEmpty() && sequences().isEmpty()) {
             throw new CopyException("the schema " + schema + " has no tables that this user can see. Check the URL,"
                     + " or name another schema with --schema NAME, in the case that the source stores");
         }
         List<String> names = new ArrayList<>(tables.keySet());
-        names.addAll(sequences.keySet());
+        names.addAll(sequences().keySet());
         for (String wanted : options.tables()) {
             String name = find(wanted, names);
             if (name == null) {
@@ -154,13 +192,15 @@ final class SourceCatalog {
             }
             type = type.asText();
         }
+        String generatedAs = row.getString("generated_as");
         Column column = new Column(
                 name,
                 type,
                 type.select(dialect.quote(name)),
                 row.getBoolean("nullable"),
-                row.getString("default_value"),
-                row.getString("generated_as"),
+                dialect.defaultValue(connection, table, row).orElse(null),
+                row.getString("on_update"),
+                generatedAs == null ? null : dialect.withStandardStrings(generatedAs),
                 row.getString("next_id"));
         table.addColumn(column);
     }
@@ -213,13 +253,13 @@ final class SourceCatalog {
         }
     }
 
-    private static void addIndexPart(SourceTable table, ResultSet row) throws SQLException {
+    private void addIndexPart(SourceTable table, ResultSet row) throws SQLException {
         String column = row.getString("column_name");
         if (row.getBoolean("is_primary")) {
             table.addToPrimaryKey(column);
             return;
         }
-        String text = column == null ? row.getString("expression") : column;
+        String text = column == null ? dialect.withStandardStrings(row.getString("expression")) : column;
         Part part = new Part(text, column != null, row.getBoolean("descending"));
         table.addIndex(new Index(
                 row.getString("name"), row.getBoolean("is_unique"), row.getString("predicate"), List.of(part)));
@@ -227,17 +267,20 @@ final class SourceCatalog {
 
     private void addForeignKeyColumn(SourceTable table, ResultSet row) throws SQLException {
         String parentSchema = row.getString("parent_schema");
-        String parent = (parentSchema.equals(schema) ? "" : parentSchema + ".") + row.getString("parent_table");
         table.addForeignKey(new ForeignKey(
                 row.getString("name"),
-                parent,
+                parentSchema.equals(schema) ? Optional.empty() : Optional.of(parentSchema),
+                row.getString("parent_table"),
                 withoutDefaults(dialect.actions(connection, table, row)),
                 List.of(row.getString("column_name")),
                 List.of(row.getString("parent_column"))));
     }
 
-    private static void addCheck(SourceTable table, ResultSet row) throws SQLException {
-        table.addCheck(new Check(row.getString("name"), row.getString("expression")));
+    private void addCheck(SourceTable table, ResultSet row) throws SQLException {
+        table.addCheck(new Check(
+                row.getString("name"),
+                dialect.withStandardStrings(row.getString("expression")),
+                row.getString("column_name")));
     }
 
     /** H2 calls its default RESTRICT. SQLite's would refuse to delete a row together with its children. */
@@ -256,11 +299,15 @@ final class SourceCatalog {
     }
 
     private void forEach(String query, RowCallbackHandler handler) throws SQLException {
+        forEachIn(schema, query, handler);
+    }
+
+    private void forEachIn(String owner, String query, RowCallbackHandler handler) throws SQLException {
         int parameters = (int) query.chars().filter(c -> c == '?').count();
         Queries.forEach(
                 connection,
                 query,
                 handler,
-                Collections.nCopies(parameters, schema).toArray());
+                Collections.nCopies(parameters, owner).toArray());
     }
 }

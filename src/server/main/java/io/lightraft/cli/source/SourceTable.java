@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,7 @@ final class SourceTable {
      * A column.
      *
      * @param select the expression that reads its values
+     * @param onUpdate the value that it gets when its row changes
      * @param nextIdQuery null unless it is an identity column
      */
     record Column(
@@ -22,6 +25,7 @@ final class SourceTable {
             String select,
             boolean nullable,
             @Nullable String defaultValue,
+            @Nullable String onUpdate,
             @Nullable String generatedAs,
             @Nullable String nextIdQuery) {}
 
@@ -34,15 +38,35 @@ final class SourceTable {
     /** A part of an index. Its text is a column's name, or else an expression. */
     record Part(String text, boolean isColumn, boolean descending) {}
 
-    /** A foreign key. Its actions are in SQLite's SQL, and its parent includes the schema if that is another one. */
-    record ForeignKey(String name, String parent, String actions, List<String> columns, List<String> parentColumns) {
+    /**
+     * A foreign key. Its actions are in SQLite's SQL.
+     *
+     * @param otherSchema the parent's schema, unless that is the table's own
+     */
+    record ForeignKey(
+            String name,
+            Optional<String> otherSchema,
+            String parent,
+            String actions,
+            List<String> columns,
+            List<String> parentColumns) {
+        String qualifiedParent() {
+            return otherSchema.map(schema -> schema + ".").orElse("") + parent;
+        }
+
         private ForeignKey followedBy(ForeignKey more) {
             return new ForeignKey(
-                    name, parent, actions, concat(columns, more.columns), concat(parentColumns, more.parentColumns));
+                    name,
+                    otherSchema,
+                    parent,
+                    actions,
+                    concat(columns, more.columns),
+                    concat(parentColumns, more.parentColumns));
         }
     }
 
-    record Check(String name, String expression) {}
+    /** A CHECK. That of a domain has a column, which its expression calls VALUE. */
+    record Check(String name, String expression, @Nullable String column) {}
 
     private final String name;
     private final String source;
@@ -87,6 +111,15 @@ final class SourceTable {
 
     void addCheck(Check check) {
         checks.add(check);
+    }
+
+    /** MySQL shows a user the keys of columns that it hides. */
+    void removeKeysOfHiddenColumns() {
+        Set<String> known = columns.stream().map(Column::name).collect(Collectors.toSet());
+        indexes.removeIf(index -> index.parts.stream().anyMatch(part -> part.isColumn && !known.contains(part.text)));
+        if (!known.containsAll(primaryKey)) {
+            primaryKey.clear();
+        }
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {

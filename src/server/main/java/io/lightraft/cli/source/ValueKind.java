@@ -8,6 +8,9 @@ enum ValueKind {
     FLOAT,
     DOUBLE,
     TEXT,
+    /** The value of an enum. */
+    LABEL,
+    JSON,
     BYTES,
     UUID,
     DATE,

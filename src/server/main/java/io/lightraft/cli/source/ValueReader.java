@@ -67,7 +67,7 @@ final class ValueReader {
 
     private Object parse(String text, ColumnType type) throws SQLException, InexactValue {
         return switch (type.kind()) {
-            case TEXT -> unicode(text);
+            case TEXT, LABEL, JSON -> unicode(text);
             case UUID -> text.toLowerCase(Locale.ROOT);
             case INTEGER, DECIMAL -> number(text);
             default -> dateOrTime(text, type);
@@ -127,7 +127,8 @@ final class ValueReader {
         }
     }
 
-    private String write(String text, ValueKind kind) throws SQLException {
+    /** Returns a date or time in the form that the driver writes. */
+    String write(String text, ValueKind kind) throws SQLException {
         Class<?> javaType = switch (kind) {
             case DATE -> LocalDate.class;
             case TIME -> LocalTime.class;
