@@ -43,6 +43,12 @@ final class ColumnMerge {
         return statements;
     }
 
+    /** Returns the condition that an updated row is now in neither of its versions. It is valid before the merge. */
+    static String hasLaterWrites(ChangedTable table) {
+        return "EXISTS(SELECT 1 FROM " + newAndLive(table) + " JOIN " + table.oldRows() + " AS o ON " + SAME_NUMBER
+                + "\n  WHERE NOT (" + table.sameRow("l", "n") + ")\n  AND NOT (" + table.sameRow("l", "o") + "))";
+    }
+
     /** Fills {@link #OVERWRITTEN}. Each name comes with a separator before it, and substr() cuts off the first. */
     private static String recordOverwrittenRows(ChangedTable table) {
         String names = Sql.concatenated(table.updatedColumns().stream()

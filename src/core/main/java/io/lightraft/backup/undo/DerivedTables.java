@@ -1,8 +1,10 @@
 package io.lightraft.backup.undo;
 
+import io.lightraft.backup.undo.UndoPlan.OwnUpdate;
 import io.lightraft.backup.undo.UndoPlan.Upkeep;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ final class DerivedTables {
     private DerivedTables(EntryStates states, Schema now, Set<String> except) throws SQLException, IOException {
         this.states = states;
         this.except = except;
-        plain = UndoPlan.of(states, now, except, Map.of());
+        plain = UndoPlan.of(states, now, except, Map.of(), Set.of());
     }
 
     /**
@@ -44,7 +46,22 @@ final class DerivedTables {
                 derived.choose(table.getKey(), table.getValue());
             }
         }
-        return UndoPlan.of(states, now, except, derived.chosen);
+        return UndoPlan.of(states, now, except, derived.chosen, derived.chooseOwnUpdates());
+    }
+
+    /** A statement that computes a column from the others passes the trial. One that counts or notes the time doesn't. */
+    private Set<OwnUpdate> chooseOwnUpdates() throws SQLException, IOException {
+        Set<OwnUpdate> inForce = new HashSet<>();
+        for (OwnUpdate update : plain.ownUpdates()) {
+            String id = update.trigger().table();
+            if (!chosen.containsKey(id) && !update.step().mayRemoveRows()) {
+                inForce.add(update);
+                if (!passesTrial(id, chosen, inForce)) {
+                    inForce.remove(update);
+                }
+            }
+        }
+        return inForce;
     }
 
     private void choose(String id, Table table) throws SQLException, IOException {
@@ -127,14 +144,22 @@ final class DerivedTables {
 
     /** Chooses a way of upkeep if it passes the trial, and returns whether it did. */
     private boolean attempt(String id, Upkeep upkeep) throws SQLException, IOException {
-        Table earlier = states.before.tables().get(id);
+
         Map<String, Upkeep> tried = new LinkedHashMap<>(chosen);
         tried.put(id, upkeep);
-        tried.keySet().retainAll(states.before.tables().keySet());
-        if (earlier == null || !new Trial(states).restores(UndoPlan.of(states, states.after, except, tried), earlier)) {
+        if (!passesTrial(id, tried, Set.of())) {
             return false;
         }
         chosen.put(id, upkeep);
         return true;
+    }
+
+    private boolean passesTrial(String id, Map<String, Upkeep> upkeep, Set<OwnUpdate> inForce)
+            throws SQLException, IOException {
+        Table earlier = states.before.tables().get(id);
+        Map<String, Upkeep> ofOldTables = new LinkedHashMap<>(upkeep);
+        ofOldTables.keySet().retainAll(states.before.tables().keySet());
+        return earlier != null
+                && new Trial(states).restores(UndoPlan.of(states, states.after, except, ofOldTables, inForce), earlier);
     }
 }

@@ -27,12 +27,16 @@ final class UndoPlan {
         REBUILD_IF_COMPLETE
     }
 
+    /** A statement of a trigger that updates the trigger's own table, for example a total in the same row. */
+    record OwnUpdate(TriggerText trigger, TriggerText.Step step) {}
+
     private final Schema now;
     private final Map<String, Table> tables;
     private final Map<String, ChangedTable> changed = new LinkedHashMap<>();
     private final List<SchemaObject> toDrop = new ArrayList<>();
     private final List<SchemaObject> toCreate = new ArrayList<>();
     private final Map<String, Upkeep> derived;
+    private final Set<OwnUpdate> inForce;
     private final Map<String, Long> sequences = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
     private final EntryStates states;
@@ -41,7 +45,9 @@ final class UndoPlan {
     private final Set<String> excepted;
     private long rows;
 
-    private UndoPlan(EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived) {
+    private UndoPlan(
+            EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived, Set<OwnUpdate> inForce) {
+        this.inForce = inForce;
         this.states = states;
         this.excepted = excepted;
         this.derived = derived;
@@ -55,11 +61,13 @@ final class UndoPlan {
      * Compares the states.
      *
      * @param excepted the tables to leave alone, in lower case
+     * @param inForce the statements that still run while their table's rows are reversed
      * @throws IOException if the entry can't be undone
      */
-    static UndoPlan of(EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived)
+    static UndoPlan of(
+            EntryStates states, Schema now, Set<String> excepted, Map<String, Upkeep> derived, Set<OwnUpdate> inForce)
             throws SQLException, IOException {
-        UndoPlan plan = new UndoPlan(states, now, excepted, derived);
+        UndoPlan plan = new UndoPlan(states, now, excepted, derived, inForce);
         plan.compareStates();
         return plan;
     }
@@ -138,6 +146,31 @@ final class UndoPlan {
         return changed.containsKey(table) || derived.get(table) == Upkeep.TRIGGERS;
     }
 
+    /** Returns the statements by which triggers, as old as the entry, maintain the tables that it updated. */
+    List<OwnUpdate> ownUpdates() {
+        List<OwnUpdate> updates = new ArrayList<>();
+        for (TriggerText trigger : now.triggers()) {
+            ChangedTable table = changed.get(trigger.table());
+            if (table != null
+                    && table.diff().updated() > 0
+                    && !isNewer(trigger)
+                    && !toDrop.contains(trigger.definition())) {
+                trigger.writesTo(trigger.table()).stream()
+                        .filter(step -> step.verb().equals("UPDATE"))
+                        .forEach(step -> updates.add(new OwnUpdate(trigger, step)));
+            }
+        }
+        return updates;
+    }
+
+    boolean isInForce(OwnUpdate update) {
+        return inForce.contains(update);
+    }
+
+    private boolean isNewer(TriggerText trigger) {
+        return !Schema.isSame(trigger.definition(), after.definitions().get(Schema.id(trigger.definition())));
+    }
+
     /**
      * Returns a warning for each table that a trigger newer than the entry would write if the script let it fire. No
      * trial can show whether that table is a total that should follow, or a log that should not.
@@ -146,8 +179,7 @@ final class UndoPlan {
         Map<String, String> byTable = new LinkedHashMap<>();
         for (TriggerText trigger : now.triggers()) {
             SchemaObject definition = trigger.definition();
-            boolean isNewer = !Schema.isSame(definition, after.definitions().get(Schema.id(definition)));
-            if (!isNewer || !writes(trigger.table())) {
+            if (!isNewer(trigger) || !writes(trigger.table())) {
                 continue;
             }
             for (TriggerText.Step step : trigger.steps()) {

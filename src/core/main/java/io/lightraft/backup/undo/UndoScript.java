@@ -10,6 +10,7 @@ import static io.lightraft.backup.undo.ConflictChecks.SKIPPED;
 import io.lightraft.backup.dump.SqlDump;
 import io.lightraft.backup.undo.Table.KeyPart;
 import io.lightraft.backup.undo.TableDiff.Rows;
+import io.lightraft.backup.undo.UndoPlan.OwnUpdate;
 import io.lightraft.backup.undo.UndoPlan.Upkeep;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.Token;
@@ -18,6 +19,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Writes the SQL that carries out a plan, one row at a time. */
@@ -90,15 +92,35 @@ final class UndoScript {
 
     private void reverseRows() throws IOException, SQLException {
         section("Merge later writes into the rows, and find those that can't be reversed.");
+        statement("CREATE TEMP TABLE " + REPORT + "(line TEXT)");
+        warnOfMixedRows();
         for (String check : ConflictChecks.of(plan)) {
             statement(check);
         }
-        statement("CREATE TEMP TABLE " + REPORT + "(line TEXT)");
+
         for (ChangedTable table : plan.changed().values()) {
             section("Reverse the other rows of " + table.table().name() + ".");
             reportSkipped(table);
             forgetSkipped(table);
             reverse(table);
+        }
+    }
+
+    /** A row that was written since gets old values beside new ones, which a trigger that is not in force never sees. */
+    private void warnOfMixedRows() throws IOException, SQLException {
+        List<TriggerText> suspended = plan.ownUpdates().stream()
+                .filter(update -> !plan.isInForce(update))
+                .map(OwnUpdate::trigger)
+                .distinct()
+                .toList();
+        for (TriggerText trigger : suspended) {
+            ChangedTable table = Objects.requireNonNull(plan.changed().get(trigger.table()));
+            String warning =
+                    SqlDump.WARNING + "table " + table.table().name() + " may be out of date after the undo: trigger "
+                            + trigger.definition().name()
+                            + " doesn't fire for the reversed rows, and some were written since. If it maintains a total, recompute that.";
+            statement("INSERT INTO " + REPORT + " SELECT " + literal(warning) + "\n  WHERE "
+                    + ColumnMerge.hasLaterWrites(table));
         }
     }
 
@@ -109,7 +131,9 @@ final class UndoScript {
             StringBuilder body = new StringBuilder();
             for (TriggerText.Step step : trigger.steps()) {
                 Table target = plan.tables().get(step.target());
-                if (target != null && plan.derived().get(step.target()) == Upkeep.TRIGGERS) {
+                boolean isUpkeep = plan.derived().get(step.target()) == Upkeep.TRIGGERS
+                        || plan.isInForce(new OwnUpdate(trigger, step));
+                if (target != null && isUpkeep) {
                     // REPLACE fires no delete trigger, so the index may still have the row that comes back.
                     body.append("\n  ")
                             .append(target.kind() == Table.Kind.VIRTUAL ? step.replacing() : step.sql())

@@ -185,6 +185,51 @@ class DerivedTablesTests {
         assertThat(db.rows("SELECT total FROM invoice")).isEqualTo("21");
     }
 
+    @Test
+    void aTotalInTheSameRowIsComputedFromOldAndNewValues() throws IOException {
+        long wrong = zeroThePriceOfALine("total = new.price * new.amount");
+        db.run("UPDATE line SET amount = 3 WHERE id = 1");
+
+        assertThat(db.undo(wrong)).noneMatch(line -> line.startsWith("WARNING"));
+
+        assertThat(db.rows("SELECT group_concat(total) FROM line")).isEqualTo("30,8");
+        assertThat(db.rows("SELECT total FROM invoice")).isEqualTo("38");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "total = total + new.price * new.amount - old.price * old.amount",
+                "total = new.price * new.amount, version = version + 1"
+            })
+    void aTotalThatCannotBeComputedAgainIsWarnedOfIfItsRowWasWrittenSince(String assignment) throws IOException {
+        String script = db.script(zeroThePriceOfALine(assignment), Undo.WHOLE_ENTRY);
+        db.run("UPDATE line SET amount = 3 WHERE id = 1");
+
+        assertThat(db.load(script)).anyMatch(line -> line.startsWith("WARNING: table line may be out of date"));
+    }
+
+    @Test
+    void aCounterInARowThatWasNotWrittenSinceComesBackWithoutAWarning() throws IOException {
+        long wrong = zeroThePriceOfALine("version = version + 1");
+
+        assertThat(db.undo(wrong)).noneMatch(line -> line.startsWith("WARNING"));
+
+        assertThat(db.rows("SELECT max(version) FROM line")).isEqualTo("0");
+    }
+
+    private long zeroThePriceOfALine(String assignment) {
+        return db.run(
+                "CREATE TABLE line(id INTEGER PRIMARY KEY, price, amount, total, version)",
+                "INSERT INTO line VALUES(1, 10, 1, 10, 0), (2, 4, 2, 8, 0)",
+                "CREATE TABLE invoice AS SELECT 18 AS total",
+                "CREATE TRIGGER own AFTER UPDATE OF price, amount ON line BEGIN UPDATE line SET " + assignment
+                        + " WHERE id = new.id; END",
+                "CREATE TRIGGER sum AFTER UPDATE OF total ON line BEGIN"
+                        + " UPDATE invoice SET total = total + new.total - old.total; END",
+                "UPDATE line SET price = 0");
+    }
+
     private long deleteLinesOfATotal() {
         return db.run(
                 "CREATE TABLE invoice(id INTEGER PRIMARY KEY, total, lines)",
