@@ -63,9 +63,10 @@ final class SqliteImport {
                 fill(source, chosen.get(0), existing, checksForeignKeys);
                 return;
             }
-            List<SchemaObject> liveObjects = new SchemaReader(live::rows).objects();
+            Set<Name> taken = new SchemaReader(live::rows)
+                    .objects().stream().map(Name::of).collect(Collectors.toSet());
             for (SchemaObject definition : chosen) {
-                checkNameIsFree(definition, liveObjects);
+                checkNameIsFree(definition, taken);
             }
             create(source, chosen, checksForeignKeys);
             if (options.table == null) {
@@ -123,19 +124,19 @@ final class SqliteImport {
         }
     }
 
-    private void checkNameIsFree(SchemaObject wanted, List<SchemaObject> liveObjects) {
-        boolean isTaken = liveObjects.stream()
-                .filter(object -> isTrigger(object) == isTrigger(wanted)) // triggers have a namespace of their own
-                .anyMatch(object -> AsciiCase.lower(object.name()).equals(AsciiCase.lower(wanted.name())));
-        if (isTaken) {
+    private static void checkNameIsFree(SchemaObject wanted, Set<Name> taken) {
+        if (taken.contains(Name.of(wanted))) {
             throw new ImportException(
                     "the database already has " + shown(wanted.name()) + ". Use --table NAME to import"
                             + " one table of the file, or to add its rows to the existing table");
         }
     }
 
-    private static boolean isTrigger(SchemaObject object) {
-        return object.type() == SchemaObject.Type.TRIGGER;
+    /** A name as SQLite compares it. Triggers have a namespace of their own. */
+    private record Name(String inLowerCase, boolean isTrigger) {
+        static Name of(SchemaObject object) {
+            return new Name(AsciiCase.lower(object.name()), object.type() == SchemaObject.Type.TRIGGER);
+        }
     }
 
     /** A foreign key needs its parent table and that table's unique index before any row. The rest follows the rows. */

@@ -40,7 +40,9 @@ final class TextLimits {
     /** Prepares the connection for a statement. Call {@link #restore} after it has run. */
     Guard guard(Statement statement, StatementFacts facts, boolean isTransaction) throws SQLException {
         if (isTransaction) {
-            if (facts.hasSlowCalls(texts)) {
+            // Asking reads the whole schema after each change of it, as for each table of an import. That isn't worth
+            // it to keep the faster functions on a connection that is about to be closed.
+            if (writer.needsReopen() || facts.hasSlowCalls(texts)) {
                 texts.replaceFunctions(); // hitting the length limit would end the transaction
             }
             return Guard.NONE;

@@ -124,6 +124,10 @@ public final class ShadowTables {
      * @return an error message if one of them refers to a shadow table, or else null
      */
     public static @Nullable String violationOfKeys(Connection connection, String table) throws SQLException {
+        SchemaReader schema = SchemaReader.of(connection);
+        if (!schema.hasVirtualTables() && !schema.in("temp").hasVirtualTables()) {
+            return null;
+        }
         String defined = AsciiCase.lower(table);
         for (SchemaObject child : new CurrentSchema(connection).all()) {
             for (String parent : child.parents()) {

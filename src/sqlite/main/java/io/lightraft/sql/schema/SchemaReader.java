@@ -135,6 +135,12 @@ public final class SchemaReader {
         return objects("WHERE type IN ('index', 'trigger')");
     }
 
+    /** Whether there is a virtual table. No other definition is loaded, however many there are. */
+    public boolean hasVirtualTables() throws SQLException {
+        return !objects("WHERE type = 'table' COLLATE NOCASE AND NOT coalesce(rootpage, 0) LIMIT 1")
+                .isEmpty();
+    }
+
     /** Whether any object has that name, even a trigger. */
     public boolean contains(String name) throws SQLException {
         return !source.rows("SELECT 1 FROM " + schemaTable() + " WHERE name = ? COLLATE NOCASE", name)
