@@ -57,6 +57,10 @@ final class ColumnProfile {
         NOT_TRUTH_WORD,
         /** In a column for bytes, text that is not Base64. */
         NOT_BASE64,
+        /** In a column for timestamps, one with an offset such as +01. */
+        OFFSET,
+        /** In such a column, one that ends in Z. */
+        ZULU,
         /** In a column for times, text that SQLite's date functions don't read. */
         NOT_ISO_TIME
     }
@@ -217,7 +221,10 @@ final class ColumnProfile {
         if (!has(Trait.NOT_TRUTH_WORD) && !TRUTH_WORD.matcher(text).matches()) {
             mark(Trait.NOT_TRUTH_WORD, line, text);
         }
-        if (kind == TargetKind.TIME && !ISO_TIME.matcher(text).matches()) {
+        if (kind == TargetKind.TIMESTAMP && OffsetTimestamps.inUtc(text).isPresent()) {
+            mark(text.contains("Z") ? Trait.ZULU : Trait.OFFSET, line, text);
+        } else if ((kind == TargetKind.TIME || kind == TargetKind.TIMESTAMP)
+                && !ISO_TIME.matcher(text).matches()) {
             mark(Trait.NOT_ISO_TIME, line, text);
         }
     }
@@ -275,8 +282,8 @@ final class ColumnProfile {
         return has(Trait.LARGE_INTEGER) ? null : "REAL";
     }
 
-    /** Whether all values are numbers with a decimal comma, and some can't be read otherwise. */
-    boolean provesDecimalComma() {
-        return comma.other == null && comma.proof != null;
+    /** Whether all values are numbers in a style, and some can't be read otherwise. */
+    boolean proves(NumberStyle style) {
+        return in(style).other == null && in(style).proof != null;
     }
 }

@@ -9,6 +9,7 @@ import io.lightraft.load.imports.ColumnProfile.Trait;
 import io.lightraft.load.imports.RowSource.Syntax;
 import io.lightraft.sql.schema.Affinity;
 import io.lightraft.sql.text.AsciiCase;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,18 +30,15 @@ final class ColumnTypes {
     private final ColumnProfile profile;
     private final @Nullable NumberStyle requestedStyle;
     private final Syntax syntax;
-    private final boolean fileHasDecimalCommas;
+    private final FileNumbers file;
     private final String textOption;
 
-    /**
-     * @param requestedStyle the value of --decimal, if any
-     * @param fileHasDecimalCommas whether some column proves them. That raises doubts about others, but settles none
-     */
-    ColumnTypes(FileColumn column, @Nullable NumberStyle requestedStyle, Syntax syntax, boolean fileHasDecimalCommas) {
+    /** @param requestedStyle the value of --decimal, if any */
+    ColumnTypes(FileColumn column, @Nullable NumberStyle requestedStyle, Syntax syntax, FileNumbers file) {
         this.column = column;
         this.requestedStyle = requestedStyle;
         this.syntax = syntax;
-        this.fileHasDecimalCommas = fileHasDecimalCommas;
+        this.file = file;
         profile = column.profile();
         textOption = "--text \"" + column.name + "\"";
     }
@@ -54,7 +52,7 @@ final class ColumnTypes {
             case INTEGER, DECIMAL -> ofNumbers();
             case BOOLEAN -> ofTruthValues();
             case BYTES -> ofBytes();
-            case TIME -> ofTimes();
+            case TIME, TIMESTAMP -> ofTimes();
             case NEW, ANY -> ofUndeclared();
         };
         return decision.notingIf(profile.has(Trait.TRUTH_VALUE), "true and false were stored as 1 and 0")
@@ -101,7 +99,14 @@ final class ColumnTypes {
 
     private ColumnDecision ofTimes() {
         Sample other = profile.first(Trait.NOT_ISO_TIME);
-        return ColumnDecision.TEXT.notingIf(other != null, keptDatesNote(other));
+        ColumnDecision decision = profile.has(Trait.OFFSET)
+                ? ColumnDecision.of(NO_TYPE, Conversion.UTC)
+                        .noting("times with an offset were converted to UTC, so that they compare in order: "
+                                + profile.first(Trait.OFFSET) + ". To keep them as written, use " + textOption)
+                : ColumnDecision.TEXT.notingIf(
+                        profile.has(Trait.ZULU),
+                        "times that end in Z were kept as they are written. To compare them with those of the JDBC driver, convert them with datetime(x, 'subsec')");
+        return decision.notingIf(other != null, keptDatesNote(other));
     }
 
     private static String keptDatesNote(@Nullable Sample date) {
@@ -131,11 +136,11 @@ final class ColumnTypes {
         return profile.in(style).other == null ? undeclaredNumbers(style) : asText(profile.in(style));
     }
 
-    /** Banks quote their amounts and nothing else, so quoted decimals alone are no sign of text. */
+    /** Many programs quote their numbers. Quotes tell the types apart only in a column that mixes them. */
     private boolean quotesMarkText() {
-        Reading point = profile.in(POINT);
-        boolean mayBeAmounts = point.other == null && point.hasDecimalMark && profile.literalNumbers == 0;
-        return profile.has(Trait.QUOTED) && !mayBeAmounts;
+        boolean areAllNumbers = profile.in(POINT).other == null || profile.in(COMMA).other == null;
+        boolean mayMixTypes = column.kind == TargetKind.ANY && profile.literalNumbers > 0;
+        return profile.has(Trait.QUOTED) && (!areAllNumbers || mayMixTypes);
     }
 
     /** A column without a type may hold numbers beside text. One that also has 007 or 1.50 holds only text. */
@@ -154,7 +159,7 @@ final class ColumnTypes {
         boolean isNew = column.kind == TargetKind.NEW;
         Conversion conversion = syntax == Syntax.JSON || syntax == Syntax.EXACT ? Conversion.NONE : Conversion.LITERALS;
         if (profile.literalNumbers + profile.blobs == 0) {
-            return isNew && syntax != Syntax.EXACT ? newTextColumn(reading) : ColumnDecision.TEXT;
+            return isNew && syntax != Syntax.EXACT ? asText(reading) : ColumnDecision.TEXT;
         } else if (profile.blobs == profile.values) {
             return ColumnDecision.of("BLOB", Conversion.NONE);
         } else if (profile.literalNumbers < profile.values) {
@@ -165,15 +170,6 @@ final class ColumnTypes {
         String type = profile.numberType(POINT);
         boolean keepsIntegers = syntax == Syntax.EXACT && reading.hasIntegers && reading.hasReals;
         return ColumnDecision.of(type == null || keepsIntegers ? NO_TYPE : type, conversion);
-    }
-
-    private ColumnDecision newTextColumn(Reading reading) {
-        Sample quoted = profile.first(Trait.QUOTED);
-        if (quoted == null || reading.other != null) {
-            return asText(reading);
-        }
-        return ColumnDecision.TEXT.noting("it is text, as its numbers are in quotes: " + quoted
-                + ". To read them as numbers, use --decimal point");
     }
 
     private ColumnDecision undeclaredNumbers(NumberStyle style) {
@@ -188,7 +184,7 @@ final class ColumnTypes {
             return ColumnDecision.TEXT.noting("it is text, as it may hold phone numbers: " + plus);
         } else if (doubtful != null) {
             boolean fitsBothStyles = reading.proof == null; // the option applies to the other columns too
-            NumberStyle advised = fitsBothStyles && fileHasDecimalCommas ? COMMA : style;
+            NumberStyle advised = fitsBothStyles && file.hasDecimalCommas() ? COMMA : style;
             return ColumnDecision.TEXT.noting("it is text: " + doubtful + ". If that is a number, use --decimal "
                     + AsciiCase.lower(advised.name()));
         }
@@ -207,7 +203,8 @@ final class ColumnTypes {
         } else if (profile.has(Trait.PLUS_SIGN) && !profile.has(Trait.NEGATIVE)) {
             return profile.first(Trait.PLUS_SIGN);
         }
-        return reading.hasDecimalMark ? null : reading.grouped;
+        Sample grouped = reading.grouped;
+        return reading.hasDecimalMark || grouped == null || file.groupsLike(grouped) ? null : grouped;
     }
 
     /** Returns a number whose spelling may matter: a code, a version, or one in quotes. */
@@ -227,19 +224,25 @@ final class ColumnTypes {
             return decision;
         } else if (requestedStyle != null && reading.proof != null) {
             return decision.noting("--decimal doesn't apply to it, as " + reading.proof);
+        } else if (reading.proof == null
+                && profile.has(Trait.AMBIGUOUS)
+                && styleOfOtherColumns().isPresent()) {
+            return decision.noting("numbers were read like " + (style == COMMA ? "1.234,5" : "1,234.5")
+                    + ", as in the other columns. If that is wrong, use --decimal "
+                    + AsciiCase.lower(style.opposite().name()));
         } else if (style == COMMA) {
             return decision.noting("numbers were read like 1.234,5");
         } else if (reading.proof == null && profile.has(Trait.AMBIGUOUS)) {
-            return decision.noting("the point in numbers like 1.250 was taken for the decimal mark, as is usual between"
-                    + " commas. If it separates thousands, use --decimal comma");
+            return decision.noting("the point in numbers like 1.250 was taken for the decimal mark."
+                    + " If it separates thousands, use --decimal comma");
         }
         return decision.notingIf(reading.grouped != null, "numbers were read like 1,234.5");
     }
 
     /**
-     * Returns null if neither the user nor the column's own values settle it. The option wins, unless a numeric column
-     * proves only the other mark. If nothing tells what 1.250 means, the point is assumed in JSON and between commas,
-     * unless another column has decimal commas, or this one is for integers or has 1,250 as well.
+     * Returns null if neither the user nor the file's values settle it. The option wins, unless a numeric column proves
+     * only the other mark. If nothing tells what 1.250 means, the point is assumed, unless the file has semicolons or
+     * decimal commas, or this column is for integers or has 1,250 as well.
      */
     private @Nullable NumberStyle decimalMark() {
         if (requestedStyle != null) {
@@ -256,9 +259,20 @@ final class ColumnTypes {
         } else if (provesPoint || !profile.has(Trait.AMBIGUOUS)) {
             return POINT;
         }
-        boolean pointIsUsual = syntax != Syntax.OTHER_DELIMITER && !fileHasDecimalCommas;
+        boolean pointIsUsual = syntax != Syntax.SEMICOLONS && !file.hasDecimalCommas();
         boolean mayBeThousands = column.kind == TargetKind.INTEGER || profile.in(POINT).grouped != null;
-        return pointIsUsual && !mayBeThousands ? POINT : null;
+        return styleOfOtherColumns().orElse(pointIsUsual && !mayBeThousands ? POINT : null);
+    }
+
+    /** Returns their style if they show what this column's separator means. Between commas, "1,2" may be a list. */
+    private Optional<NumberStyle> styleOfOtherColumns() {
+        return file.onlyStyle().filter(style -> {
+            Sample grouped = profile.in(style).grouped;
+            if (grouped != null) {
+                return file.groupsLike(grouped);
+            }
+            return column.kind != TargetKind.INTEGER && (style == POINT || syntax != Syntax.COMMAS);
+        });
     }
 
     private ColumnDecision askForDecimalMark() {

@@ -10,7 +10,9 @@ enum Conversion {
     DECIMAL_COMMA,
     /** Each value has its own type: it is a number only if it is unquoted, and written as SQLite would write it. */
     LITERALS,
-    BASE64;
+    BASE64,
+    /** Timestamps with an offset are moved to UTC. */
+    UTC;
 
     static Conversion of(NumberStyle style) {
         return style == NumberStyle.POINT ? DECIMAL_POINT : DECIMAL_COMMA;
@@ -29,6 +31,7 @@ enum Conversion {
             case DECIMAL_COMMA -> NumberStyle.COMMA.parse(text);
             case LITERALS -> isQuoted ? null : Literals.number(text);
             case BASE64 -> base64(text);
+            case UTC -> OffsetTimestamps.inUtc(text).orElse(null);
         };
     }
 

@@ -198,13 +198,18 @@ final class CsvHeader {
         return mayBeData && !isProven(table);
     }
 
-    /** Whether a field of the first record appears again in its column, perhaps with other digits. */
+    /**
+     * Whether a field of the first record appears again in its column, perhaps with other digits. One row among others
+     * may have its column's name by chance.
+     */
     private static boolean recurs(List<CsvRecord> table, int index) {
         CsvRecord first = table.get(0);
         String wanted = withoutDigits(first.values.get(index));
-        return table.stream()
+        long count = table.stream()
                 .filter(row -> index < row.size() && !row.values.equals(first.values)) // a header may be repeated
-                .anyMatch(row -> withoutDigits(row.values.get(index)).equals(wanted));
+                .filter(row -> withoutDigits(row.values.get(index)).equals(wanted))
+                .count();
+        return count > 1 || (count == 1 && table.size() == 2);
     }
 
     private static String withoutDigits(String text) {

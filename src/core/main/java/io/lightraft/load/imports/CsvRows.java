@@ -124,7 +124,11 @@ final class CsvRows implements RowSource {
         if (options.exact) {
             return Syntax.EXACT;
         }
-        return layout.dialect().delimiter() == ',' ? Syntax.COMMAS : Syntax.OTHER_DELIMITER;
+        return switch (layout.dialect().delimiter()) {
+            case ',' -> Syntax.COMMAS;
+            case ';' -> Syntax.SEMICOLONS;
+            default -> Syntax.OTHER_DELIMITER;
+        };
     }
 
     @Override

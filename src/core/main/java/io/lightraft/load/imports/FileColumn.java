@@ -65,7 +65,7 @@ final class FileColumn {
         if (text.isBlank()) {
             return decision.conversion().readsNumbers() ? null : text;
         }
-        boolean mayBeBlob = kind != TargetKind.AS_WRITTEN && !(value instanceof Quoted);
+        boolean mayBeBlob = kind != TargetKind.AS_WRITTEN && kind != TargetKind.TEXT && !(value instanceof Quoted);
         byte[] blob = mayBeBlob ? Literals.blob(text) : null;
         if (blob != null) {
             profile.addTyped(line, blob, text);

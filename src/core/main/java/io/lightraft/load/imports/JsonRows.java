@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -48,6 +50,9 @@ final class JsonRows implements RowSource {
     /** The names for rows that are arrays without a header. */
     private final List<String> columnsOfTable;
 
+    /** The path of the rows, as {@code --key} gives it or as it was found. */
+    private @Nullable String rowsKey;
+
     private List<String> notes = List.of();
 
     JsonRows(TextFile file, ImportOptions options, @Nullable TargetTable existing, RowLimit limit) throws IOException {
@@ -66,8 +71,10 @@ final class JsonRows implements RowSource {
                         .maxStringLength(limit.size())
                         .build())
                 .build());
-        if (options.key == null && !isSequence) {
-            parse(JsonWrapper::refuse);
+        rowsKey = options.key;
+        if (rowsKey == null && !isSequence) {
+            Predicate<String> isColumn = name -> existing != null && existing.find(name) != null;
+            parse(in -> rowsKey = JsonWrapper.findRows(in, isColumn).orElse(null));
         }
     }
 
@@ -83,12 +90,17 @@ final class JsonRows implements RowSource {
 
     @Override
     public String description() {
-        return "JSON in " + file.charset() + (options.key == null ? "" : ", rows under " + shown(options.key));
+        return "JSON in " + file.charset() + (rowsKey == null ? "" : ", rows under " + shown(rowsKey));
     }
 
     @Override
     public List<String> notes() {
-        return notes;
+        if (options.key != null || rowsKey == null) {
+            return notes;
+        }
+        String choice = "the rows were taken from " + shown(rowsKey)
+                + ", the file's only array of objects, and the rest was left out. To choose other rows, use --key; to import the file as one row, --format ndjson.";
+        return Stream.concat(Stream.of(choice), notes.stream()).toList();
     }
 
     @Override
@@ -105,7 +117,7 @@ final class JsonRows implements RowSource {
     }
 
     private String rowPerKeyAdvice() {
-        String prefix = options.key == null ? "" : options.key + ".";
+        String prefix = rowsKey == null ? "" : rowsKey + ".";
         return "For a row per key, use --key \"" + prefix + EACH_KEY + "\"";
     }
 
@@ -156,7 +168,7 @@ final class JsonRows implements RowSource {
         }
 
         void run() throws IOException {
-            String key = options.key;
+            String key = rowsKey;
             boolean continues = true;
             while (continues && in.nextToken() != null) {
                 continues = key == null ? readTopLevel() : readUnder(key);
@@ -311,7 +323,7 @@ final class JsonRows implements RowSource {
                 return refusal(problem + ". For rows without keys, use --header if the first names the columns, or else"
                         + " --no-header; with --format ndjson if each line is a row");
             }
-            if (in.isExpectedStartArrayToken() && options.key == null) {
+            if (in.isExpectedStartArrayToken() && rowsKey == null) {
                 int index = in.streamReadContext().getParent().getCurrentIndex();
                 if (index > 0) {
                     return refusal(problem + ". If this array holds the rows, use --key " + index);

@@ -32,6 +32,8 @@ interface RowSource {
     enum Syntax {
         /** CSV with commas, whose numbers can't have a decimal comma without quotes. */
         COMMAS,
+        /** CSV with semicolons, as it is usual where numbers have a decimal comma. */
+        SEMICOLONS,
         /** CSV with any other delimiter. */
         OTHER_DELIMITER,
         /** CSV as the export with {@code --exact} writes it. */

@@ -234,12 +234,10 @@ final class TableImport {
 
     /** Decides the types from what was read last, and returns whether a conversion has changed. */
     private boolean decide() {
-        boolean hasDecimalCommas =
-                columns.stream().anyMatch(column -> column.profile().provesDecimalComma());
+        FileNumbers numbers = FileNumbers.of(columns);
         boolean changed = false;
         for (FileColumn column : columns) {
-            changed |=
-                    column.follow(new ColumnTypes(column, options.decimal, source.syntax(), hasDecimalCommas).decide());
+            changed |= column.follow(new ColumnTypes(column, options.decimal, source.syntax(), numbers).decide());
         }
         return changed;
     }

@@ -16,7 +16,9 @@ enum TargetKind {
     DECIMAL,
     BOOLEAN,
     BYTES,
+    /** A date, or a time of day. */
     TIME,
+    TIMESTAMP,
     /** It has no type, or one that says nothing about its values. */
     ANY;
 
@@ -38,6 +40,8 @@ enum TargetKind {
             return INTEGER;
         } else if (type.matches(".*(real|floa|doub|dec|num|money).*")) {
             return DECIMAL;
+        } else if (type.matches(".*(timestamp|datetime).*")) {
+            return TIMESTAMP;
         }
         return type.matches(".*(date|time).*") ? TIME : ANY;
     }
@@ -48,7 +52,7 @@ enum TargetKind {
 
     /** Whether text in the file stands for something else in such a column. */
     boolean interpretsText() {
-        return isNumeric() || this == BOOLEAN || this == BYTES;
+        return isNumeric() || this == BOOLEAN || this == BYTES || this == TIMESTAMP;
     }
 
     /** Returns 1 or 0 for a word that is a truth value in such a column, and otherwise null. */

@@ -24,7 +24,7 @@ class AmbiguousFilesTests extends ImportTestBase {
 
     static Stream<Arguments> theNamedOptionWorks() {
         return Stream.of(
-                arguments("a\tb\nx\t12.500\n", "--decimal comma", "decimal=comma", "'x',12500"),
+                arguments("a;b\nx;12.500\n", "--decimal comma", "decimal=comma", "'x',12500"),
                 arguments("a|b\nx|12,500\n", "--decimal point", "decimal=point", "'x',12500"),
                 arguments("a;b\n0,5;12.500\n", "--decimal comma", "decimal=comma", "0.5,12500"),
                 arguments("a,b\n\"0,5\",12.500\n", "--decimal comma", "decimal=comma", "0.5,12500"),
@@ -118,6 +118,17 @@ class AmbiguousFilesTests extends ImportTestBase {
                 arguments("n,a\n1,\"x\ry\"\n2,z\n", "1,'x\ry' / 2,'z'"),
                 arguments("n,a\n1,x\uFDD0\n2,\uFDD0\n3,z\n", "1,'x\uFDD0' / 2,'\uFDD0' / 3,'z'"),
                 arguments("n,a\n1,\"p;q\nr;s\nt;u\nv;w\"\n", "1,'p;q\nr;s\nt;u\nv;w'"),
+                arguments("kg\tn\n2.375\t4\n", "2.375,4"),
+                arguments("m;kg\n0,5;2,375\n", "0.5,2.375"),
+                arguments("m;kg\n0.5;2.375\n", "0.5,2.375"),
+                arguments("sum,n\n\"7,000.5\",\"8,000\"\n", "7000.5,8000"),
+                arguments("sum;n\n7 000,5;8 000\n", "7000.5,8000"),
+                arguments("sum;phone\n7.000,5;600 700 800\n", "7000.5,'600 700 800'"),
+                arguments("n,m,zip\n\"5\",6,\"01\"\n\"7\",\"8\",\"10\"\n", "5,6,'01' / 7,8,'10'"),
+                arguments("word,kind\nword,noun\nsay,verb\n", "'word','noun' / 'say','verb'"),
+                arguments(json("{'from':{'x':1},'to':{'x':2}}\n"), "'{\"x\":1}','{\"x\":2}'"),
+                arguments(json("{'n':[1],'errors':[],'data':[{'x':1},{'x':2}]}"), "1 / 2"),
+                arguments(json("{'head':{'ms':3},'body':{'a.b':[{'x':[{}]}]}}\n"), "'[{}]'"),
                 arguments("land,1/22/20\nPeru,7\n", "'Peru',7"),
                 arguments("a;b\nx;+1,5\ny;-2\n", "'x',1.5 / 'y',-2.0"));
     }
@@ -134,6 +145,10 @@ class AmbiguousFilesTests extends ImportTestBase {
         return Stream.of(
                 arguments("Al,Rome\nBo,Oslo\n", "--no-header"),
                 arguments("a;b\n1,5;12 000\n", "If that is a number, use --decimal comma"),
+                arguments("a\tkg\nx\t1.250\n", "--decimal comma"),
+                arguments("m;kg\n0,5;2,375\n", "as in the other columns"),
+                arguments("a,n\nx,\"5\"\n", "--text \"n\""),
+                arguments(json("{'page':{'items':[{'x':1},{'x':2}]}}"), "the rows were taken from \"page.items\""),
                 arguments("a,kg\nx,1.250\n", "--decimal comma"),
                 arguments("a;b;c\nx;1,5;2,5\n", "columns \"b\", \"c\": numbers were read like 1.234,5"),
                 arguments(PAYMENTS + ",Closing balance,10.0\n", "--skip-last"),
@@ -261,5 +276,12 @@ class AmbiguousFilesTests extends ImportTestBase {
         assertThat(RowLimit.ofChars(1 << 30).size())
                 .isLessThanOrEqualTo((int) (Runtime.getRuntime().maxMemory() / 20));
         assertThat(RowLimit.ofBytes(1 << 10).exceeded()).contains("1024", "valueBytes");
+    }
+
+    @Test
+    void anArrayForWhichTheTableHasAColumnIsNotTakenForTheRows() {
+        sql.run("CREATE TABLE t(id, items)");
+
+        assertRefused(json("{'id':1,'items':[{'id':7}]}"), "--key", "--format ndjson");
     }
 }

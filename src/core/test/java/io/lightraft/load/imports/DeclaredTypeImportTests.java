@@ -15,7 +15,7 @@ class DeclaredTypeImportTests extends ImportTestBase {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             BOOLEAN       | t f TRUE No 1                  | 1 0 1 0 1
             INTEGER       | t false 7 F                    | 1 0 7 'F'
-            TEXT          | t \\x00 007                    | 't' '\\x00' '007'
+            TEXT          | t \\x00 007 X'01'              | 't' '\\x00' '007' 'X''01'''
             BLOB          | \\x00ff 0x0A X'' \\x \\xf      | X'00FF' X'0A' X'' X'' '\\xf'
             BYTEA         | \\x31                          | X'31'
             REAL          | +1,5 2,5- (3,5) 004,5 -Inf     | 1.5 -2.5 -3.5 4.5 -9.0e+999
@@ -53,7 +53,7 @@ class DeclaredTypeImportTests extends ImportTestBase {
     }
 
     @Test
-    void noColumnSettlesTheDecimalMarkOfAnother() throws IOException {
+    void thousandsAreNotGuessedFromTheDecimalsOfAnotherColumn() throws IOException {
         sql.run("CREATE TABLE t(sizes TEXT, kg REAL, n INTEGER)");
         assertRefused("kg;n\n0,5;1.250\n", "column \"n\"", "--decimal");
         assertRefused("sizes,n\nx,1.250\n", "column \"n\"", "--decimal");
@@ -89,5 +89,24 @@ class DeclaredTypeImportTests extends ImportTestBase {
                 .asString()
                 .contains("REPLACE");
         assertThat(imported("a\n1\n", "table=v").notes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            TIMESTAMP   | 2024-05-01 01:00:00+02           | 2024-04-30 23:00:00.000
+            TIMESTAMPTZ | 2024-05-01T01:00:00.123456-03:30 | 2024-05-01 04:30:00.123456
+            DATETIME    | 2024-05-01 01:00 +0000           | 2024-05-01 01:00:00.000
+            DATETIME    | 2024-05-01T01:00:00Z             | 2024-05-01T01:00:00Z
+            TIMESTAMP   | 2024-02-30 01:00:00+02           | 2024-02-30 01:00:00+02
+            DATE        | 2024-05-01 00:00:00+02           | 2024-05-01 00:00:00+02
+            """)
+    void timestampsWithAnOffsetAreStoredInUtc(String type, String written, String stored) throws IOException {
+        sql.run("CREATE TABLE t(v " + type + ")");
+
+        assertThat(imported("v\n" + written).notes()).hasSize(1);
+        imported("{\"v\":\"" + written + "\"}");
+        imported("v\n" + written, "text=v");
+
+        assertThat(rows()).isEqualTo("'%s' / '%1$s' / '%s'".formatted(stored, written));
     }
 }

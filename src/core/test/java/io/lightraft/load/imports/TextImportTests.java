@@ -149,7 +149,7 @@ class TextImportTests extends ImportTestBase {
                 arguments("tags\nred;new\nblue;old\n", "--delimiter", "delimiter=tab", "'red;new' / 'blue;old'"),
                 arguments("Who,,Score,\na,b,c,d\nx,y,1,2\n", "--skip 1", "skip=1", "'x','y',1,2"),
                 arguments("a\tb\n\"So\" what\t1\n", "--quote none", "quote=none", "'\"So\" what',1"),
-                arguments("{\"n\":[1],\"data\":[{\"a\":1},{\"a\":2}]}", "--key", "key=data", "1 / 2"));
+                arguments("{\"n\":[[1]],\"data\":[{\"a\":1},{\"a\":2}]}", "--key", "key=data", "1 / 2"));
     }
 
     @ParameterizedTest(name = "{2}")
@@ -165,7 +165,7 @@ class TextImportTests extends ImportTestBase {
     @Test
     void oneOptionSettlesTheDecimalMarkOfAllColumns() throws IOException {
         String file = "a;b;c;d\n1,234;1.000,5;45.000;7 000\n";
-        assertRefused(file, "column \"a\"", "--decimal");
+        assertRefused(file.replace("1.000,5", "1"), "column \"a\"", "--decimal");
 
         ImportResult result = imported(file, "decimal=comma");
 
