@@ -20,7 +20,7 @@ final class CursorReply implements ReplyWriter, StepSink {
     private final @Nullable String nextBaton;
     private final JsonGenerator json;
     private final ClientStream stream;
-    private final NodeStanding node;
+    private final CachedReadiness node;
     private @Nullable String portableBaton;
     private boolean mayDeferCommit;
 
@@ -32,7 +32,7 @@ final class CursorReply implements ReplyWriter, StepSink {
             ClientStream stream,
             @Nullable String nextBaton,
             JsonGenerator json,
-            NodeStanding node) {
+            CachedReadiness node) {
         this.stream = stream;
         this.node = node;
         batch = new BatchRun(stream, body.batch(), this);

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 final class DriverHints {
 
     private final ClientStream stream;
-    private final NodeStanding node;
+    private final CachedReadiness node;
     private final boolean usedLeader;
 
-    DriverHints(ClientStream stream, NodeStanding node) {
+    DriverHints(ClientStream stream, CachedReadiness node) {
         this.stream = stream;
         this.node = node;
         usedLeader = stream.session.isInLeaderTransaction();

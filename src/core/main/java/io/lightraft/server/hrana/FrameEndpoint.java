@@ -22,7 +22,7 @@ final class FrameEndpoint implements HttpRequestHandler {
 
     final ClientStreams streams;
     final Supplier<ReplicaStatus> status;
-    final NodeStanding standing;
+    final CachedReadiness readiness;
     final BodyReader bodies;
     final ClientWatch clients;
     final Login login;
@@ -33,9 +33,9 @@ final class FrameEndpoint implements HttpRequestHandler {
     FrameEndpoint(ClientStreams streams, HranaApi.Node node, BodyReader bodies, ClientWatch clients, Login login) {
         this.streams = streams;
         status = node.status();
-        standing = new NodeStanding(node);
+        readiness = new CachedReadiness(node);
         maxClientSilence = node.maxClientSilence();
-        heartbeats = new FrameHeartbeats(node.id(), status, standing);
+        heartbeats = new FrameHeartbeats(node.id(), status, readiness);
         this.bodies = bodies;
         this.clients = clients;
         this.login = login;

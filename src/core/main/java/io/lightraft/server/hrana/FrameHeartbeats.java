@@ -28,13 +28,13 @@ final class FrameHeartbeats implements AutoCloseable {
     /** A write blocks if its client doesn't read, which must not delay the heartbeats of others. */
     private final ExecutorService writers;
 
-    FrameHeartbeats(NodeId node, Supplier<ReplicaStatus> status, NodeStanding standing) {
+    FrameHeartbeats(NodeId node, Supplier<ReplicaStatus> status, CachedReadiness readiness) {
         this.status = status;
         DaemonThreads threads = new DaemonThreads(node, "heartbeat");
         timer = Executors.newSingleThreadScheduledExecutor(threads);
         writers = Executors.newCachedThreadPool(threads);
         RepeatedTask.start(timer, this::sweep, SWEEP_MILLIS, SWEEP_MILLIS);
-        RepeatedTask.start(timer, standing::refresh, NodeStanding.REFRESH_MILLIS, NodeStanding.REFRESH_MILLIS);
+        RepeatedTask.start(timer, readiness::refresh, CachedReadiness.REFRESH_MILLIS, CachedReadiness.REFRESH_MILLIS);
     }
 
     void add(FrameSession session) {

@@ -210,7 +210,7 @@ final class FrameSession implements UpgradedConnection.Handler {
     }
 
     private void run(ClientStream opened, Work work) throws IOException {
-        DriverHints hints = new DriverHints(opened, endpoint.standing);
+        DriverHints hints = new DriverHints(opened, endpoint.readiness);
         RunningRequest request = Objects.requireNonNull(running);
         request.runsOn(opened);
         Runnable stopWatching =

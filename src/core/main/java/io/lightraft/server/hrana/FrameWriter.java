@@ -54,8 +54,7 @@ final class FrameWriter implements StepSink {
 
     @Override
     public void columns(int step, List<Column> columns) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.COLUMNS);
             number(step);
             number(columns.size());
@@ -64,87 +63,67 @@ final class FrameWriter implements StepSink {
                 optionalText(column.declaredType());
                 optionalText(column.table());
             }
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     @Override
     public void row(@Nullable Object[] values) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.ROW);
             for (Object value : values) {
                 value(value);
             }
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     @Override
     public void done(long rowsAffected, @Nullable Long insertedRowid) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.DONE);
             number(rowsAffected);
             flag(insertedRowid != null);
             if (insertedRowid != null) {
                 number(insertedRowid);
             }
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     @Override
     public void failed(int step, HranaError error) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.FAILED);
             number(step);
             error(error);
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Ends the reply with the state of the session, and sends it. */
     void end(byte transaction, boolean mayDeferCommit, @Nullable String portableBaton) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.END);
             put(transaction);
             flag(mayDeferCommit);
             optionalText(portableBaton);
             finish();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Sends the reply to a request without statements. */
     void confirm(boolean yes) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.CONFIRMATION);
             flag(yes);
             finish();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Answers the handshake with this node's features. */
     void welcome(String features) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.WELCOME);
             text(features);
             finish();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Whether some of the reply has left, so that it can't be replaced by a refusal. */
@@ -154,23 +133,30 @@ final class FrameWriter implements StepSink {
 
     /** Sends an error in the place of the whole reply. */
     void refuse(HranaError error) throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             length = 0;
             put(Frames.REFUSED);
             error(error);
             finish();
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     /** Tells the client that its request was not run, and that it should use another node. */
     void goAway() throws IOException {
-        lock.lock();
-        try {
+        write(() -> {
             put(Frames.GO_AWAY);
             finish();
+        });
+    }
+
+    private interface Part {
+        void encode() throws IOException;
+    }
+
+    private void write(Part part) throws IOException {
+        lock.lock();
+        try {
+            part.encode();
         } finally {
             lock.unlock();
         }

@@ -67,7 +67,7 @@ public final class HranaApi implements AutoCloseable {
     private List<Route> createRoutes() {
         HttpRequestHandler pipeline = withBatons(PipelineReply::new, "application/json");
         HttpRequestHandler cursor = withBatons(
-                (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, frames.standing),
+                (body, stream, baton, json) -> new CursorReply(body, stream, baton, json, frames.readiness),
                 "text/plain");
         HttpRequestHandler execute =
                 withoutBatons((body, stream, baton, json) -> new Version1Reply(body, stream, json, false));

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.hrana;
 
-import io.lightraft.jdbc.hrana.Patience.Report;
+import io.lightraft.jdbc.hrana.TimeoutPolicy.Report;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -63,7 +63,7 @@ final class SocketInput extends InputStream {
         watch.beginWait(Deadline.NONE); // a read times out by itself, and leaves the socket open
         try {
             int count = readInTime(bytes, offset, length);
-            watch.heard(Patience.Report.WORKING);
+            watch.heard(TimeoutPolicy.Report.WORKING);
             return count;
         } catch (IOException e) {
             throw watch.explain(e);

@@ -35,7 +35,7 @@ final class SocketOutput extends OutputStream {
         try {
             for (int left = length; left > 0; left -= PIECE_BYTES) {
                 out.write(bytes, offset + length - left, Math.min(PIECE_BYTES, left));
-                watch.heard(Patience.Report.WORKING);
+                watch.heard(TimeoutPolicy.Report.WORKING);
             }
         } catch (IOException e) {
             throw watch.explain(e);

@@ -1,14 +1,14 @@
 package io.lightraft.jdbc.hrana;
 
-import io.lightraft.jdbc.hrana.Patience.Report;
-import io.lightraft.jdbc.hrana.Patience.Verdict;
+import io.lightraft.jdbc.hrana.TimeoutPolicy.Report;
+import io.lightraft.jdbc.hrana.TimeoutPolicy.Verdict;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a socket's heartbeats, and closes it when {@link Patience} runs out. That ends a blocked write as well as a
+ * Sends a socket's heartbeats, and closes it when {@link TimeoutPolicy} says so. That ends a blocked write as well as a
  * blocked read, with or without TLS. The socket's user only sets fields; all else happens on the {@link Ticker}.
  */
 final class SocketWatch implements Ticker.Listener {
@@ -40,7 +40,7 @@ final class SocketWatch implements Ticker.Listener {
     private volatile @Nullable String whyClosed;
 
     // Confined to the ticker.
-    private final Patience patience = new Patience();
+    private final TimeoutPolicy policy = new TimeoutPolicy();
     private long seenRequest;
     private int seenUnreadBytes;
     private int millisSinceBeat;
@@ -103,12 +103,12 @@ final class SocketWatch implements Ticker.Listener {
         beatIfDue(now.heartbeat, report);
         Deadline deadline = blocked;
         if (deadline == null) { // the program is busy, so nobody listens to the node
-            patience.heard(Report.WORKING);
+            policy.heard(Report.WORKING);
         } else if (deadline.hasPassed()) {
             close("did not take the request in time");
             return;
         } else if (report != null) {
-            patience.heard(report);
+            policy.heard(report);
         }
         judge(now);
     }
@@ -145,8 +145,8 @@ final class SocketWatch implements Ticker.Listener {
     private void judge(Plan now) {
         Alternatives others = now.alternatives;
         // Probes are too rare for a short silence to mean anything.
-        Verdict verdict = patience.tick(() -> now.heartbeat != Heartbeat.PROBE && others != null && others.exist());
-        nodeWorks = patience.isNodeWorking();
+        Verdict verdict = policy.tick(() -> now.heartbeat != Heartbeat.PROBE && others != null && others.exist());
+        nodeWorks = policy.isNodeWorking();
         if (verdict != Verdict.WAIT) {
             if (others != null) {
                 others.gaveUp(socket.node);

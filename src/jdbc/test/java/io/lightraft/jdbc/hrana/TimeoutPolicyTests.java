@@ -2,14 +2,14 @@ package io.lightraft.jdbc.hrana;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.jdbc.hrana.Patience.Report;
-import io.lightraft.jdbc.hrana.Patience.Verdict;
+import io.lightraft.jdbc.hrana.TimeoutPolicy.Report;
+import io.lightraft.jdbc.hrana.TimeoutPolicy.Verdict;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class PatienceTests {
+class TimeoutPolicyTests {
 
     private static final int HOUR = 3_600_000;
     private static final IntPredicate ALWAYS = millis -> true;
@@ -17,14 +17,14 @@ class PatienceTests {
 
     /** Returns the verdict and its time, given what the node says each second and when another node is ready. */
     private static String outcome(IntFunction<@Nullable Report> heartbeats, IntPredicate anotherIsReady) {
-        Patience patience = new Patience();
+        TimeoutPolicy policy = new TimeoutPolicy();
         for (int millis = Ticker.TICK_MILLIS; millis < HOUR; millis += Ticker.TICK_MILLIS) {
             Report report = millis % 1_000 == 0 ? heartbeats.apply(millis) : null;
             if (report != null) {
-                patience.heard(report);
+                policy.heard(report);
             }
             boolean ready = anotherIsReady.test(millis);
-            Verdict verdict = patience.tick(() -> ready);
+            Verdict verdict = policy.tick(() -> ready);
             if (verdict != Verdict.WAIT) {
                 return verdict + " at " + millis;
             }

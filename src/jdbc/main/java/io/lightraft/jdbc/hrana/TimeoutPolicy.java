@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
  * Decides when to stop waiting on a socket. It counts ticks instead of reading a clock, so a pause of this process is
  * not held against the node. Confined to the {@link Ticker}.
  */
-final class Patience {
+final class TimeoutPolicy {
 
     /** After this long a heartbeat is overdue. */
     private static final int OVERDUE_MILLIS = 1_500;

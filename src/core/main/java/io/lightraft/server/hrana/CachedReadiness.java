@@ -3,7 +3,7 @@ package io.lightraft.server.hrana;
 import io.lightraft.node.api.ReplicaStatus;
 
 /** What decides whether this node's connections should move to the leader. Cheap enough to ask for every reply. */
-final class NodeStanding {
+final class CachedReadiness {
 
     static final long REFRESH_MILLIS = 1_000;
 
@@ -14,7 +14,7 @@ final class NodeStanding {
     private volatile boolean asked;
     private volatile int unreadyRefreshes;
 
-    NodeStanding(HranaApi.Node node) {
+    CachedReadiness(HranaApi.Node node) {
         this.node = node;
     }
 
