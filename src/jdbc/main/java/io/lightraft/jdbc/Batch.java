@@ -13,6 +13,7 @@ import io.lightraft.jdbc.transaction.Transaction;
 import java.io.IOException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -152,7 +153,12 @@ final class Batch {
                 outcomes.clear(); // the statements before the failure were rolled back too
             }
             long[] counts = outcomes.stream().mapToLong(Outcome::changedRows).toArray();
-            throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), counts, e);
+            BatchUpdateException failed =
+                    new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), counts, e);
+            if (e instanceof SQLTransactionRollbackException) {
+                failed.setNextException(e); // Spring knows a lock timeout only by this class
+            }
+            throw failed;
         } finally {
             session.leave();
         }
