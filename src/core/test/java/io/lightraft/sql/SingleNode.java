@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /** A real state machine with readers, and a log that commits at once. It can be made to lag like a follower. */
 public final class SingleNode implements Replicator<List<StatementResult>>, AutoCloseable {
 
+    /** Why the node is in quarantine; null if it is not. */
+    public volatile @Nullable String quarantine;
+
     public final SqliteStateMachine machine;
     public final Watchdog watchdog;
     final ReaderPool readers;
@@ -148,6 +151,11 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
         readIndexes++;
         catchUp();
         return CompletableFuture.completedFuture(machine.appliedIndex());
+    }
+
+    @Override
+    public @Nullable String quarantine() {
+        return quarantine;
     }
 
     @Override

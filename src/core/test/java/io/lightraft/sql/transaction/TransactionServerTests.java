@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A transaction's requests come over a network that may deliver them late or twice. */
 class TransactionServerTests {
@@ -106,6 +108,18 @@ class TransactionServerTests {
         }
 
         assertThat(names).containsExactly(List.of("a"), List.of("a"), List.of("b"), List.of("b", "c"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RUN", "COMMIT"})
+    void aLeaderInQuarantineRollsBackInsteadOfReadingOrCommitting(Kind next) {
+        ask(1, "CREATE TABLE t(a)");
+        node.quarantine = "its content differs";
+
+        TransactionReply reply = next == Kind.RUN ? ask(2, "SELECT * FROM t") : ask(name, 2, next);
+
+        assertThat(reply.status()).isEqualTo(Status.GONE);
+        assertThat(reply.results()).isEmpty();
     }
 
     @Test

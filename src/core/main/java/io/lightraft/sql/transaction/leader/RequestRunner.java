@@ -100,6 +100,9 @@ public final class RequestRunner {
 
     /** Turns every failure into a reply. Without one the request would be sent again, and its statements would run twice. */
     private TransactionReply replyTo(Attempt attempt, List<StatementResult> results) {
+        if (leader.replicator().quarantine() != null) { // it leads only to hand over, and its data may be wrong
+            return rollBack(EndReason.LEADER_CHANGED.ending(), results);
+        }
         try {
             return attempt.run();
         } catch (ConflictException e) {
