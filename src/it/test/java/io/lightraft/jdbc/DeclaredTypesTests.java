@@ -126,6 +126,17 @@ class DeclaredTypesTests extends StatementFixture {
     }
 
     @Test
+    void everyWayToStoreRoundsUnderReadCommitted() throws SQLException {
+        create("?types=declared&isolation=read-committed", "NUMERIC(19, 2)");
+        for (String sql : WAYS_TO_STORE) {
+            statement.execute("UPDATE t SET v = 0");
+            run(sql.replace("?", "? * 0.5"), new BigDecimal("5.35"));
+
+            assertThat(query("SELECT v FROM t")).as(sql).isEqualTo("2.68");
+        }
+    }
+
+    @Test
     void aTextFindsTheWholeSecondsThatSqlitesFunctionsWrite() throws SQLException {
         create("TIMESTAMP");
         statement.execute("UPDATE t SET v = datetime('2026-03-01')");

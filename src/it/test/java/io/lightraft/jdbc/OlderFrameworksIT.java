@@ -29,6 +29,7 @@ class OlderFrameworksIT {
                     LocalDateTime t = LocalDateTime.of(2026, 1, 31, 23, 0);
                     @ManyToOne Visit earlier;
                     java.util.UUID token = new java.util.UUID(1, 2);
+                    java.math.BigDecimal fee = new java.math.BigDecimal("0.695");
                 }
 
                 public static void main(String[] url) throws Exception {
@@ -43,9 +44,26 @@ class OlderFrameworksIT {
                                 new liquibase.database.jvm.JdbcConnection(java.sql.DriverManager.getConnection(url[0])))) {
                             changes.update("");
                         }
+                        db.inTransaction(s -> s.find(Visit.class, 1L, LockModeType.PESSIMISTIC_WRITE));
                         db.inTransaction(s -> System.out.println(s.createQuery(
                                 "select t + 1 month from Visit where hour(t) = 23 and t < current_timestamp + 100 year"
                                         + " and cast(token as String) like '%0002'", Object.class).getSingleResult()));
+                    }
+                    try (var db = new org.hibernate.cfg.Configuration().addAnnotatedClass(Visit.class)
+                            .setProperty("hibernate.connection.url", url[0] + "?isolation=read-committed&types=declared")
+                            .buildSessionFactory()) {
+                        Visit second = new Visit();
+                        second.t = null;
+                        db.inTransaction(s -> s.persist(second));
+                        db.inTransaction(holder -> {
+                            holder.find(Visit.class, 1L, LockModeType.PESSIMISTIC_READ);
+                            db.inTransaction(s -> {
+                                Visit free = s.createQuery("from Visit", Visit.class).setLockMode(LockModeType.PESSIMISTIC_WRITE)
+                                        .setHint("jakarta.persistence.lock.timeout", -2).getSingleResult();
+                                System.out.println("fee " + s.createQuery("select sum(fee * 3) from Visit where id = ?1", Object.class)
+                                        .setParameter(1, free.id).getSingleResult());
+                            });
+                        });
                     }
                 }
             }
@@ -79,7 +97,7 @@ class OlderFrameworksIT {
                     "Main.java",
                     node.url);
 
-            assertThat(output).endsWith("2026-02-28T23:00");
+            assertThat(output).contains("2026-02-28T23:00").endsWith("fee 2.10");
         }
     }
 }

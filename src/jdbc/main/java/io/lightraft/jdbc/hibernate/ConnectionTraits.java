@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param unicodeCase whether all nodes have {@code unicode_lower} and {@code unicode_upper}
  * @param schemaNames those that other persistence units use for the cluster
  */
-record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase, SchemaNames schemaNames, TypeMode types) {
+record ConnectionTraits(
+        ZoneId zone, boolean millis, boolean unicodeCase, SchemaNames schemaNames, TypeMode types, LockScope locks) {
 
     /** @param metadata null if Hibernate may not connect while it starts */
     static ConnectionTraits of(@Nullable DatabaseMetaData metadata) {
         if (metadata == null) {
-            return new ConnectionTraits(ZoneOffset.UTC, false, true, new SchemaNames(), TypeMode.SQLITE);
+            return new ConnectionTraits(
+                    ZoneOffset.UTC, false, true, new SchemaNames(), TypeMode.SQLITE, LockScope.DATABASE);
         }
         try {
             Connection connection = metadata.getConnection();
@@ -42,7 +44,10 @@ record ConnectionTraits(ZoneId zone, boolean millis, boolean unicodeCase, Schema
                     writesMillis(connection),
                     hasUnicodeCase(connection),
                     unwrap(connection, SchemaNames.class, new SchemaNames()),
-                    unwrap(connection, TypeMode.class, TypeMode.SQLITE));
+                    unwrap(connection, TypeMode.class, TypeMode.SQLITE),
+                    metadata.getDefaultTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED
+                            ? LockScope.ROWS
+                            : LockScope.DATABASE);
         } catch (SQLException e) {
             throw new JDBCException("Could not read the settings of the Lightraft connection", e);
         }

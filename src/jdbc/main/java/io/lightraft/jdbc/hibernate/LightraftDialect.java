@@ -8,7 +8,6 @@ import org.hibernate.ScrollMode;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.DatabaseVersion;
-import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.NationalizationSupport;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
@@ -46,11 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hibernate's dialect for Lightraft. It reads and finds the values that the community's SQLite dialect has stored.
- *
- * <p>Every pessimistic lock mode sends {@code FOR UPDATE}. NOWAIT and SKIP LOCKED wait too: there is one lock for the
- * whole database, so they would fail or skip because of writes to unrelated rows.
  */
-public class LightraftDialect extends Dialect {
+public class LightraftDialect extends LockingDialect {
 
     private static final DatabaseVersion SQLITE = DatabaseVersion.make(3, 46);
     private static final int MAX_PARAMETERS = 32_766;
@@ -80,6 +76,11 @@ public class LightraftDialect extends Dialect {
 
     ConnectionTraits traits() {
         return traits;
+    }
+
+    @Override
+    boolean locksRows() {
+        return traits.locks() == LockScope.ROWS;
     }
 
     UuidType uuids() {
@@ -296,7 +297,7 @@ public class LightraftDialect extends Dialect {
     public SQLExceptionConversionDelegate buildSQLExceptionConversionDelegate() {
         return (e, message, sql) -> "23505".equals(e.getSQLState())
                 ? new ConstraintViolationException(message, e, sql, ConstraintKind.UNIQUE, violatedConstraint(e))
-                : null;
+                : lockFailure(e, message, sql);
     }
 
     @Override

@@ -63,7 +63,7 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
     /** Changes with the values around the one that is being rendered. */
     private DateTimeFunctions dates;
 
-    private boolean locks;
+    private boolean locksDatabase;
 
     SqliteTranslator(SessionFactoryImplementor factory, Statement statement, ConnectionTraits traits, UuidType uuids) {
         super(factory, statement);
@@ -87,15 +87,17 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
     @SuppressWarnings({"deprecation", "removal"}) // Hibernate 6 has a lock mode for each alias
     public T translate(@Nullable JdbcParameterBindings bindings, QueryOptions options) {
         LockOptions lock = options.getLockOptions();
-        locks = lock != null && lock.findGreatestLockMode().greaterThan(LockMode.OPTIMISTIC_FORCE_INCREMENT);
+        locksDatabase = traits.locks() == LockScope.DATABASE
+                && lock != null
+                && lock.findGreatestLockMode().greaterThan(LockMode.OPTIMISTIC_FORCE_INCREMENT);
         return super.translate(bindings, options);
     }
 
-    /** The lock covers the whole database, so one clause at the very end serves any query. */
+    /** For the lock on the whole database, one clause at the very end serves any query. */
     @Override
     public void visitSelectStatement(SelectStatement statement) {
         super.visitSelectStatement(statement);
-        if (locks && statement == outermost) {
+        if (locksDatabase && statement == outermost) {
             appendSql(" for update");
         }
         if (traits.types() == TypeMode.DECLARED && statement == outermost) {
@@ -103,13 +105,27 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
         }
     }
 
-    /** Renders nothing, because {@link #visitSelectStatement} appends the clause. */
     @Override
-    protected void visitForUpdateClause(QuerySpec query) {}
+    protected void visitForUpdateClause(QuerySpec query) {
+        if (traits.locks() == LockScope.ROWS) {
+            super.visitForUpdateClause(query);
+        }
+    }
 
     @Override
     protected LockStrategy determineLockingStrategy(QuerySpec query, Locking.FollowOn followOn) {
-        return LockStrategy.NONE;
+        return traits.locks() == LockScope.ROWS ? super.determineLockingStrategy(query, followOn) : LockStrategy.NONE;
+    }
+
+    /** Hibernate 6 asks the translator for the strength of a lock, and adds the tables and the timeout itself. */
+    @SuppressWarnings("ProtectedMembersInFinalClass")
+    protected String getForUpdate() {
+        return LockingDialect.NO_KEY_UPDATE;
+    }
+
+    @SuppressWarnings("ProtectedMembersInFinalClass")
+    protected String getForShare(int timeoutMillis) {
+        return LockingDialect.SHARE;
     }
 
     @Override
