@@ -12,6 +12,7 @@ import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
 import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.rewrite.OriginalText;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.WriteEffects;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
@@ -79,10 +80,12 @@ final class RowWrite {
     Outcome run(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
         TransactionConnection connection = workspace.any();
         WritePlan plan = record.planner(connection).write(statement.sql()).orElse(null);
-        List<@Nullable Object> values =
-                plan == null ? null : plan.parameters().valuesOf(statement).orElse(null);
-        if (plan == null || values == null) {
+        if (plan == null) {
             return attempt.runPinned(statement); // for SQLite's error
+        }
+        List<@Nullable Object> values = plan.parameters().valuesOf(statement).orElse(null);
+        if (values == null) {
+            return run(plan, Form.unrepeatable(statement));
         }
         if (plan.withCounts().isPresent() && !record.sessionCounts().equals(record.logCounts())) {
             values.add(record.sessionCounts().rowid());
@@ -221,7 +224,7 @@ final class RowWrite {
         Execution run;
         connection.onRowChanged(touched);
         try {
-            run = attempt.write(connection, form.statement);
+            run = attempt.write(connection, OriginalText.addTo(form.statement, attempt.request.statement()));
         } finally {
             connection.onRowChanged(null);
         }
@@ -248,11 +251,13 @@ final class RowWrite {
         WriteEffects effects = plan.effects();
         boolean mayHaveTemporaryTriggers = run.connection().hasChangedSchema();
         if (run.result() instanceof StatementResult.Failed failed) {
-            return SqlErrors.isConstraint(failed.code()) && (effects.mayFailPartly() || mayHaveTemporaryTriggers);
+            boolean mayHaveBegun = !touched.tables().isEmpty() || effects.mayEscapeHook();
+            return SqlErrors.isConstraint(failed.code())
+                    && ((effects.mayFailPartly() && mayHaveBegun) || mayHaveTemporaryTriggers);
         }
         return run.after().rowsAffected() > 0
                 || !touched.tables().isEmpty()
-                || effects.mayWriteUnnoticed()
+                || (effects.hasEarlyTriggers() && effects.mayEscapeHook())
                 || mayHaveTemporaryTriggers;
     }
 

@@ -14,8 +14,6 @@ import java.util.Set;
 /** A statement that SQLite accepts, from which fragments are cut. Positions are those of its tokens. */
 final class SourceText {
 
-    private static final int MAX_QUOTED_CHARS = 2_000;
-
     final String sql;
     final Tokens tokens;
 
@@ -86,15 +84,6 @@ final class SourceText {
             }
         }
         return text.then(cut(at, to));
-    }
-
-    /** Returns a comment by which operators find a rewritten statement in the log. */
-    String asComment() {
-        String start = sql.codePoints()
-                .limit(MAX_QUOTED_CHARS)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
-        return "/* " + start.replace("*/", "* /") + " */";
     }
 
     /** Returns the columns that a condition on one table requires to equal a constant, in lower case. */

@@ -27,6 +27,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Plans statements with the help of one connection, and keeps the plans in a {@link Cache}. */
 public final class StatementPlanner {
 
+    /** A longer write is too large to replay anyway, and its tokens would take too much memory. */
+    private static final int MAX_REWRITTEN_CHARS = 128 << 10;
+
     /** The plans for one version of the schema, which connections share. Thread-safe. */
     public static final class Cache {
         private final SchemaCatalog catalog;
@@ -51,11 +54,24 @@ public final class StatementPlanner {
 
     /** Plans an INSERT, UPDATE or DELETE without locking clauses. Empty if SQLite rejects it. */
     public Optional<WritePlan> write(String sql) throws SQLException {
+        if (sql.length() > MAX_REWRITTEN_CHARS) {
+            return accepts(sql) ? Optional.of(planLong(WriteText.outlineOf(sql))) : Optional.empty();
+        }
         WritePlan known = cache.writes.get(sql);
         if (known == null && accepts(sql)) {
             known = cache.writes.put(sql, new WritePlanner(sql, this).plan());
         }
         return Optional.ofNullable(known);
+    }
+
+    private WritePlan planLong(WriteText outline) throws SQLException {
+        return new WritePlan(
+                outline.table,
+                outline.verb == WriteText.Verb.INSERT,
+                new WritePlan.Unrepeatable(),
+                WriteEffects.of(outline, this),
+                new ParameterNames(List.of()),
+                Optional.empty());
     }
 
     /** Plans a SELECT, or any statement with locking clauses. Empty if it can only lock whole tables. */

@@ -62,9 +62,14 @@ public final class WriteEffects {
         return passesOn;
     }
 
-    /** Whether it may write although its count is 0, and the update hook reports nothing. */
-    public boolean mayWriteUnnoticed() {
-        return hasEarlyTriggers && (writesVirtualTables || !unobserved.isEmpty());
+    /** Whether it has BEFORE or INSTEAD OF triggers, which can write although its count is 0. */
+    public boolean hasEarlyTriggers() {
+        return hasEarlyTriggers;
+    }
+
+    /** Whether it may write although the update hook reports nothing. */
+    public boolean mayEscapeHook() {
+        return writesVirtualTables || !unobserved.isEmpty();
     }
 
     /** Whether its triggers have subqueries, and so depend on rows that nobody locks. */

@@ -91,7 +91,7 @@ final class WritePlanner {
                         source.cut(write.start, write.afterTarget)
                                 .then(source.cut(set, where))
                                 .then("WHERE " + rowid + " IN"),
-                        SqlFragment.of(source.asComment()).then(source.cut(write.returning, write.order())))
+                        source.cut(write.returning, write.order()))
                 : new Unrepeatable();
     }
 
@@ -126,7 +126,9 @@ final class WritePlanner {
             rows.add(at + 1);
             at = tokens.after(at + 1);
         }
-        if (at < upsert || tokens.hasSubquery(write.rows(), upsert)) {
+        if (rows.size() > RowLocks.MAX_PER_TRANSACTION) {
+            return new Unrepeatable();
+        } else if (at < upsert || tokens.hasSubquery(write.rows(), upsert)) {
             return selected(upsert);
         }
         return generatesRowids() ? insertOfValues(rows, upsert) : new WritePlan.Values(rows.size());
@@ -150,13 +152,11 @@ final class WritePlanner {
         SqlFragment query = limited(source.cut(write.rows(), upsert));
         return schema.accepts(query.sql())
                 ? new WritePlan.Selected(
-                        query,
-                        source.cut(write.start, write.rows()).then("VALUES"),
-                        SqlFragment.of(source.asComment()).then(source.cut(upsert, tokens.size())))
+                        query, source.cut(write.start, write.rows()).then("VALUES"), source.cut(upsert, tokens.size()))
                 : new Unrepeatable();
     }
 
-    private Method insertOfDefaults(int upsert) {
+    private Method insertOfDefaults(int upsert) throws SQLException {
         if (!generatesRowids()) {
             return new WritePlan.Values(1);
         }
@@ -191,7 +191,7 @@ final class WritePlanner {
                 .toList();
     }
 
-    private Method withExtraColumn(List<String> columns, List<Integer> rows, int upsert) {
+    private Method withExtraColumn(List<String> columns, List<Integer> rows, int upsert) throws SQLException {
         String names =
                 columns.stream().map(column -> Token.quoted(column) + ", ").collect(Collectors.joining());
         List<SqlFragment> texts = new ArrayList<>();
@@ -241,20 +241,14 @@ final class WritePlanner {
         return before.then(SqlFragment.parameter(source.parameterCount() + row)).then(after);
     }
 
-    private Method numbered(SqlFragment head, List<SqlFragment> rows, List<OwnRowid> own, int upsert) {
+    private Method numbered(SqlFragment head, List<SqlFragment> rows, List<OwnRowid> own, int upsert)
+            throws SQLException {
         if (!hasRowLocks() || effects.triggersAffectRowids()) {
             return new Unrepeatable();
         }
-        // A statement that was rewritten before has its original text in a comment already.
-        String between = source.sql
-                .substring(tokens.get(upsert - 1).end(), tokens.get(upsert).start())
-                .strip();
-        String comment = between.startsWith("/*") && between.indexOf("*/", 2) == between.length() - 2
-                ? between
-                : source.asComment();
-        SqlFragment text =
-                head.then(SqlFragment.join(", ", rows)).then(comment).then(source.cut(upsert, tokens.size()));
-        return new WritePlan.Numbered(table.orElseThrow(), text, own);
+
+        SqlFragment text = head.then(SqlFragment.join(", ", rows)).then(source.cut(upsert, tokens.size()));
+        return schema.accepts(text.sql()) ? new WritePlan.Numbered(table.orElseThrow(), text, own) : new Unrepeatable();
     }
 
     private Optional<SqlFragment> withCounts() {

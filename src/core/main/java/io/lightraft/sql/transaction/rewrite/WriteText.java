@@ -1,9 +1,12 @@
 package io.lightraft.sql.transaction.rewrite;
 
+import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /**
  * The clauses of an INSERT, UPDATE or DELETE that SQLite accepts, as positions of tokens. A clause that is missing
@@ -53,6 +56,31 @@ final class WriteText {
         table = tokens.name(name);
         afterTarget = tokens.areAt(name + 1, "AS") ? name + 3 : name + 1;
         returning = tokens.find(afterTarget, order(), "RETURNING");
+    }
+
+    /** Reads a long statement without what is in its parentheses, apart from the columns of {@code SET (a, b) =}. */
+    static WriteText outlineOf(String sql) {
+        StringJoiner outline = new StringJoiner(" ");
+        SqlLexer lexer = new SqlLexer(sql);
+        boolean isAmongRows = false;
+        int depth = 0;
+        int open = 0;
+        Token previous = null;
+        for (Token token = lexer.next(); token != null; token = lexer.next()) {
+            if (token.isOther('(') && depth++ == 0) {
+                open = token.start();
+            } else if (token.isOther(')')) {
+                depth--;
+            } else if (depth == 0 && !(isAmongRows && token.isOther(','))) {
+                if (previous != null && previous.isOther(')')) {
+                    outline.add(token.isOther('=') ? sql.substring(open, previous.end()) : "()");
+                }
+                outline.add(sql.substring(token.start(), token.end()));
+                isAmongRows = token.isWord("VALUES");
+            }
+            previous = token;
+        }
+        return new WriteText(outline.toString());
     }
 
     /** The ORDER BY or LIMIT of an UPDATE or DELETE. */
