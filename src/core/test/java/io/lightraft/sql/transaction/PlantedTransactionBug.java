@@ -128,6 +128,86 @@ enum PlantedTransactionBug {
             "withUnlogged(logged, trial) : applied;",
             "withUnlogged(logged, trial) : new WriteOutcome.Answered(trial);",
             "transaction.EveryWayTests#everyWayGivesTheAnswersAndRowsOfPlainSqlite"),
+    A_SEARCH_IS_REPLAYED(
+            "transaction/readcommitted/RowWrite.java",
+            "searched.ofRows(rowids, values)",
+            "statement",
+            "transaction.RowLockTests#replays"),
+    A_SUBQUERY_IN_SET_IS_REPLAYED(
+            "transaction/rewrite/WritePlanner.java",
+            "tokens.hasSubquery(set, where)",
+            "false",
+            "transaction.RowLockTests#replays"),
+    A_TABLE_OF_TRIGGERS_IS_READ_WITHOUT_THE_LOCK(
+            "transaction/readcommitted/Attempt.java",
+            "namesTableOfTriggers(text.sql())",
+            "false",
+            "transaction.RowLockTests#replays"),
+    A_REPLAYED_TRIGGER_LOCKS_NOTHING(
+            "transaction/readcommitted/StepReplay.java",
+            "runAndLock(step, write.plan());",
+            "run(step);",
+            "transaction.RowLockTests#replays"),
+    A_WRITE_WITHOUT_EFFECT_IS_RECORDED(
+            "transaction/readcommitted/RowWrite.java",
+            "!trial.hasWritten &&",
+            "false &&",
+            "transaction.RowLockTests#replays"),
+    ROWS_ARE_LOCKED_IN_ANOTHER_ORDER(
+            "transaction/lock/LockSet.java",
+            "new LinkedHashMap<>()",
+            "new java.util.TreeMap<>(java.util.Comparator.comparing(LockKey::toString))",
+            "transaction.RowLockTests#waitsAndLocks"),
+    LOCKS_END_WHEN_THE_COMMIT_IS_APPENDED(
+            "transaction/leader/LeaderTransaction.java",
+            "freeSlot.run();",
+            "freeSlot.run(); locker.close();",
+            "transaction.RowLockTests#aCommitKeepsItsLocksUntilItIsApplied"),
+    THE_OLD_ROWID_IS_NOT_LOCKED(
+            "transaction/readcommitted/WriteLocks.java",
+            "!touched.contains(target, rowid)",
+            "false",
+            "transaction.RowLockTests#waitsAndLocks"),
+    GENERATED_ROWIDS_ARE_LEFT_TO_SQLITE(
+            "transaction/readcommitted/RowWrite.java",
+            "!own.contains(null)",
+            "true",
+            "transaction.RowLockTests#replays"),
+    AN_UPSERT_THAT_UPDATES_RESERVES_NO_ROWID(
+            "transaction/readcommitted/RowWrite.java",
+            "trial.form.generated",
+            "List.of()",
+            "transaction.RowLockTests#replays"),
+    LOCKED_ROWS_ARE_NOT_COMPARED(
+            "transaction/readcommitted/StepReplay.java",
+            "record.hashes().verify(connection);",
+            "",
+            "transaction.RowLockTests#lockedRowsAreComparedAfterTheEarlierMembersOfTheGroup"),
+    A_SERIALIZABLE_FOR_UPDATE_IGNORES_ROW_LOCKS(
+            "transaction/leader/LockWaits.java",
+            "acquire(tables,",
+            "acquire(new LockSet(),",
+            "transaction.RowLockTests#besideOtherModes"),
+    LOCKS_ALONE_ARE_NOT_CONFIRMED(
+            "transaction/readcommitted/WriteRecord.java",
+            " && locker.count() == 0",
+            "",
+            "transaction.RowLockTests#besideOtherModes"),
+    A_LATER_STATEMENT_MISSES_COMMITTED_ENTRIES(
+            "transaction/leader/ReadCommittedRequest.java",
+            "writer.freshness().renew(deadline);",
+            "",
+            "transaction.RowLockTests#aStatementSeesWhatAFollowerHasAcknowledged"),
+    A_WAITER_KEEPS_THE_WRITE_LOCK(
+            "transaction/leader/LockWaits.java",
+            "giveBackWriteLock(queued.pending());",
+            "",
+            "transaction.RowLockTests#replays"),
+    WRITES_TO_THE_SAME_ROW_COMMUTE(
+            "transaction/readcommitted/Steps.java",
+            "locks.excludes(write.locks().get())",
+            "false",
+            "transaction.ReadCommittedStatementsTests#randomTransactionsGiveTheAnswersAndRowsOfPlainSqlite"),
     A_FAILED_MEMBER_MOVES_THE_BASE(
             "apply/EntryRunner.java",
             "? after.ran()",

@@ -1,0 +1,204 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.SingleNode;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.transaction.lock.RowLocks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** READ COMMITTED transactions: the {@link Schedule} files, and the cases that need more control of the log. */
+class RowLockTests {
+
+    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+    private static final String AUTO_COMMIT =
+            "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED";
+    private static final String TABLE = "CREATE TABLE item(id INTEGER PRIMARY KEY AUTOINCREMENT, stock INT)";
+    private static final int MANY = 3 * RowLocks.MAX_PER_TRANSACTION;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void waitsAndLocks() throws IOException {
+        play("row-locks.txt");
+    }
+
+    @Test
+    void replays() throws IOException {
+        play("row-lock-replays.txt");
+    }
+
+    @Test
+    void besideOtherModes() throws IOException {
+        play("row-locks-beside-other-modes.txt");
+    }
+
+    private void play(String file) throws IOException {
+        List<Executable> plays = new ArrayList<>();
+        for (Schedule schedule : Schedule.read(file)) {
+            Path database = directory.resolve(plays.size() + ".sqlite");
+            plays.add(() -> schedule.play(database));
+        }
+        Assertions.assertAll(plays);
+    }
+
+    private ScriptedLeader leaderWith(int items) {
+        ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+        leader.create(
+                TABLE,
+                "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT " + items
+                        + ") INSERT INTO item SELECT i, 5 FROM n");
+        return leader;
+    }
+
+    @Test
+    void aCommitKeepsItsLocksUntilItIsApplied() {
+        try (ScriptedLeader leader = leaderWith(2)) {
+            leader.startCommits(List.of(leader.client(BEGIN, "DELETE FROM item WHERE id = 1")));
+            assertThat(leader.client(BEGIN).rows("SELECT id FROM item FOR UPDATE SKIP LOCKED"))
+                    .isEqualTo("2");
+        }
+    }
+
+    @Test
+    void lockedRowsAreComparedAfterTheEarlierMembersOfTheGroup() {
+        try (ScriptedLeader leader = leaderWith(1)) {
+            Client holder = leader.client(BEGIN, "SELECT stock FROM item FOR UPDATE", "UPDATE item SET stock = 4");
+            Client concurrent = leader.client("BEGIN CONCURRENT", "UPDATE item SET stock = stock + 10");
+            assertThat(leader.commitTogether(concurrent, holder).get(1)).startsWith(Answer.CONFLICT);
+        }
+    }
+
+    @Test
+    void aStatementSeesWhatAFollowerHasAcknowledged() {
+        try (SingleNode node = new SingleNode(directory, 1)) {
+            node.propose(CommandCodec.encode(new Command.RaiseRules(Rules.NEWEST.version())), Duration.ZERO)
+                    .join();
+            Client client = new Client(node.database).run(TABLE, BEGIN, "SELECT * FROM item");
+            node.commitElsewhere("INSERT INTO item VALUES(1, 5)");
+            assertThat(client.rows("SELECT stock FROM item")).isEqualTo("5");
+        }
+    }
+
+    @Test
+    void autoincrementNeverHandsOutAKeyTwice() {
+        try (ScriptedLeader leader = leaderWith(1)) {
+            Client client = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(1)");
+            leader.client("INSERT INTO item(stock) VALUES(2)", "DELETE FROM item");
+            assertThat(client.commit()).startsWith(Answer.CONFLICT);
+        }
+    }
+
+    @Test
+    void tooManySelectedRowsBecomeATableLock() {
+        try (ScriptedLeader leader = leaderWith(MANY)) {
+            Client holder = leader.client(BEGIN, "SELECT id FROM item WHERE id > 1 FOR UPDATE");
+            assertThat(leader.server.rowLocks().size()).isOne();
+            assertThat(leader.server.rowLocks().escalations()).isOne();
+            assertThat(leader.log.isLocked()).isFalse();
+            assertThat(leader.client(BEGIN).ask("SELECT 1 FROM item WHERE id = 1 FOR SHARE NOWAIT"))
+                    .contains("lock on table item");
+            holder.run("UPDATE item SET stock = 0", "COMMIT");
+            assertThat(leader.server.rowLocks().size()).isZero();
+        }
+    }
+
+    @Test
+    void aLargeWriteWaitsForTheHoldersOfItsRows() {
+        try (ScriptedLeader leader = leaderWith(MANY)) {
+            String last = "(" + MANY + ", 0)";
+            String upsert = "INSERT INTO item VALUES" + "(1, 0), ".repeat(MANY) + last
+                    + " ON CONFLICT(id) DO UPDATE SET (stock) = (1)";
+            for (String write : List.of(upsert, "UPDATE item SET stock = 0", "DELETE FROM item")) {
+                Client holder = leader.client(BEGIN, "UPDATE item SET stock = 9 WHERE id = " + MANY);
+                CompletableFuture<String> answer =
+                        leader.start(() -> leader.client(AUTO_COMMIT).ask(write));
+                assertThat(answer).isNotDone();
+                holder.run("COMMIT");
+                assertThat(answer.join()).startsWith("changed 3000");
+            }
+        }
+    }
+
+    @Test
+    void manySmallWritesKeepFewLocksAndPassTheHoldersOfOtherRows() {
+        try (ScriptedLeader leader = leaderWith(MANY)) {
+            Client holder = leader.client(BEGIN, "UPDATE item SET stock = 9 WHERE id = 1");
+            Client batch = leader.client(BEGIN);
+            for (int first = 2; first < MANY; first += 3_000) {
+                batch.run("DELETE FROM item WHERE id BETWEEN " + first + " AND " + (first + 2_999));
+            }
+            assertThat(leader.server.rowLocks().size()).isLessThan(RowLocks.MAX_PER_TRANSACTION);
+            batch.run("COMMIT");
+            assertThat(holder.run("COMMIT").rows("SELECT stock FROM item")).isEqualTo("9");
+        }
+    }
+
+    @Test
+    void aRepeatedWriteGetsItsFirstAnswerWhetherOrNotItChangedRows() {
+        try (ScriptedLeader leader = leaderWith(3)) {
+            Client client = leader.client(AUTO_COMMIT);
+            List<String> writes = List.of(
+                    "UPDATE item SET stock = 0 WHERE id = 9",
+                    "INSERT INTO item VALUES(1, 1)",
+                    "DELETE FROM item WHERE id = 1 RETURNING stock",
+                    "INSERT INTO item VALUES(9, 9)",
+                    "DELETE FROM item WHERE id = 7; SELECT 1; UPDATE item SET stock = stock + 1 WHERE id = 2 RETURNING stock");
+            Supplier<List<String>> sendAll = () -> writes.stream()
+                    .map(write -> {
+                        client.session.useKey("key-" + writes.indexOf(write));
+                        return client.ask(write);
+                    })
+                    .toList();
+            List<String> first = sendAll.get();
+            assertThat(sendAll.get()).isEqualTo(first);
+            assertThat(leader.client().rows("SELECT id, stock FROM item")).isEqualTo("2:6 3:5 9:9");
+        }
+    }
+
+    @Test
+    void theLogAndTheFeedHaveWhatWasCommitted() {
+        try (ScriptedLeader leader = leaderWith(2)) {
+            Client client =
+                    leader.client("PRAGMA watch='item'", BEGIN, "SAVEPOINT s", "DELETE FROM item", "ROLLBACK TO s");
+            client.ask(new Statement("UPDATE item SET stock = 77 WHERE id > ?", List.of(1.5), Map.of()));
+            client.run("COMMIT");
+            List<CommittedEntry> entries = leader.log.entries();
+            List<Statement> logged = new ArrayList<>();
+            CommandCodec.decode(entries.get(entries.size() - 1).command()).forEachStatement(logged::add);
+            assertThat(logged.toString())
+                    .contains("UPDATE item SET stock = 77 WHERE id > ?", "1.5")
+                    .doesNotContain("DELETE");
+            assertThat(client.rows("PRAGMA changes='after=oldest'"))
+                    .containsOnlyOnce("'u'")
+                    .contains("\"stock\":77")
+                    .doesNotContain("'d'");
+        }
+    }
+
+    @Test
+    void theModeIsRefusedWhileAnOlderNodeCouldLead() {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 6)) {
+            Client client = leader.client(TABLE, AUTO_COMMIT);
+            for (String sql : List.of("INSERT INTO item VALUES(1, 1)", BEGIN, "INSERT INTO item VALUES(1, 1)")) {
+                assertThat(client.askBriefly(sql)).startsWith("failed UPGRADE_PENDING");
+            }
+        }
+    }
+}
