@@ -130,22 +130,27 @@ final class Cluster implements AutoCloseable {
 
     /** @param begin the value of the driver's property {@code begin} */
     Sql jdbc(String begin) {
-        return new JdbcSql(url(begin), (int) SQL_TIMEOUT.toSeconds());
+        return new JdbcSql(url("begin=" + begin), (int) SQL_TIMEOUT.toSeconds());
     }
 
     /** A pool whose transactions are concurrent. It connects when it is first used. */
-    HikariDataSource concurrentPool(int connections) {
+    HikariDataSource pool(String mode, int connections) {
         HikariDataSource pool = new HikariDataSource();
         pool.setDriverClassName(Driver.class.getName());
-        pool.setJdbcUrl(url("concurrent") + "&socketTimeout=" + SQL_TIMEOUT.toMillis());
+        pool.setJdbcUrl(impatientUrl(mode));
         pool.setMaximumPoolSize(connections);
         pool.setConnectionTimeout(SQL_TIMEOUT.toMillis());
         return pool;
     }
 
-    private String url(String begin) {
+    /** @param mode the property that decides how transactions begin, with its value */
+    String impatientUrl(String mode) {
+        return url(mode) + "&socketTimeout=" + SQL_TIMEOUT.toMillis();
+    }
+
+    private String url(String mode) {
         return "jdbc:lightraft://"
-                + String.join(",", all().stream().map(this::host).toList()) + "/?begin=" + begin;
+                + String.join(",", all().stream().map(this::host).toList()) + "/?" + mode;
     }
 
     Sql nc(int node) {

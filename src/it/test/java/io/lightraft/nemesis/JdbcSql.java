@@ -16,7 +16,7 @@ final class JdbcSql implements Sql {
     private static final String OUTCOME_UNKNOWN = "08007";
 
     /** The SQL states that are documented to mean that nothing was done. */
-    private static final List<String> NOT_DONE = List.of("08001", "40001", "57014");
+    private static final List<String> NOT_DONE = List.of("08001", "40001", "40P01", "55P03", "57014");
 
     private final String url;
     private final int timeoutSeconds;

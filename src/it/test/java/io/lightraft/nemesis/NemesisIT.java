@@ -33,7 +33,7 @@ import org.springframework.util.FileSystemUtils;
  * read on all nodes. Their history must be linearizable, and in the end all files must have the same content.
  *
  * <p>Use {@code -Dnemesis.minutes=60}, {@code -Dnemesis.seed=N} and {@code -Dnemesis.nodes=3..5} to lengthen or repeat
- * a run. With {@code -Dnemesis.transfersOnly=true} the only clients are concurrent transfers through HikariCP, at full
+ * a run. With {@code -Dnemesis.transfersOnly=true} the only clients are the job queue and transfers through HikariCP, at full
  * speed, and every fault hits the leader. All output is in {@code target/nemesis/SEED}.
  */
 @Tag("thorough")
@@ -41,6 +41,8 @@ import org.springframework.util.FileSystemUtils;
 @LongRunning
 class NemesisIT {
 
+    private static final String CONCURRENT = "begin=concurrent";
+    private static final String READ_COMMITTED = "isolation=read-committed";
     private static final int SHORT_SECONDS = 25;
     private static final long EPOCH_MILLIS = 5_000;
     private static final int COUNTING_CLIENTS = 2;
@@ -51,7 +53,7 @@ class NemesisIT {
 
     private final int minutes = Integer.getInteger("nemesis.minutes", 0);
     private final boolean transfersOnly = Boolean.getBoolean("nemesis.transfersOnly");
-    private final int pooledTellers = transfersOnly ? 16 : 3;
+    private final int pooledTellers = transfersOnly ? 8 : 2;
     private final int nodes = Integer.getInteger("nemesis.nodes", minutes == 0 ? 3 : 5);
     private final long seed =
             Long.getLong("nemesis.seed", ThreadLocalRandom.current().nextInt(1_000_000));
@@ -73,8 +75,9 @@ class NemesisIT {
         log.add("logEntries = " + logEntries);
         try (Cluster cluster = new Cluster(network(), nodes, logEntries, directory, jar());
                 Admin admin = new Admin(cluster::host);
-                HikariDataSource pool = cluster.concurrentPool(pooledTellers + 1)) {
-            run(cluster, admin, pool, random);
+                HikariDataSource pool = cluster.pool(CONCURRENT, pooledTellers + 1);
+                HikariDataSource locking = cluster.pool(READ_COMMITTED, pooledTellers)) {
+            run(cluster, admin, pool, locking, random);
             FileSystemUtils.deleteRecursively(directory.resolve("data"));
         } catch (TestAbortedException skipped) {
             throw skipped;
@@ -85,7 +88,8 @@ class NemesisIT {
         }
     }
 
-    private void run(Cluster cluster, Admin admin, HikariDataSource pool, Random random) throws Exception {
+    private void run(Cluster cluster, Admin admin, HikariDataSource pool, HikariDataSource locking, Random random)
+            throws Exception {
         cluster.startAll();
         cluster.awaitReady();
         Sql anywhere = cluster.httpAnywhere(new Random(random.nextLong()));
@@ -95,6 +99,11 @@ class NemesisIT {
         Ledger ledger = new Ledger(transfersOnly ? Duration.ZERO : TELLER_PAUSE);
         for (int teller = 0; teller < pooledTellers; teller++) {
             ledger.start("HikariCP", Tellers.jdbc(pool, ""), random.nextLong());
+            ledger.start("row locks", Tellers.jdbc(locking, "FOR UPDATE"), random.nextLong());
+        }
+        JobQueue jobs = new JobQueue();
+        for (String mode : List.of(READ_COMMITTED, READ_COMMITTED, CONCURRENT)) {
+            jobs.start(cluster.impatientUrl(mode), random.nextLong());
         }
         if (!transfersOnly) {
             startClients(cluster, clients, random);
@@ -117,6 +126,7 @@ class NemesisIT {
             assertNoSurprise(clients.surprises());
             assertNoSurprise(counting.surprises());
             assertNoSurprise(ledger.surprises());
+            assertNoSurprise(jobs.surprises());
             assertNoSurprise(admin.surprises());
         });
         nemesis.heal();
@@ -125,6 +135,8 @@ class NemesisIT {
         ledger.awaitMore(1);
         ledger.finish();
         pool.close();
+        locking.close();
+        log.add(jobs.finish(cluster.impatientUrl(READ_COMMITTED)));
         clients.finish();
         counting.finish();
         assertNoSurprise(clients.surprises());
@@ -155,6 +167,7 @@ class NemesisIT {
     private List<String> schema() {
         List<String> schema = new ArrayList<>(Counting.schema());
         schema.addAll(Ledger.SCHEMA);
+        schema.addAll(JobQueue.SCHEMA);
         workloads.forEach(workload -> schema.addAll(workload.schema(epochs)));
         // The ballast makes the files so large that a snapshot transfer takes a while.
         schema.add("CREATE TABLE ballast(id INTEGER PRIMARY KEY, content BLOB)");
