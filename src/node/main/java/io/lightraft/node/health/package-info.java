@@ -2,7 +2,8 @@
  * Whether a node can do its work: its disk answers and has free space, its state equals that of the others, its clock is
  * right, and it reaches its peers.
  *
- * <p>Begin with {@link io.lightraft.node.health.NodeHealth}, which decides whether a node may lead. All classes are owned by
+ * <p>Begin with {@code HealthRule}, which decides whether a node is ready and who should lead.
+ * All classes are owned by
  * the raft loop, except {@code DiskSpace}, {@code DiskSpaceMonitor} and {@code Quarantine}, which are thread-safe.
  *
  * <ul>
@@ -12,8 +13,8 @@
  *     example, depends on where batches ended.
  * <li><b>Only the state of a node in quarantine is replaced</b> ({@code Healing}), not its log. A snapshot in Raft's sense
  *     replaces both, and would delete entries that the node has acknowledged.
- * <li><b>A leader whose disk hangs while the others commit steps down; a node whose disk fails stops</b>.
- * <li><b>A leader takes no writes when less than {@code minFreeBytes} is free</b> ({@code FullDisk}). So there is still
+ * <li><b>A leader that falls behind the others hands over ({@code OwnProgress}); a node whose disk fails stops</b>.
+ * <li><b>A leader takes no writes when less than {@code minFreeBytes} is free</b> ({@code NodeHealth}). So there is still
  *     space for votes, elections and writes that have begun. If the disk fills up completely, a write fails either when a log
  *     segment is allocated, before anything is written to it, or in SQLite, which rolls the whole transaction back. Both are
  *     tried again until there is space, so a full disk never becomes the result of an entry.
