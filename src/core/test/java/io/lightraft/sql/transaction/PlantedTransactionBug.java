@@ -55,7 +55,7 @@ enum PlantedTransactionBug {
             "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
     A_WRITE_THAT_IS_LEFT_OUT_LEAVES_NO_ROWID(
             "transaction/replay/Validator.java",
-            "connection.skip(Objects.requireNonNull(write.rowid()));",
+            "connection.continueFrom(Objects.requireNonNull(write.counts()));",
             "",
             "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
     A_TRANSACTION_CONTINUES_WITHOUT_SOME_WRITES(

@@ -228,6 +228,17 @@ class ResumeTests {
         assertThat(slow.commit()).startsWith(Answer.CONFLICT).contains("reserved");
     }
 
+    /** Such a read adds a statement to the log, whose result has the count of the write before it. */
+    @Test
+    void aReadWithALongPatternAfterAWriteThatWasLeftOutIsNoConflict() {
+        Client client = leader.client(CONCURRENT, WRITE);
+        leader.client(CONCURRENT, "DELETE FROM t", "ROLLBACK");
+        client.run("SELECT 'a' LIKE '" + "%x".repeat(2_000) + "'");
+        leader.client("DELETE FROM t");
+
+        assertThat(client.commit()).isEqualTo(Answer.OK);
+    }
+
     @Test
     void aLoneTransactionDoesNotConflictWithItself() {
         for (String read : List.of(

@@ -257,11 +257,6 @@ public final class CommandExecutor implements AutoCloseable {
         return run(recorded, Shortcuts.ALL);
     }
 
-    /** Continues as after a write that has left this last rowid. What follows must not call {@code changes()}. */
-    public void skip(long rowid) {
-        counts.begin(rowid, 0, 0);
-    }
-
     /** Returns what the last statement has left. */
     public Counts counts() throws SQLException {
         return counts.current();

@@ -335,11 +335,6 @@ public final class TransactionConnection {
         return watchedWrite(recorded, () -> executor.redo(recorded));
     }
 
-    /** See {@link CommandExecutor#skip}. */
-    void skip(long rowid) {
-        executor.skip(rowid);
-    }
-
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
     public StatementResult read(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         return watched(() -> withinLengthLimit(recorded, () -> executor.read(recorded)));

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -45,14 +46,14 @@ public final class Transcript implements TransactionRecord {
      * A write, a setting or a savepoint statement.
      *
      * @param position its index among the statements for the log
-     * @param rowid the last rowid after it; null unless it is known to succeed
+     * @param counts the last rowid and the row count after it; null unless it is known to succeed
      */
     record Write(
             RecordedStatement recorded,
             SqlText text,
             ExpectedResult expected,
             int position,
-            @Nullable Long rowid) implements Step {}
+            @Nullable Counts counts) implements Step {}
 
     private final TransactionRowids rowids;
     private final TableChanges changes;
@@ -132,7 +133,7 @@ public final class Transcript implements TransactionRecord {
                 RecordedStatement.Moment now = new RecordedStatement.Moment(
                         System.currentTimeMillis(), write.recorded.moment().seed());
                 RecordedStatement recorded = new RecordedStatement(write.recorded.statement(), now);
-                replace(i, new Write(recorded, write.text, write.expected, write.position, write.rowid));
+                replace(i, new Write(recorded, write.text, write.expected, write.position, write.counts));
             }
         }
     }
@@ -151,14 +152,23 @@ public final class Transcript implements TransactionRecord {
     void addWrite(RecordedStatement recorded, SqlText text, StatementResult result) {
         byte[] encoded = CommandCodec.encode(recorded);
         if (replayable) {
-            Long rowid = TransactionRowids.lastRowid(result);
-            add(new Write(recorded, text, ExpectedResult.of(result), logged.size(), rowid));
-            writes.add(text, rowid != null);
+            Counts counts = countsAfter(result);
+            add(new Write(recorded, text, ExpectedResult.of(result), logged.size(), counts));
+            writes.add(text, counts != null);
             budget.chargeMemory(encoded.length);
         }
         digest = RunningHash.fold(digest, logged.size(), List.of(result));
         logged.add(encoded);
         loggedBytes += encoded.length;
+    }
+
+    private static @Nullable Counts countsAfter(StatementResult result) {
+        if (result instanceof StatementResult.Changed changed) {
+            return new Counts(changed.lastInsertRowid(), changed.rowsAffected(), changed.rowsAffected());
+        }
+        return result instanceof StatementResult.Rows rows
+                ? new Counts(rows.lastInsertRowid(), rows.rowsAffected(), rows.rowsAffected())
+                : null;
     }
 
     private void add(Step step) {
@@ -178,8 +188,8 @@ public final class Transcript implements TransactionRecord {
     /** Reserves the rowids that SQLite chose under the write lock, so that a replay gets them again. */
     public void keepRowids(RowidInserts inserts) throws SQLException {
         for (int i = 0; i < steps.size(); i++) {
-            if (steps.get(i) instanceof Write write && write.rowid != null && !wasRewritten(write)) {
-                Optional<Statement> withRowid = rowids.keep(inserts, write.recorded.statement(), write.rowid);
+            if (steps.get(i) instanceof Write write && write.counts != null && !wasRewritten(write)) {
+                Optional<Statement> withRowid = rowids.keep(inserts, write.recorded.statement(), write.counts.rowid());
                 if (withRowid.isPresent()) {
                     RecordedStatement recorded = new RecordedStatement(withRowid.get(), write.recorded.moment());
                     replace(i, new Write(recorded, write.text, write.expected, write.position, null));

@@ -70,7 +70,7 @@ public final class Validator implements RecordCheck {
 
     private void replayOnCommitted(BitSet leftOut) throws SQLException, ConflictException {
         replay(step -> step instanceof Write write
-                ? write.rowid() == null || !leftOut.get(write.position())
+                ? write.counts() == null || !leftOut.get(write.position())
                 : mayHaveChanged((Read) step));
         transcript.markValidAt(OptionalLong.of(connection.lastSqlIndex()));
     }
@@ -91,7 +91,7 @@ public final class Validator implements RecordCheck {
                 if (isNeeded.test(step)) {
                     check(step);
                 } else if (step instanceof Write write) {
-                    connection.skip(Objects.requireNonNull(write.rowid()));
+                    connection.continueFrom(Objects.requireNonNull(write.counts()));
                 }
             }
         } finally {
@@ -117,7 +117,7 @@ public final class Validator implements RecordCheck {
 
     private StatementResult run(Step step) throws SQLException, TransactionLost {
         if (step instanceof Write write) {
-            return write.rowid() != null ? connection.redo(write.recorded()) : connection.write(write.recorded());
+            return write.counts() != null ? connection.redo(write.recorded()) : connection.write(write.recorded());
         }
         return connection.read(step.recorded());
     }
