@@ -1260,6 +1260,29 @@ components:
                   count: { type: integer, format: int64 }
                   transactions: { type: integer, format: int64 }
                   largest: { type: integer }
+              lockCauses:
+                type: array
+                description: The 100 statements that took the write lock most recently, most frequent first.
+                items:
+                  type: object
+                  properties:
+                    cause: { $ref: "#/components/schemas/LockCause" }
+                    count: { type: integer, format: int64 }
+                    lastMillis: { type: integer, format: int64, description: "When it last took the lock, in milliseconds since 1970." }
+              rowLocks:
+                type: object
+                description: The locks on rows, keys and tables.
+                properties:
+                  held: { type: integer }
+                  waiting: { type: integer }
+                  waits:
+                    type: object
+                    properties:
+                      count: { type: integer, format: int64 }
+                      totalMillis: { type: integer, format: int64 }
+                      longestMillis: { type: integer, format: int64 }
+                  deadlocks: { type: integer, format: int64 }
+                  escalations: { type: integer, format: int64, description: Statements that locked tables because they had too many rows. }
     Members:
       description: The members.
       content:
@@ -1417,12 +1440,32 @@ components:
         id: { type: string, format: uuid }
         client: { type: string, description: "The user, if there is one, and the client's address." }
         nodeId: { $ref: "#/components/schemas/NodeId" }
-        mode: { type: string, enum: [DEFAULT, CONCURRENT] }
+        mode: { type: string, enum: [DEFAULT, CONCURRENT, READ_COMMITTED] }
         state: { type: string, enum: [IDLE, RUNNING, WAITING, COMMITTING] }
         firstStatement: { type: string, description: The first statement after BEGIN. Empty if there is none yet. }
         ageMillis: { type: integer, format: int64 }
         idleMillis: { type: integer, format: int64 }
         lockMillis: { type: [integer, "null"], format: int64, description: How long it has held the write lock. }
+        lockCause: { oneOf: [{ $ref: "#/components/schemas/LockCause" }, { type: "null" }] }
+        statement: { type: string, description: "The statement that is running, or ran last." }
+        waitsFor:
+          type: [object, "null"]
+          properties:
+            reason: { type: string, enum: [LEADER, WRITE_LOCK, SHARED_WRITER, ROW_LOCK] }
+            millis: { type: integer, format: int64, description: How long it has waited. }
+            lock: { type: [string, "null"], description: "The row, key or table, in words." }
+            blockers: { type: array, items: { type: string, format: uuid }, description: The transactions that it waits for. }
+        rowLocks: { type: integer, description: "How many locks it holds on rows, keys and tables." }
+        lockingStatement: { type: string, description: The last statement that asked for such locks. }
+    LockCause:
+      type: object
+      description: Why a transaction took the write lock.
+      properties:
+        reason:
+          type: string
+          enum: [BEGIN_IMMEDIATE, FIRST_WRITE, FOR_UPDATE, HEAVY_WRITE, SCHEMA_CHANGE, GENERATED_ROWIDS, UNREPEATABLE_WRITE, WRITTEN_BY_TRIGGERS, TOO_MANY_ROWS, SLOW_STATEMENT, REPLAY_BUDGET]
+        explanation: { type: string }
+        statement: { type: string }
     NewMember:
       type: object
       required: [nodeId]

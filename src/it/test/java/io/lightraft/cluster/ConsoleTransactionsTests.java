@@ -29,6 +29,8 @@ class ConsoleTransactionsTests extends ConsoleCluster {
             holder.ask("UPDATE stock SET n = 'secret'");
             browser.see(".holder", "By anybody from 127.0.0.1 at node 1, idle for");
             browser.see(".holder code", "UPDATE stock SET n = ?");
+            browser.see(".holder", "because it writes, and is not concurrent");
+            browser.see("[aria-label='Statements that took the write lock']", "UPDATE stock SET n = ?");
             waiting.type("UPDATE stock SET n = n + 1");
             browser.see(".holder", "1 writer is waiting.");
 
@@ -36,6 +38,27 @@ class ConsoleTransactionsTests extends ConsoleCluster {
             browser.press("Roll back");
 
             browser.see(".holder", "No transaction holds it.");
+            assertThat(holder.ask("COMMIT")).contains("an operator ended it");
+        }
+    }
+
+    @Test
+    void showsWhoWaitsForARowAndEndsTheBlocker() throws Exception {
+        String waits = "[aria-label='Waiting for other transactions']";
+        try (NcClient holder = cluster.nc(1);
+                NcClient waiting = cluster.nc(2)) {
+            holder.ask("BEGIN ISOLATION LEVEL READ COMMITTED");
+            holder.ask("SELECT n FROM stock WHERE id = 1 FOR UPDATE");
+            waiting.ask("BEGIN ISOLATION LEVEL READ COMMITTED");
+            waiting.type("DELETE FROM stock WHERE id = 1");
+            browser.see(waits, "row 1 of table stock");
+            browser.see(waits, "DELETE FROM stock WHERE id = ?");
+            browser.see(waits, "SELECT n FROM stock WHERE id = ? FOR UPDATE");
+
+            browser.press("End blocker");
+            browser.press("Roll back");
+
+            browser.see(waits, "None at the moment.");
             assertThat(holder.ask("COMMIT")).contains("an operator ended it");
         }
     }

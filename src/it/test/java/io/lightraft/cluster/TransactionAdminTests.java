@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.jdbc.Driver;
 import io.lightraft.server.OpenApiDocument;
 import io.lightraft.sql.transaction.report.ConflictCounts;
+import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
@@ -102,6 +103,50 @@ class TransactionAdminTests {
         try (NcClient loser = begin(mode, read)) {
             cluster.http(leader).run("UPDATE account SET balance = balance + 1");
             assertThat(loser.ask("UPDATE account SET balance = 0")).contains("different result");
+        }
+    }
+
+    @Test
+    void showsAndCountsWhyTheWriteLockWasTaken() throws IOException {
+        String taken = "lock_taken_total{reason=\"generated_rowids\"}";
+        double before = metric(taken);
+        TransactionReport.LockCause cause =
+                TransactionReport.LockCause.of(LockReason.GENERATED_ROWIDS, "INSERT INTO account(balance) VALUES(?)");
+        try (NcClient holder = begin("CONCURRENT", "INSERT INTO account(balance) VALUES(1), (2)")) {
+            assertThat(report().holder().lockCause()).isEqualTo(cause);
+            holder.ask("ROLLBACK");
+        }
+        assertThat(report().lockCauses()).anyMatch(locks -> locks.cause().equals(cause));
+        assertThat(metric(taken)).isEqualTo(before + 1);
+    }
+
+    @Test
+    void showsWhoWaitsForWhichRowAndCountsADeadlock() throws IOException {
+        String mode = "ISOLATION LEVEL READ COMMITTED";
+        try (NcClient first = begin(mode, "UPDATE account SET balance = 'secret' WHERE id = 1");
+                NcClient second = begin(mode, "DELETE FROM account WHERE id = 2")) {
+            second.type("SELECT * FROM account WHERE id = 1 FOR UPDATE");
+            Predicate<Transaction> waitsForRow =
+                    one -> one.waitsFor() != null && one.waitsFor().lock() != null;
+            List<Transaction> open = awaitReport(
+                            report -> report.open().stream().anyMatch(waitsForRow))
+                    .open();
+            Transaction waiter = open.stream().filter(waitsForRow).findAny().orElseThrow();
+            Transaction blocker =
+                    open.stream().filter(waitsForRow.negate()).findAny().orElseThrow();
+
+            assertThat(waiter.statement()).isEqualTo("SELECT * FROM account WHERE id = ? FOR UPDATE");
+            assertThat(waiter.waitsFor().lock()).isEqualTo("row 1 of table account");
+            assertThat(waiter.waitsFor().blockers()).containsExactly(blocker.id());
+            assertThat(blocker.lockingStatement()).isEqualTo("UPDATE account SET balance = ? WHERE id = ?");
+            assertThat(metric("row_lock_waiting")).isOne();
+
+            assertThat(first.ask("DELETE FROM account WHERE id = 2"))
+                    .contains("deadlock", waiter.id().toString(), blocker.id().toString());
+            awaitReport(report -> report.rowLocks().waits().count() == 1);
+            assertThat(metric("deadlocks_total")).isOne();
+            assertThat(metric("row_lock_wait_seconds_count")).isOne();
+            assertThat(metric("row_lock_escalations_total")).isZero();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lightraft.app.meter;
 
 import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.report.ConflictCounts;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionStats;
@@ -66,6 +67,28 @@ public final class TransactionMeters implements MeterBinder {
                 .description("Transactions that failed because of a conflict with another write")
                 .register(registry);
         stats.conflicts().onConflict(new StatementCounters(registry)::increment);
+        bindRowLocks(registry, transactions.rowLocks());
+    }
+
+    private static void bindRowLocks(MeterRegistry registry, RowLocks locks) {
+        Gauge.builder("lightraft.sql.row.locks", locks, RowLocks::size)
+                .description("On the leader: locks that are held on rows, keys and tables")
+                .register(registry);
+        Gauge.builder("lightraft.sql.row.lock.waiting", locks, RowLocks::waiterCount)
+                .description("On the leader: statements that are waiting for a row, key or table")
+                .register(registry);
+        new Timers(registry)
+                .show(
+                        "lightraft.sql.row.lock.wait",
+                        Tags.empty(),
+                        "Time that statements waited for a row, key or table",
+                        locks.waitTimes());
+        FunctionCounter.builder("lightraft.sql.deadlocks", locks, RowLocks::deadlocks)
+                .description("Transactions that were rolled back because of a deadlock")
+                .register(registry);
+        FunctionCounter.builder("lightraft.sql.row.lock.escalations", locks, RowLocks::escalations)
+                .description("Statements that locked tables because they had too many rows")
+                .register(registry);
     }
 
     /**

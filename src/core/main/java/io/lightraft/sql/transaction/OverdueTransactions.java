@@ -128,8 +128,12 @@ final class OverdueTransactions {
     /** Tells an idle holder how to do without the write lock. Another mode helps only if its mode was the reason. */
     private static String advice(TransactionReport.LockCause cause) {
         return switch (cause.reason()) {
-            case BEGIN_IMMEDIATE, FIRST_WRITE ->
-                "With BEGIN CONCURRENT, or begin=concurrent in a JDBC URL, a write doesn't make others wait";
+            case FIRST_WRITE ->
+                "With isolation=read-committed or begin=concurrent in a JDBC URL, or BEGIN CONCURRENT,"
+                        + " a write doesn't make all others wait";
+            case BEGIN_IMMEDIATE ->
+                "It began with BEGIN IMMEDIATE, which even begin=concurrent sends after conflicts."
+                        + " With isolation=read-committed, a write locks only its rows";
             default -> "It held the write lock because " + cause.explanation() + ": " + cause.statement();
         };
     }

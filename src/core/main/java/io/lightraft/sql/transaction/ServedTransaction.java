@@ -15,7 +15,6 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import io.lightraft.sql.transaction.report.HeldLock;
-import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
 import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.lang.ref.SoftReference;
@@ -182,11 +181,10 @@ final class ServedTransaction {
     }
 
     /** Describes the transaction for operators. */
-    Transaction describe() {
+    Transaction describe(WaitGraph waits) {
         State activity = activity();
         Optional<HeldLock> held =
                 transaction.state().writeLock().filter(one -> !one.lock().isOver());
-        Optional<LeaderTransaction.Wait> wait = transaction.currentWait();
         long idleSinceNanos = usedNanos;
         long now = leader.time().nanoTime();
         return new Transaction(
@@ -201,8 +199,8 @@ final class ServedTransaction {
                 held.map(one -> one.heldMillis(now)).orElse(null),
                 held.map(HeldLock::cause).orElse(null),
                 transaction.statement(),
-                wait.map(one -> new TransactionReport.Wait(
-                                one.reason(), TimeUnit.NANOSECONDS.toMillis(now - one.sinceNanos())))
-                        .orElse(null));
+                waits.waitOf(this, now).orElse(null),
+                transaction.locker().count(),
+                StatementShape.of(transaction.locker().statement()).sql());
     }
 }

@@ -306,9 +306,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     /** Describes the transactions for operators, without holding any of them up. */
     public TransactionReport report() {
+        RowLocks locks = rowLocks();
+        WaitGraph waits = new WaitGraph(open.values(), locks);
         List<Transaction> all = open.values().stream()
                 .filter(served -> !served.hasEnded())
-                .map(ServedTransaction::describe)
+                .map(served -> served.describe(waits))
                 .sorted(Comparator.comparingLong(Transaction::ageMillis).reversed())
                 .toList();
         return new TransactionReport(
@@ -319,7 +321,13 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 all,
                 stats.conflicts().report(),
                 stats.groups(),
-                stats.locks().report());
+                stats.locks().report(),
+                new TransactionReport.RowLockTotals(
+                        locks.size(),
+                        locks.waiterCount(),
+                        LockWaits.of(locks.waitTimes()),
+                        locks.deadlocks(),
+                        locks.escalations()));
     }
 
     /**
@@ -336,7 +344,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         if (served == null) {
             return null;
         }
-        Transaction was = served.describe();
+        Transaction was = served.describe(new WaitGraph(open.values(), rowLocks()));
         if (was.state() != State.COMMITTING && served.transaction.rollBack(EndReason.ENDED_BY_OPERATOR.ending())) {
             log.info("An operator rolled back transaction {} of {}", id, was.client());
             return was;

@@ -177,6 +177,9 @@ record Schedule(String file, String name, List<Line> lines) {
             TransactionReport.Wait wait = transaction.waitsFor();
             if (wait != null) {
                 text.append(" for " + wait.reason() + " since " + wait.millis() + " ms");
+                leader.server.report().open().stream()
+                        .filter(other -> wait.blockers().contains(other.id()))
+                        .forEach(blocker -> text.append(" behind " + blocker.client()));
             }
             TransactionReport.LockCause cause = transaction.lockCause();
             if (cause != null) {

@@ -22,7 +22,8 @@ public record TransactionReport(
         List<Transaction> open,
         Conflicts conflicts,
         Groups groups,
-        List<StatementLocks> lockCauses) {
+        List<StatementLocks> lockCauses,
+        RowLockTotals rowLocks) {
 
     public enum Mode {
         /** Takes the write lock at its first write, or at BEGIN IMMEDIATE. */
@@ -51,6 +52,8 @@ public record TransactionReport(
      * @param lockCause why it holds the write lock; null if it doesn't
      * @param statement the start of the statement that is running, or ran last
      * @param waitsFor null unless it is waiting
+     * @param rowLocks how many locks it holds on rows, keys and tables
+     * @param lockingStatement the last statement that asked for such locks; empty if none has
      */
     public record Transaction(
             UUID id,
@@ -64,10 +67,25 @@ public record TransactionReport(
             @Nullable Long lockMillis,
             @Nullable LockCause lockCause,
             String statement,
-            @Nullable Wait waitsFor) {}
+            @Nullable Wait waitsFor,
+            int rowLocks,
+            String lockingStatement) {}
 
-    /** What a statement is waiting for, and how long it has waited. */
-    public record Wait(WaitReason reason, long millis) {}
+    /**
+     * What a statement or COMMIT is waiting for, and how long it has waited.
+     *
+     * @param lock the row, key or table, in words; null for other waits
+     * @param blockers the ids of the transactions that it waits for
+     */
+    public record Wait(
+            WaitReason reason, long millis, @Nullable String lock, List<UUID> blockers) {}
+
+    /**
+     * The locks on rows, keys and tables.
+     *
+     * @param escalations how many statements locked tables because they had too many rows
+     */
+    public record RowLockTotals(int held, int waiting, LockWaits waits, long deadlocks, long escalations) {}
 
     /** Why the write lock was taken, and by which statement, without its constants. */
     public record LockCause(LockReason reason, String explanation, String statement) {
