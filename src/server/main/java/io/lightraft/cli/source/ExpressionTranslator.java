@@ -88,17 +88,17 @@ final class ExpressionTranslator {
         }
     }
 
-    /** Returns the right side of a comparison. A literal gets the form in which the left side is stored. */
-    private String comparedWith(Term left, String operator, Term right) {
+    /** Returns the SQL of what a subject is compared with. A literal gets the form in which the subject is stored. */
+    private String comparedWith(Term subject, String operator, Term other) {
         boolean isEquality = operator.equals(MIRRORED.get(operator));
-        require(isEquality || (left.type() != SqlType.TEXT && left.type() != SqlType.UUID));
-        if (right.literal().isEmpty() || left.type() == SqlType.TEXT) {
-            left.commonWith(right);
-            return right.exact().sql();
-        } else if (left.isNumber()) {
-            return Term.number(right.literal().get()).sql();
+        require(isEquality || (subject.type() != SqlType.TEXT && subject.type() != SqlType.UUID));
+        if (other.literal().isEmpty() || subject.type() == SqlType.TEXT) {
+            subject.commonWith(other);
+            return other.exact().sql();
+        } else if (subject.isNumber()) {
+            return Term.number(other.literal().get()).sql();
         }
-        String stored = storedForm(right.literal().get(), left.type());
+        String stored = storedForm(other.literal().get(), subject.type());
         // 10:00 sorts before 10:00:00.000. The shortest form puts all spellings on the same side of these bounds.
         boolean separatesFromEarlier = operator.equals(">=") || operator.equals("<");
         return Token.literal(
