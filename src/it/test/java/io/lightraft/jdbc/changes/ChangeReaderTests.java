@@ -231,7 +231,7 @@ class ChangeReaderTests {
         FutureTask<ChangeBatch> poll = new FutureTask<>(() -> reader.poll(Duration.ofDays(1)));
         Thread thread = new Thread(poll);
         thread.start();
-        await().until(() -> List.of(thread.getStackTrace()).toString().contains("ProbingInput"));
+        await().until(() -> List.of(thread.getStackTrace()).toString().contains("SocketInput"));
 
         reader.close();
 
