@@ -195,7 +195,7 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#besideOtherModes"),
     A_LATER_STATEMENT_MISSES_COMMITTED_ENTRIES(
             "transaction/leader/ReadCommittedRequest.java",
-            "writer.freshness().renew(deadline);",
+            "writer.freshness().awaitApplied(deadline);",
             "",
             "transaction.RowLockTests#aStatementSeesWhatAFollowerHasAcknowledged"),
     A_WAITER_KEEPS_THE_WRITE_LOCK(

@@ -90,7 +90,8 @@ class RowLockTests {
         try (SingleNode node = new SingleNode(directory, 1)) {
             node.propose(CommandCodec.encode(new Command.RaiseRules(Rules.NEWEST.version())), Duration.ZERO)
                     .join();
-            Client client = new Client(node.database).run(TABLE, BEGIN, "SELECT * FROM item");
+            Client client =
+                    new Client(node.database).run(TABLE, "CREATE TABLE other(a)", BEGIN, "INSERT INTO other VALUES(1)");
             node.commitElsewhere("INSERT INTO item VALUES(1, 5)");
             assertThat(client.rows("SELECT stock FROM item")).isEqualTo("5");
         }

@@ -13,6 +13,7 @@ import io.lightraft.sql.transaction.leader.TransactionState.Stale;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
+import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
@@ -20,7 +21,7 @@ import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import java.util.Optional;
 
 /**
- * Decides how a statement runs, and whether it takes the write lock first. It is pure: what only an
+ * Decides how a statement runs, and is the only place that decides to take the write lock. It is pure: what only an
  * attempt can show comes back to it as a {@link Finding}.
  */
 final class ExecutionPolicy {
@@ -45,17 +46,6 @@ final class ExecutionPolicy {
     /** The statement fails, and the transaction goes on. */
     record Refuse(StatementResult.Failed failure) implements Decision {}
 
-    /** What an attempt to run the statement has shown. */
-    enum Finding {
-        NONE,
-        /** It reads tables that the transaction or others have written since the last replay. */
-        INPUTS_CHANGED,
-        /** SQLite would choose rowids for it that a replay could not get again. */
-        UNRESERVABLE_ROWIDS,
-        /** It was stopped, because it took a whole budget by itself. */
-        TOO_SLOW
-    }
-
     private ExecutionPolicy() {}
 
     /** Decides whether a request takes the write lock before its first statement. */
@@ -65,7 +55,9 @@ final class ExecutionPolicy {
         boolean needsLock = locking == Locking.WAIT
                 || locking == Locking.NOWAIT
                 || request.command().key() != null;
-        if (!needsLock || state instanceof Exclusive) {
+        if (request.options().purpose() == Purpose.AUTO_COMMIT) {
+            return locking == Locking.AS_NEEDED ? Optional.empty() : Optional.of(new Escalate(LockReason.HEAVY_WRITE));
+        } else if (!needsLock || state instanceof Exclusive) {
             return Optional.empty();
         }
         boolean isHeavyWrite = request.options().purpose() == Purpose.HEAVY_WRITE;
@@ -96,15 +88,21 @@ final class ExecutionPolicy {
         } else if (!budget.affords(statement)) {
             return new Escalate(LockReason.REPLAY_BUDGET);
         }
+        return finding == Finding.NONE && text.kind() == Kind.READ ? Run.ON_COMMITTED_STATE : after(finding);
+    }
+
+    private static Decision after(Finding finding) {
         return switch (finding) {
-            case NONE -> text.kind() == Kind.READ ? Run.ON_COMMITTED_STATE : Run.ON_SHARED_WRITER;
-            case INPUTS_CHANGED -> Run.ON_SHARED_WRITER;
+            case NONE, INPUTS_CHANGED -> Run.ON_SHARED_WRITER;
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
             case TOO_SLOW -> new Escalate(LockReason.SLOW_STATEMENT);
+            case UNREPEATABLE_WRITE -> new Escalate(LockReason.UNREPEATABLE_WRITE);
+            case WRITTEN_BY_TRIGGERS -> new Escalate(LockReason.WRITTEN_BY_TRIGGERS);
+            case TOO_MANY_ROWS -> new Escalate(LockReason.TOO_MANY_ROWS);
+            case NO_TABLE_TO_LOCK -> new Escalate(LockReason.FOR_UPDATE);
         };
     }
 
-    /** An attempt at a statement may still show that it needs the write lock. */
     private static Decision withRowLocks(
             TransactionState state, Statement statement, SqlText text, Finding finding, ReplayBudget budget) {
         boolean isPlainRead =
@@ -115,10 +113,8 @@ final class ExecutionPolicy {
             return Run.ON_COMMITTED_STATE;
         } else if (writes(text) && !changesOnlyRows(text)) {
             return new Escalate(LockReason.SCHEMA_CHANGE);
-        } else if (finding == Finding.TOO_SLOW) {
-            return new Escalate(LockReason.SLOW_STATEMENT);
         }
-        return budget.affords(statement) ? Run.ON_SHARED_WRITER : new Escalate(LockReason.REPLAY_BUDGET);
+        return budget.affords(statement) ? after(finding) : new Escalate(LockReason.REPLAY_BUDGET);
     }
 
     /** Decides whether a READ COMMITTED transaction has needed the write lock only for the request that ends. */

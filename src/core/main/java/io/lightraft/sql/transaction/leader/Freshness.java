@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction.leader;
 
-import io.lightraft.node.api.Leadership;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -9,7 +8,6 @@ import io.lightraft.sql.transaction.report.WaitReason;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -17,9 +15,6 @@ import java.util.concurrent.TimeoutException;
  * node may have been deposed without knowing it. Used by one thread at a time.
  */
 final class Freshness {
-
-    /** No other leader is elected this soon after a majority has answered. */
-    private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private enum Level {
         UNKNOWN,
@@ -31,8 +26,6 @@ final class Freshness {
     private final LeaderTransaction transaction;
     private final LeaderServices leader;
     private Level level = Level.UNKNOWN;
-    private long confirmedNanos;
-    private long confirmedTerm;
 
     Freshness(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
@@ -43,29 +36,24 @@ final class Freshness {
     void await(RequestDeadline deadline) throws TransactionEndedException {
         if (level == Level.UNKNOWN) {
             awaitLeader(leader.readPoints().await(deadline), deadline);
-            confirmed();
+            level = Level.CONFIRMED;
         }
     }
 
-    /** Makes a later request of a READ COMMITTED transaction see what was acknowledged since, perhaps by a follower. */
-    void renew(RequestDeadline deadline) throws TransactionEndedException {
-        if (level == Level.UNKNOWN) {
-            return;
-        }
-        Leadership now = leader.replicator().leadership();
-        boolean isRecent = now.term() == confirmedTerm && leader.time().nanoTime() - confirmedNanos < RECENT_NANOS;
-        if (now.isLeader() && (isRecent || leader.groups().wasJustConfirmed(now.term()))) {
+    boolean hasWaited() {
+        return level != Level.UNKNOWN;
+    }
+
+    /** Waits for what this node has committed since. A follower may have acknowledged it already. */
+    void awaitApplied(RequestDeadline deadline) throws TransactionEndedException {
+        if (transaction.state().writeLock().isEmpty()) { // otherwise nothing can be applied
             awaitLeader(leader.replicator().awaitCommitted(deadline.remaining()), deadline);
-        } else {
-            awaitLeader(leader.readPoints().await(deadline), deadline);
-            confirmed();
         }
     }
 
-    private void confirmed() {
-        level = Level.CONFIRMED;
-        confirmedNanos = leader.time().nanoTime();
-        confirmedTerm = leader.replicator().leadership().term();
+    /** Makes {@link #confirmBeforeShowing} ask a majority. */
+    void doubt() {
+        level = Level.ASSUMED;
     }
 
     /** Makes the next statement wait again, because the last one may not have taken the snapshot. */
@@ -77,7 +65,7 @@ final class Freshness {
     void awaitAtOnce(RequestDeadline deadline) throws TransactionEndedException {
         if (level == Level.UNKNOWN) {
             awaitLeader(leader.replicator().readIndex(deadline.remaining()), deadline);
-            confirmed();
+            level = Level.CONFIRMED;
         }
     }
 
@@ -90,7 +78,7 @@ final class Freshness {
                 && leader.groups()
                         .wasJustConfirmed(leader.replicator().leadership().term())) {
             awaitLeader(leader.replicator().awaitCommitted(deadline.remaining()), deadline);
-            level = Level.ASSUMED;
+            doubt();
         }
         await(deadline);
     }
@@ -124,7 +112,7 @@ final class Freshness {
         if (!leader.replicator().leadership().leadsIn(transaction.term())) {
             throw EndReason.LEADER_CHANGED.exception();
         }
-        confirmed();
+        level = Level.CONFIRMED;
     }
 
     private void awaitLeader(CompletableFuture<Long> applied, RequestDeadline deadline)

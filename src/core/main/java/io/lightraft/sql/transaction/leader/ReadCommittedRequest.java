@@ -8,9 +8,7 @@ import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Escalate;
-import io.lightraft.sql.transaction.leader.ExecutionPolicy.Finding;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
-import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -20,6 +18,7 @@ import io.lightraft.sql.transaction.readcommitted.CommittedRead;
 import io.lightraft.sql.transaction.readcommitted.Outcome;
 import io.lightraft.sql.transaction.readcommitted.Workspace;
 import io.lightraft.sql.transaction.readcommitted.WriteRecord;
+import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.replay.WorkLimit;
@@ -45,8 +44,8 @@ final class ReadCommittedRequest {
     /** The count of the transaction's locks before the next statement. */
     private int lockMark;
 
-    /** Why the last attempt gave no result; null once that is dealt with. */
-    private @Nullable Outcome obstacle;
+    /** The lock that the last attempt did not get; null once it was waited for. */
+    private Outcome.@Nullable Blocked obstacle;
 
     /** The limit of the next statement's NOWAIT or WAIT. */
     private Optional<RequestDeadline> lockTimeout = Optional.empty();
@@ -64,9 +63,14 @@ final class ReadCommittedRequest {
                 statements.hasKey() && !isOneWrite ? Attempt.Logging.EVERY_STATEMENT : Attempt.Logging.EFFECTIVE_WRITES;
     }
 
+    /** The COMMIT of a transaction that holds locks proves that this node led. For any other, each request has to. */
     void run() throws SQLException, TransactionLost, TransactionEndedException {
-        if (!(transaction.state() instanceof Exclusive)) {
-            writer.freshness().renew(deadline);
+        boolean isLaterRequest = writer.freshness().hasWaited();
+        boolean onlyReads = record.isEmpty() && statements.decide() == Run.ON_COMMITTED_STATE;
+        if (onlyReads) {
+            writer.freshness().reset();
+        } else if (isLaterRequest) {
+            writer.freshness().awaitApplied(deadline);
         }
         beginStatement();
         try {
@@ -79,6 +83,9 @@ final class ReadCommittedRequest {
         }
         if (ExecutionPolicy.givesLockBack(transaction.state(), record)) {
             transaction.releaseLock();
+        }
+        if (isLaterRequest && !onlyReads && transaction.hasNothingToCommit()) {
+            writer.freshness().doubt();
         }
     }
 
@@ -99,9 +106,9 @@ final class ReadCommittedRequest {
     }
 
     private void advance() throws SQLException, TransactionLost, TransactionEndedException {
-        Outcome last = obstacle;
+        Outcome.Blocked blocked = obstacle;
         obstacle = null;
-        if (last instanceof Outcome.Blocked blocked) {
+        if (blocked != null) {
             Optional<StatementResult.Failed> failure =
                     new LockWaits(transaction, leader).await(blocked.answer(), lockTimeout.orElse(deadline));
             if (failure.isPresent()) {
@@ -109,8 +116,7 @@ final class ReadCommittedRequest {
             }
             return;
         }
-        Decision decision =
-                last instanceof Outcome.NeedsDatabaseLock needed ? new Escalate(needed.reason()) : statements.decide();
+        Decision decision = statements.decide();
         boolean isLimited = lockTimeout.isPresent() && leader.stats().isLocked();
         try {
             carryOut(
@@ -158,7 +164,9 @@ final class ReadCommittedRequest {
         } else if (decision == Run.ON_COMMITTED_STATE) {
             statements.found(Finding.INPUTS_CHANGED);
         } else {
-            if (!ExecutionPolicy.writes(statements.nextText())) {
+            if (ExecutionPolicy.writes(statements.nextText())) {
+                writer.freshness().awaitForWrite(deadline);
+            } else {
                 writer.freshness().await(deadline); // now, rather than while it holds the rows
             }
             writer.runShared(this::takeTurn, until);
@@ -188,8 +196,10 @@ final class ReadCommittedRequest {
         transaction.checkSize();
         if (outcome instanceof Outcome.Done done) {
             answer(done.result());
-        } else {
-            obstacle = outcome;
+        } else if (outcome instanceof Outcome.Unfit unfit) {
+            statements.found(unfit.finding());
+        } else if (outcome instanceof Outcome.Blocked blocked) {
+            obstacle = blocked;
         }
     }
 }

@@ -13,7 +13,6 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Escalate;
-import io.lightraft.sql.transaction.leader.ExecutionPolicy.Finding;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Refuse;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
@@ -32,6 +31,7 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.readcommitted.WriteRecord;
+import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.Recorder;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
@@ -199,9 +199,10 @@ public final class RequestRunner {
             return reply(Status.OPEN, "", List.of());
         } else if (request.options().delivery() == TransactionRequest.Delivery.PAGES) {
             return nextCommittedPage(statements.next());
-        } else if (request.options().locking() == Locking.WAIT) {
+        } else if (ExecutionPolicy.beforeRequest(transaction.state(), request).orElse(Run.NOWHERE)
+                instanceof Escalate escalate) {
             transaction.setStatement(statements.next().sql());
-            writer.takeLock(LockReason.HEAVY_WRITE, deadline);
+            writer.takeLock(escalate.reason(), deadline);
         }
         try {
             new ReadCommittedRequest(writer, record, statements, deadline).run();

@@ -2,9 +2,9 @@ package io.lightraft.sql.transaction.leader;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.transaction.leader.ExecutionPolicy.Finding;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.replay.TransactionConnection;

@@ -19,10 +19,10 @@ import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.readcommitted.Outcome.Done;
+import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.LongPatterns;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
-import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ public final class Attempt {
         }
         if (namesTableOfTriggers(text.sql())) {
             if (!workspace.hasDatabaseLock()) {
-                return new Outcome.NeedsDatabaseLock(LockReason.WRITTEN_BY_TRIGGERS);
+                return new Outcome.Unfit(Finding.WRITTEN_BY_TRIGGERS);
             }
             record.pin();
         }
@@ -150,7 +150,7 @@ public final class Attempt {
             keep(run, new Step.Opaque());
         } else {
             workspace.undoWrite();
-            return new Outcome.NeedsDatabaseLock(LockReason.UNREPEATABLE_WRITE);
+            return new Outcome.Unfit(Finding.UNREPEATABLE_WRITE);
         }
         return answer(withSessionRowid(run.result()));
     }

@@ -13,8 +13,8 @@ import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
-import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.rewrite.QueryPlan;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.TableShape;
@@ -117,7 +117,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
         if (locks.size() == 0) {
             return attempt.workspace.hasDatabaseLock()
                     ? attempt.runWithoutClauses(plain, text)
-                    : new Outcome.NeedsDatabaseLock(LockReason.FOR_UPDATE);
+                    : new Outcome.Unfit(Finding.NO_TABLE_TO_LOCK);
         }
         Optional<Outcome> blocked = attempt.acquire(locks);
         if (blocked.isPresent()) {

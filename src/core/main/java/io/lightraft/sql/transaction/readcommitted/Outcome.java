@@ -3,7 +3,7 @@ package io.lightraft.sql.transaction.readcommitted;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
-import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.replay.Finding;
 
 /** What has become of an attempt to run a statement. Unless it is {@link Done}, the statement has changed nothing. */
 public sealed interface Outcome {
@@ -13,5 +13,6 @@ public sealed interface Outcome {
     /** One of its locks is taken. */
     record Blocked(LockTable.Answer<RowLocks.Locker> answer) implements Outcome {}
 
-    record NeedsDatabaseLock(LockReason reason) implements Outcome {}
+    /** It can't run on the shared writer. */
+    record Unfit(Finding finding) implements Outcome {}
 }

@@ -57,7 +57,7 @@ final class RowHashes {
     /** Compares the rows on a connection that has none of the transaction's writes. */
     void verify(TransactionConnection connection) throws SQLException, ConflictException {
         for (Row row : inOrder) {
-            if (ValueHashes.ofRow(connection.row(row.query, row.key.id())) != row.hash) {
+            if (ValueHashes.ofRow(connection.rowIfDefined(row.query, row.key.id())) != row.hash) {
                 throw new ConflictException(Conflict.ofLockedRow(row.key.table()));
             }
         }

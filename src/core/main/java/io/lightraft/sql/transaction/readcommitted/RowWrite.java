@@ -10,8 +10,8 @@ import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
-import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.rewrite.OriginalText;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.WriteEffects;
@@ -95,7 +95,7 @@ final class RowWrite {
         WritePlan.Method method = plan.method();
         if (method instanceof WritePlan.Unrepeatable
                 || connection.hasChangedSchema()) { // a TEMP table may hide its table
-            return runAsItIs(plan, statement, LockReason.UNREPEATABLE_WRITE);
+            return runAsItIs(plan, statement, Finding.UNREPEATABLE_WRITE);
         } else if (method instanceof WritePlan.Searched searched) {
             return search(plan, searched, statement, values);
         } else if (method instanceof WritePlan.Selected selected) {
@@ -107,11 +107,9 @@ final class RowWrite {
         return finish(tryWithFewSteps(plan, statement, values), Optional.empty());
     }
 
-    private Outcome runAsItIs(WritePlan plan, Statement statement, LockReason reason)
+    private Outcome runAsItIs(WritePlan plan, Statement statement, Finding finding)
             throws SQLException, TransactionLost, TransactionEndedException {
-        return workspace.hasDatabaseLock()
-                ? run(plan, Form.unrepeatable(statement))
-                : new Outcome.NeedsDatabaseLock(reason);
+        return workspace.hasDatabaseLock() ? run(plan, Form.unrepeatable(statement)) : new Outcome.Unfit(finding);
     }
 
     private Outcome run(WritePlan plan, Form form) throws SQLException, TransactionLost, TransactionEndedException {
@@ -124,7 +122,7 @@ final class RowWrite {
         if (!(attempt.read(searched.search().bind(values)).result() instanceof StatementResult.Rows found)) {
             return run(plan, Form.unrepeatable(statement));
         } else if (found.rows().size() > RowLocks.MAX_PER_TRANSACTION) {
-            return runAsItIs(plan, statement, LockReason.TOO_MANY_ROWS);
+            return runAsItIs(plan, statement, Finding.TOO_MANY_ROWS);
         }
         List<Long> rowids = found.rows().stream()
                 .map(row -> (Long) Objects.requireNonNull(row.get(0)))
@@ -142,14 +140,14 @@ final class RowWrite {
         Statement insert = selected.ofRows(found.rows(), values);
         if (found.rows().size() > RowLocks.MAX_PER_TRANSACTION
                 || !record.budget().affords(insert)) {
-            return runAsItIs(plan, statement, LockReason.TOO_MANY_ROWS);
+            return runAsItIs(plan, statement, Finding.TOO_MANY_ROWS);
         }
         // A text that is not valid UTF-8 has not survived the way through Java.
         boolean isExact = insert.positional().stream()
                 .noneMatch(value -> value instanceof String text && text.indexOf('\uFFFD') >= 0);
         return isExact && attempt.planner().write(insert.sql()).isPresent()
                 ? run(insert)
-                : runAsItIs(plan, statement, LockReason.UNREPEATABLE_WRITE);
+                : runAsItIs(plan, statement, Finding.UNREPEATABLE_WRITE);
     }
 
     /** First tries a write of given rows without the earlier ones. That stands if it shares no row or key with them. */
@@ -272,8 +270,7 @@ final class RowWrite {
         boolean isTooLarge = trial.touched.areTooMany() || !record.locker().hasRoomFor(locks.size());
         boolean pins = isTooLarge || !trial.isRepeatable();
         Optional<Outcome> obstacle = pins && !workspace.hasDatabaseLock()
-                ? Optional.of(new Outcome.NeedsDatabaseLock(
-                        isTooLarge ? LockReason.TOO_MANY_ROWS : LockReason.UNREPEATABLE_WRITE))
+                ? Optional.of(new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.UNREPEATABLE_WRITE))
                 : attempt.acquire(locks);
         if (obstacle.isPresent()) {
             workspace.undoWrite();

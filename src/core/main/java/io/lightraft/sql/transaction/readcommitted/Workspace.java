@@ -77,7 +77,7 @@ public abstract sealed class Workspace {
     }
 
     /** The steps of a record that the shared writer's connection has. */
-    private record Contents(WriteRecord record, BitSet steps) {}
+    private record Contents(WriteRecord record, BitSet steps) implements SharedWriter.Contents {}
 
     private static final class Shared extends Workspace {
         private final SharedWriter.Turn turn;

@@ -207,7 +207,8 @@ final class WriteLocks implements AutoCloseable {
             return;
         }
         boolean isRowid = values.get(0) instanceof Long && parent.isRowid(key);
-        List<@Nullable Object> found = isRowid ? values : writer.row(parent.parentQuery(key), values.toArray());
+        List<@Nullable Object> found =
+                isRowid ? values : writer.rowIfDefined(parent.parentQuery(key), values.toArray());
         if (!found.isEmpty() && found.get(0) instanceof Long rowid) { // a deferred key may have no parent yet
             locks.add(LockKey.ofRow(parent.name(), rowid), LockMode.KEY_SHARE);
         }
@@ -217,7 +218,7 @@ final class WriteLocks implements AutoCloseable {
         if (reader == null) {
             reader = record.services().connections().beginReading(record.session());
         }
-        return reader.row(query, rowid);
+        return reader.rowIfDefined(query, rowid);
     }
 
     @Override

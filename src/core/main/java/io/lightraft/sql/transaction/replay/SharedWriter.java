@@ -43,16 +43,19 @@ public final class SharedWriter implements AutoCloseable {
         void run(Turn turn) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
+    /** Says whose writes the connection has. A {@link Transcript} stands for all of its own. */
+    public interface Contents {}
+
     /** The connection, for the work whose turn it is. */
     public final class Turn {
         private Turn() {}
 
         /** Returns how the last user has described the writes on the connection; null if they are of no use. */
-        public @Nullable Object contents() {
+        public @Nullable Contents contents() {
             return contents;
         }
 
-        public void setContents(Object description) {
+        public void setContents(Contents description) {
             contents = description;
         }
 
@@ -136,7 +139,7 @@ public final class SharedWriter implements AutoCloseable {
     private volatile long usedNanos;
     private @Nullable TransactionConnection connection;
 
-    private @Nullable Object contents;
+    private @Nullable Contents contents;
 
     public SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
         this.connections = connections;

@@ -262,12 +262,17 @@ public final class TransactionConnection {
         onRowChanged = listener;
     }
 
-    /** Returns the first row of one of Lightraft's own queries. Empty if it has none, or its table or a column is missing. */
+    /** Returns the first row of one of Lightraft's own queries. Empty if it has none. */
     public List<@Nullable Object> row(String query, @Nullable Object... parameters) throws SQLException {
+        return writer.cache().row(query, parameters);
+    }
+
+    /** Like {@link #row}, but also empty if the query doesn't fit this connection's schema. */
+    public List<@Nullable Object> rowIfDefined(String query, @Nullable Object... parameters) throws SQLException {
         try {
-            return writer.cache().row(query, parameters);
+            return row(query, parameters);
         } catch (SQLException e) {
-            if (SqlErrors.code(e) == SqlErrors.ERROR && SqlErrors.message(e).startsWith("no such ")) {
+            if (SqlErrors.code(e) == SqlErrors.ERROR) {
                 return List.of();
             }
             throw e;

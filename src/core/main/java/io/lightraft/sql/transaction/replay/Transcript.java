@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * What a transaction has run, and what it was answered. Its writes go into the log at COMMIT. {@link Recorder} adds to it,
  * and {@link Validator} replays it. Used by one thread at a time.
  */
-public final class Transcript implements TransactionRecord {
+public final class Transcript implements TransactionRecord, SharedWriter.Contents {
 
     /** One statement, with the text that the client sent. */
     sealed interface Step {
