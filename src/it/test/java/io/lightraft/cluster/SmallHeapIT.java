@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -48,6 +50,8 @@ class SmallHeapIT {
     @BeforeAll
     static void startNodesThatTakeFourMegabytes() throws IOException {
         cluster = new ProcessCluster(directory);
+        // On a busy machine, collecting a full heap can take longer than the default timeout.
+        Files.writeString(cluster.files.toml(), "[raft]\nelectionTimeoutMs = 5000\n", StandardOpenOption.APPEND);
         for (int node = 0; node < ClusterFiles.NODES; node++) {
             cluster.startWithJavaOptions(node, "-Xmx96m", "-XX:+ExitOnOutOfMemoryError");
         }

@@ -26,7 +26,7 @@ public enum EndReason {
     HEAP_TOO_SMALL(
             "it needs more memory than the leader has. Split it into smaller transactions, or raise -Xmx",
             SqlErrors.TOO_BIG),
-    HEAP_IN_USE("the leader has no memory left for its statements"),
+    HEAP_IN_USE("the leader has no memory left for its statements (if this recurs, split it, or raise -Xmx)"),
     TOO_OLD("it lasted longer than %s ms (transactionMs)"),
     IDLE("it was idle for more than %s ms (transactionIdleMs)"),
     LEASE_EXPIRED("its client did not renew the lease on its locks for %s ms"),
