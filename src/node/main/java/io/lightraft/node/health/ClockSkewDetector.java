@@ -31,7 +31,14 @@ public final class ClockSkewDetector {
     private static final long WRONG_MILLIS = 10_000;
 
     /** A peer's wall clock less this node's monotonic one, according to its last two messages. */
-    private record Reading(long lastMillis, long beforeMillis) {
+    private record Reading(long lastMillis, long beforeMillis, long sinceMillis) {
+
+        /** Messages in quick succession count as one, as the same pause may have delayed them all. */
+        Reading followedBy(long millis, long nowMillis) {
+            return nowMillis - sinceMillis < REPORT_INTERVAL_MILLIS / 2
+                    ? new Reading(millis, beforeMillis, sinceMillis)
+                    : new Reading(millis, lastMillis, nowMillis);
+        }
 
         /** Returns the greater of the two, as a delayed message makes the peer's clock look late, never early. */
         long millis() {
@@ -96,7 +103,10 @@ public final class ClockSkewDetector {
      */
     public void received(long peer, long clockMillis) {
         Reading before = peers.get(peer);
-        peers.put(peer, new Reading(clockMillis - nowMillis, before == null ? ownMillis : before.lastMillis));
+        long millis = clockMillis - nowMillis;
+        peers.put(
+                peer,
+                before == null ? new Reading(millis, ownMillis, nowMillis) : before.followedBy(millis, nowMillis));
         logChange();
     }
 

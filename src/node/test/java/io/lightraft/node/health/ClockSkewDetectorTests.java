@@ -37,6 +37,20 @@ class ClockSkewDetectorTests {
     }
 
     @Test
+    void severalMessagesThatOnePauseDelaysAreNoSkew() {
+        SimulatedCluster cluster = new SimulatedCluster(3, 1);
+        Node slow = cluster.node(2);
+        cluster.run(4_900);
+
+        slow.paused = true;
+        cluster.run(8_000);
+        slow.paused = false;
+        cluster.run(100);
+
+        assertThat(slow.status().clocks()).isNull();
+    }
+
+    @Test
     void aDelayedMessageIsNoSkew() {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);
         Node slow = cluster.node(2);
