@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
 final class ColumnForms {
 
     /** What a {@link TypedSql} depends on, besides the schema. */
-    private record Typing(ParsedSql sql, TypeMode mode, DateTimes dateTimes) implements TableKeys.Derivation<TypedSql> {
+    private record Typing(String sql, TypeMode mode, DateTimes dateTimes) implements TableKeys.Derivation<TypedSql> {
         @Override
         public TypedSql from(TableColumn.Catalog catalog) throws SQLException {
             return mode == TypeMode.DECLARED
-                    ? TypedSql.declared(sql, catalog, dateTimes)
-                    : TypedSql.asWritten(sql, catalog);
+                    ? TypedSql.declared(ParsedSql.of(sql), catalog, dateTimes)
+                    : TypedSql.asWritten(ParsedSql.of(sql), catalog);
         }
     }
 
-    private record Scale(ParsedSql sql) implements TableKeys.Derivation<OptionalInt> {
+    private record Scale(String sql) implements TableKeys.Derivation<OptionalInt> {
         @Override
         public OptionalInt from(TableColumn.Catalog catalog) throws SQLException {
-            return TypedSql.scaleOfResult(sql.text(), catalog);
+            return TypedSql.scaleOfResult(sql, catalog);
         }
     }
 
@@ -60,11 +60,11 @@ final class ColumnForms {
     }
 
     OptionalInt declaredScale(String select, TableKeys.Query query) throws SQLException {
-        return tables.derive(new Scale(ParsedSql.of(select)), query);
+        return tables.derive(new Scale(select), query);
     }
 
     private TypedSql typed(ParsedSql sql, TableKeys.Query query) throws SQLException {
-        return tables.derive(new Typing(sql, mode, dateTimes), query);
+        return tables.derive(new Typing(sql.text(), mode, dateTimes), query);
     }
 
     /** Returns a prepared statement as it is sent. One without parameters may be a script, and is left for later. */

@@ -2,7 +2,6 @@ package io.lightraft.jdbc.keys;
 
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Deadline;
-import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
@@ -26,7 +25,7 @@ public final class TableKeys {
 
     /** Work on an SQL text that gives the same result until the schema changes. It is its own key in the cache. */
     public interface Derivation<T> {
-        ParsedSql sql();
+        String sql();
 
         T from(TableColumn.Catalog catalog) throws SQLException;
     }
@@ -95,7 +94,7 @@ public final class TableKeys {
     /** Returns the result of a derivation, which is kept for as long as the tables that it has looked up. */
     @SuppressWarnings("unchecked") // equal derivations have results of one type
     public <T> T derive(Derivation<T> derivation, Query query) throws SQLException {
-        int chars = derivation.sql().text().length() + CHARS_PER_DERIVED;
+        int chars = derivation.sql().length() + CHARS_PER_DERIVED;
         if (hasUncommittedSchema() || chars > MAX_DERIVED_CHARS) {
             return derivation.from(catalog(query));
         }
