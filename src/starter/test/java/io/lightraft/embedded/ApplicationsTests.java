@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.embedded.test.SliceAutoConfiguration;
 import io.lightraft.jdbc.EmbeddedDataSource;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -109,6 +110,19 @@ class ApplicationsTests {
                 .withPropertyValues("spring.datasource.url=jdbc:sqlite::memory:")
                 .run(context ->
                         assertThat(context).doesNotHaveBean(DataSource.class)); // creating it is left to Spring Boot
+    }
+
+    @Test
+    void amountsAreRoundedIfThePropertySaysSo() {
+        application.withPropertyValues("lightraft.jdbc.types=declared").run(context -> {
+            JdbcTemplate db = new JdbcTemplate(context.getBean(DataSource.class));
+            db.execute("CREATE TABLE tax(amount NUMERIC(19, 2))");
+
+            db.update("INSERT INTO tax VALUES (?), (5.35 * ?)", new BigDecimal("3.7981"), new BigDecimal("0.5"));
+
+            assertThat(db.queryForList("SELECT amount FROM tax", BigDecimal.class))
+                    .hasToString("[3.80, 2.68]");
+        });
     }
 
     @Test
