@@ -55,11 +55,22 @@ public final class SchemaValidation implements ValidatingVisitorGenerator {
         };
     }
 
+    /** With one default schema for each tenant, all but the first would find the changelog done. */
+    private static void claimChangeLogTable(LightraftDatabase database) throws SQLException {
+        String schema = database.getDefaultSchemaName();
+        if (schema != null && !schema.isBlank()) {
+            database.jdbc().setSchema(schema);
+            database.jdbc()
+                    .unwrap(SchemaNames.class)
+                    .select(SchemaNames.Level.SCHEMA, schema)
+                    .claim(Set.of(database.getDatabaseChangeLogTableName()));
+        }
+    }
+
     private static void check(LightraftDatabase database, DatabaseChangeLog changeLog) {
         Claims claims = new Claims(Objects.requireNonNullElse(database.getDefaultSchemaName(), "public"));
         try {
-            // With one default schema for each tenant, all but the first would find the changelog done.
-            database.jdbc().setSchema(database.getDefaultSchemaName());
+            claimChangeLogTable(database);
             claims.addConditions(changeLog.getPreconditions());
             for (ChangeSet changeSet : changeLog.getChangeSets()) {
                 claims.addConditions(changeSet.getPreconditions());
