@@ -432,4 +432,13 @@ class PostgresImportTests extends DatabaseImportTestBase {
         assertThat(rows("INSERT INTO a DEFAULT VALUES RETURNING id")).containsExactly("2");
         assertThat(rows("INSERT INTO b DEFAULT VALUES RETURNING id")).containsExactly("9");
     }
+
+@Test
+    void currentDateAsOldReleasesWroteItIsCopied() throws SQLException {
+        inSource("CREATE TABLE t(made date DEFAULT ('now'::text)::date)");
+
+        imported();
+
+        assertThat(rows("INSERT INTO t DEFAULT VALUES RETURNING made = date()")).containsExactly("1");
+    }
 }

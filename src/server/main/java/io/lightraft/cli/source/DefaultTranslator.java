@@ -33,7 +33,7 @@ final class DefaultTranslator {
 
     /** For example {@code CURRENT_TIMESTAMP(3)}, or {@code timezone('utc'::text, now())}. */
     private static final Pattern NOW = Pattern.compile("(?i)\\(*(?:timezone\\('utc'::text, )?"
-            + "(?:current_(?:timestamp|date|time)|local(?:timestamp|time)|now|curdate|curtime|utc_timestamp"
+            + "(?:current_(?:timestamp|date|time)|local(?:timestamp|time)|now|'now'::text(?=\\)::)|curdate|curtime|utc_timestamp"
             + "|(?:transaction|statement|clock)_timestamp)(?:\\(\\d?\\))?(?: AT TIME ZONE 'utc'::text)?" + CASTS);
 
     /** The part of a match of {@link #NOW} that drops the time of day. */
