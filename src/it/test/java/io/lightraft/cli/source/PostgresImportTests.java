@@ -433,7 +433,7 @@ class PostgresImportTests extends DatabaseImportTestBase {
         assertThat(rows("INSERT INTO b DEFAULT VALUES RETURNING id")).containsExactly("9");
     }
 
-@Test
+    @Test
     void currentDateAsOldReleasesWroteItIsCopied() throws SQLException {
         inSource("CREATE TABLE t(made date DEFAULT ('now'::text)::date)");
 
