@@ -12,6 +12,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.WaitReason;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
@@ -194,7 +195,12 @@ final class ScriptedLeader implements AutoCloseable {
 
     /** Whether no wait will end by itself. */
     private boolean areBlocked() {
-        return server.stats().isLocked() || countWaits(WaitReason.ROW_LOCK) == started.size();
+        // A COMMIT releases its row locks, and so may let another take the write lock, a moment before it is answered.
+        long open = server.report().open().stream()
+                .filter(one -> one.state() != TransactionReport.State.IDLE)
+                .count();
+        return (server.stats().isLocked() && open + log.waitingWrites() == started.size())
+                || countWaits(WaitReason.ROW_LOCK) == started.size();
     }
 
     private long countWaits(WaitReason reason) {

@@ -93,8 +93,7 @@ final class RowWrite {
             return run(plan.withCounts().get().bind(values));
         }
         WritePlan.Method method = plan.method();
-        if (method instanceof WritePlan.Unrepeatable
-                || connection.hasChangedSchema()) { // a TEMP table may hide its table
+        if (method instanceof WritePlan.Unrepeatable || record.hasTemporary(plan.table())) {
             return runAsItIs(plan, statement, Finding.UNREPEATABLE_WRITE);
         } else if (method instanceof WritePlan.Searched searched) {
             return search(plan, searched, statement, values);

@@ -6,11 +6,15 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.RunningHash;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.RowLocks;
@@ -56,7 +60,10 @@ public final class WriteRecord implements TransactionRecord {
             int settings,
             boolean pinned,
             Set<String> writtenByTriggers,
-            OptionalInt generation) {}
+            @Nullable Schema schema) {}
+
+    /** What the meaning of a recorded write depends on. Statistics only change how it finds its rows. */
+    private record Schema(List<String> definitions, Settings settings) {}
 
     private final SessionValues session;
     private final TransactionRowids rowids;
@@ -76,11 +83,14 @@ public final class WriteRecord implements TransactionRecord {
     private boolean pinned;
     private Set<String> writtenByTriggers = new HashSet<>();
 
-    /** That of the schema at its first write. */
-    private OptionalInt generation = OptionalInt.empty();
+    /** Null before its first write. */
+    private @Nullable Schema schema;
 
     /** For a schema that the transaction has changed itself; null until they are needed. */
     private StatementPlanner.@Nullable Cache ownPlans;
+
+    /** Read together with {@link #ownPlans}. */
+    private List<SchemaObject> temporary = List.of();
 
     /** Creates an empty record. The session must have a rowid. */
     public WriteRecord(
@@ -184,8 +194,16 @@ public final class WriteRecord implements TransactionRecord {
             return services.plans().on(connection);
         } else if (ownPlans == null) {
             ownPlans = new StatementPlanner.Cache(SchemaCatalog.read(connection.sqlite()));
+            temporary = SchemaReader.of(connection.sqlite()).temporaryObjects();
         }
         return new StatementPlanner(ownPlans, connection.sqlite());
+    }
+
+    /** Whether a TEMP object hides a table or is a trigger on it, which its plans don't know. */
+    boolean hasTemporary(String table) {
+        return ownPlans != null
+                && temporary.stream()
+                        .anyMatch(object -> AsciiCase.lower(object.table()).equals(table));
     }
 
     void willChangeSchema(TransactionConnection connection) {
@@ -194,10 +212,14 @@ public final class WriteRecord implements TransactionRecord {
     }
 
     /** Ends a transaction that has written under another schema. One that only holds locks goes on. */
-    void checkSchema(TransactionConnection connection) throws ConflictException {
-        if (generation.isPresent() && generation.getAsInt() != connection.generation()) {
+    void checkSchema(TransactionConnection connection) throws SQLException, ConflictException {
+        if (schema != null && !schema.equals(schemaOf(connection))) {
             throw new ConflictException(Conflict.SCHEMA);
         }
+    }
+
+    private Schema schemaOf(TransactionConnection connection) throws SQLException {
+        return new Schema(planner(connection).definitions(), connection.settings(session));
     }
 
     /** The transaction must hold the database lock. */
@@ -210,13 +232,13 @@ public final class WriteRecord implements TransactionRecord {
     }
 
     /** Adds a statement for the log, which has run with the {@link #logCounts}. */
-    void add(Execution write, String sql, Step.Role role) {
+    void add(Execution write, String sql, Step.Role role) throws SQLException {
         byte[] encoded = CommandCodec.encode(write.recorded());
         long digest = RunningHash.fold(end.digest, logged.size(), List.of(write.result()));
         logged.add(encoded);
         end = new LogEnd(logged.size(), end.bytes + encoded.length, digest, write.after());
-        if (role instanceof Step.Write) {
-            generation = OptionalInt.of(write.connection().generation());
+        if (role instanceof Step.Write && schema == null) {
+            schema = schemaOf(write.connection());
         }
         budget.chargeMemory(encoded.length);
         keep(write, sql, role);
@@ -251,7 +273,7 @@ public final class WriteRecord implements TransactionRecord {
                 settings.size(),
                 pinned,
                 Set.copyOf(writtenByTriggers),
-                generation));
+                schema));
     }
 
     OptionalInt findSavepoint(String name) {
@@ -275,7 +297,7 @@ public final class WriteRecord implements TransactionRecord {
         locker.releaseAfter(saved.locks, new LockSet());
         pinned = saved.pinned;
         writtenByTriggers = new HashSet<>(saved.writtenByTriggers);
-        generation = saved.generation;
+        schema = saved.schema;
         ownPlans = null;
         List<Statement> later = settings.subList(saved.settings, settings.size());
         List<Statement> lasting = List.copyOf(later);

@@ -33,6 +33,7 @@ public final class StatementPlanner {
     /** The plans for one version of the schema, which connections share. Thread-safe. */
     public static final class Cache {
         private final SchemaCatalog catalog;
+        private final List<String> definitions;
         private final Map<String, Optional<TableShape>> tables = new ConcurrentHashMap<>();
         private final TextCache<WritePlan> writes = new TextCache<>();
         private final TextCache<Optional<QueryPlan>> queries = new TextCache<>();
@@ -40,6 +41,10 @@ public final class StatementPlanner {
 
         public Cache(SchemaCatalog catalog) {
             this.catalog = catalog;
+            definitions = catalog.objects().stream()
+                    .filter(object -> !object.isInternal())
+                    .map(SchemaObject::sql)
+                    .toList();
         }
     }
 
@@ -148,6 +153,11 @@ public final class StatementPlanner {
                 .map(clause -> LockMode.valueOf(clause.strength().name()))
                 .max(Comparator.naturalOrder())
                 .orElse(LockMode.KEY_SHARE);
+    }
+
+    /** Returns the CREATE statements of the user's objects. */
+    public List<String> definitions() {
+        return cache.definitions;
     }
 
     SchemaCatalog catalog() {
