@@ -166,6 +166,27 @@ class RowLockTests {
     }
 
     @Test
+    void aQueryWithAnOuterJoinLocksItsRowsAsItFindsThem() {
+        whileFirstJobIsLocked(WRITE, session -> {
+            assertThat(lock(session, "from Job j left join fetch j.owner order by j.id", SKIP_LOCKED))
+                    .extracting(job -> job.id)
+                    .containsExactly(2L);
+            assertThat(STATEMENTS).singleElement().asString().endsWith(" for no key update of j1_0 skip locked");
+        });
+    }
+
+    /** Hibernate 6 doesn't read a row again that it locks afterwards, and so loses updates. */
+    @Test
+    @SuppressWarnings({"deprecation", "removal"})
+    void hibernate6IsToldThatOuterJoinsCanLock() {
+        assertThat(db.unwrap(SessionFactoryImplementor.class)
+                        .getJdbcServices()
+                        .getDialect()
+                        .supportsOuterJoinForUpdate())
+                .isTrue();
+    }
+
+    @Test
     void readersShareALock() {
         whileFirstJobIsLocked(
                 LockModeType.PESSIMISTIC_READ,

@@ -72,7 +72,7 @@ abstract class LockingDialect extends Dialect {
                 PessimisticLockStyle.CLAUSE,
                 RowLockStrategy.TABLE,
                 LockTimeoutType.QUERY,
-                OuterJoinLockingType.UNSUPPORTED,
+                OuterJoinLockingType.FULL,
                 ConnectionLockTimeoutStrategy.NONE);
     }
 
@@ -86,9 +86,10 @@ abstract class LockingDialect extends Dialect {
         return locksRows() ? RowLockStrategy.TABLE : super.getWriteRowLockStrategy();
     }
 
+    /** Otherwise Hibernate locks the rows after reading them, when they may no longer match the query. */
     @Override
     public boolean supportsOuterJoinForUpdate() {
-        return !locksRows() && super.supportsOuterJoinForUpdate();
+        return locksRows() || super.supportsOuterJoinForUpdate();
     }
 
     @Override
