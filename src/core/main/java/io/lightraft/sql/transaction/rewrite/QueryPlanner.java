@@ -17,7 +17,7 @@ final class QueryPlanner {
     };
 
     /** An item of a FROM clause. The table is empty unless its rows can be locked. */
-    private record Item(String alias, Optional<TableShape> table) {}
+    private record Item(String alias, Optional<TableShape> table, boolean isFunction) {}
 
     private final StatementPlanner schema;
     private final SourceText source;
@@ -109,26 +109,27 @@ final class QueryPlanner {
         while (at < where) {
             int next = tokens.find(at, where, i -> tokens.get(i).isOther(',') || tokens.areAt(i, "JOIN"));
             int name = tokens.get(at + 1).isOther('.') ? at + 2 : at;
-            boolean isFunction = tokens.get(name + 1).isOther('(');
+            boolean isFunction = tokens.isName(name) && tokens.get(name + 1).isOther('(');
             int alias = tokens.after(isFunction ? name + 1 : name);
             alias += tokens.areAt(alias, "AS") ? 1 : 0;
             boolean hasAlias = alias < next && !tokens.isAnyAt(alias, AFTER_TABLE);
             Optional<TableShape> table =
                     tokens.isName(name) && !isFunction ? schema.table(tokens.name(name)) : Optional.empty();
-            items.add(new Item(tokens.name(hasAlias ? alias : name), table.filter(TableShape::hasRowLocks)));
+            items.add(
+                    new Item(tokens.name(hasAlias ? alias : name), table.filter(TableShape::hasRowLocks), isFunction));
             at = next + 1;
         }
         return items;
     }
 
-    /** Empty if the rows of one of them can't be locked. */
+    /** Empty if the rows of one of them can't be locked. Those of a function need no locks. */
     private List<QueryPlan.Source> sources(List<Item> items) {
         List<QueryPlan.Source> sources = new ArrayList<>();
         for (Item item : items) {
             List<ForUpdate> own = clauses.stream()
                     .filter(clause -> appliesTo(clause, item, items))
                     .toList();
-            if (own.isEmpty() && !clauses.isEmpty()) {
+            if (item.isFunction || (own.isEmpty() && !clauses.isEmpty())) {
                 continue;
             } else if (item.table.isEmpty()) {
                 return List.of();
