@@ -129,6 +129,13 @@ final class ExecutionPolicy {
         };
     }
 
+    /** Decides the same when its client renews a lease: one more replay delays others less than an idle holder does. */
+    static boolean givesLockBackWhenIdle(TransactionState state, TransactionRecord record) {
+        return state instanceof Exclusive exclusive
+                && exclusive.held().cause().reason() == LockReason.REPLAY_BUDGET
+                && record.isReplayable();
+    }
+
     /** Decides whether a COMMIT takes the write lock for itself, because its replay would hold up a group. */
     static Optional<LockReason> beforeCommit(TransactionState state, ReplayBudget budget) {
         return state instanceof Optimistic && budget.isSpent()

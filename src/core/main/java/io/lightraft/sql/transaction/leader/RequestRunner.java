@@ -196,7 +196,9 @@ public final class RequestRunner {
             TransactionRequest request, WriteRecord record, RequestStatements statements, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (request.options().locking() == Locking.RENEW) {
-            return reply(Status.OPEN, "", List.of());
+            return ExecutionPolicy.givesLockBackWhenIdle(transaction.state(), record)
+                    ? becomeConcurrent()
+                    : reply(Status.OPEN, "", List.of());
         } else if (request.options().delivery() == TransactionRequest.Delivery.PAGES) {
             return nextCommittedPage(statements.next());
         } else if (ExecutionPolicy.beforeRequest(transaction.state(), request).orElse(Run.NOWHERE)
