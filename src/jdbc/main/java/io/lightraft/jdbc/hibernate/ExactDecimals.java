@@ -184,11 +184,14 @@ final class ExactDecimals {
                 : List.of();
     }
 
-    /** Also true for {@code price * 0.5}, which is a Double to Hibernate but exact on other databases. */
+    /** Also true for {@code price * 0.5} and {@code avg(price)}: Doubles to Hibernate, but decimals on other databases. */
     static boolean isDecimal(SqlAstNode value) {
         JdbcMapping type = DateTimeFunctions.mapping(value);
         return (type != null && type.getJdbcJavaType().getJavaTypeClass() == BigDecimal.class)
-                || operands(value).stream().anyMatch(ExactDecimals::isDecimal);
+                || operands(value).stream().anyMatch(ExactDecimals::isDecimal)
+                || (value instanceof FunctionExpression call
+                        && call.getFunctionName().equals("avg")
+                        && isDecimal(call.getArguments().get(0)));
     }
 
     static boolean isInteger(SqlAstNode value) {
