@@ -248,6 +248,46 @@ class DeclaredTypesTests extends StatementFixture {
         assertComputes(seed, amounts(random, 9), "v - v * 0.95", amount -> amount.subtract(amount.multiply(rate)));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "TIMESTAMP, datetime, 2026-03-01T10:00, 2026-03-01 10:00:00.000",
+        "DATETIME, timestamp(6), 2026-03-01 10:00:00.5, 2026-03-01 10:00:00.500",
+        "DATE, date, 2026-3-1, 2026-03-01",
+        "TIME, time, 9:30, 09:30:00.000",
+        "UUID, uuid, 0A1B2C3D4E5F4A6B8C7D9E0F1A2B3C4D, 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d"
+    })
+    void aCastToTheColumnsTypeKeepsTheValue(String type, String cast, String given, String stored) throws SQLException {
+        create(type);
+        connection.setAutoCommit(false);
+        for (String sql : withParameterAndLiteral(withCast(WAYS_TO_STORE, cast), given)) {
+            connection.rollback();
+            run(sql, given);
+
+            assertThat(query("SELECT v FROM t")).as(sql).isEqualTo(stored);
+        }
+        connection.commit();
+        assertFinds(withParameterAndLiteral(withCast(WAYS_TO_FIND, cast), given), given);
+    }
+
+    private static List<String> withCast(List<String> statements, String type) {
+        return statements.stream()
+                .map(sql -> sql.replace("?", "cast(? as " + type + ")"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v = '9999-12-31 00:00:00.000'", "v >= '2026-01-01'"})
+    void anUpsertFindsItsPartialIndex(String condition) throws SQLException {
+        create("TIMESTAMP");
+        statement.execute("CREATE UNIQUE INDEX latest ON t(v) WHERE " + condition);
+        statement.execute("UPDATE t SET v = '9999-12-31'");
+
+        statement.execute("INSERT INTO t VALUES (2, '9999-12-31') ON CONFLICT(v) WHERE " + condition
+                + " DO UPDATE SET id = 3 WHERE v = '9999-12-31T00:00'");
+
+        assertThat(query("SELECT id FROM t")).isEqualTo("3");
+    }
+
     private static List<BigDecimal> amounts(Random random, int maxDigits) {
         return random.ints(2_000, 1, maxDigits + 1)
                 .mapToObj(digits -> BigDecimal.valueOf(random.nextLong() % (long) Math.pow(10, digits), 2))

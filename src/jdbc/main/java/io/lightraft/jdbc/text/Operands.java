@@ -1,8 +1,10 @@
 package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -107,6 +109,14 @@ final class Operands {
             return true;
         }
         return !isName(first) && NUMBER.matcher(tokens.source(range)).matches();
+    }
+
+    /** Returns the type to which a token is cast, if it is a constant and all that the CAST converts. */
+    Optional<DeclaredType> castOfConstant(int at) {
+        boolean isCast = tokens.is(at - 2, "CAST") && tokens.is(at + 1, "AS") && isConstant(new Range(at, at));
+        return isCast
+                ? Optional.of(DeclaredType.of(tokens.source(new Range(at + 2, tokens.partner(at - 1) - 1))))
+                : Optional.empty();
     }
 
     boolean isText(int at) {

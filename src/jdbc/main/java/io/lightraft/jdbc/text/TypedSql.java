@@ -42,6 +42,10 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
             throws SQLException {
         Tokens tokens = new Tokens(sql.text());
         ValueTargets targets = new ValueTargets(tokens, catalog);
+        removeCasts(tokens, targets);
+        if (!tokens.output().equals(sql.text())) {
+            return declared(ParsedSql.of(tokens.output()), catalog, dateTimes);
+        }
         List<Parameter> parameters = separateParameters(tokens, targets, sql.parameterCount());
         for (Map.Entry<Range, ValueTarget> constant : targets.constants.entrySet()) {
             if (tokens.parameter(constant.getKey().first()) == 0) {
@@ -61,6 +65,19 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
             }
         }
         return new TypedSql(ParsedSql.of(tokens.output()), parameters);
+    }
+
+    /** Removes each cast of a constant to the type of its column. SQLite would cast '2026-03-01' to the number 2026. */
+    private static void removeCasts(Tokens tokens, ValueTargets targets) {
+        Operands operands = new Operands(tokens);
+        targets.constants.forEach((value, target) -> {
+            if (operands.castOfConstant(value.first())
+                    .filter(target.column().type()::hasTextFormOf)
+                    .isPresent()) {
+                int open = value.first() - 1;
+                tokens.replace(open - 1, tokens.partner(open), tokens.output(value));
+            }
+        });
     }
 
     /** Numbers the uses of a repeated parameter apart, because one may be rounded while another is compared. */

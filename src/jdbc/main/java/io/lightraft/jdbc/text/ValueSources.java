@@ -5,6 +5,7 @@ import io.lightraft.jdbc.text.Scopes.Scope;
 import io.lightraft.jdbc.text.Scopes.Subquery;
 import io.lightraft.jdbc.text.Scopes.Table;
 import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,6 +102,12 @@ final class ValueSources {
         List<Range> arguments = tokens.split(first + 1, ",");
         return switch (tokens.word(first)) {
             case "COALESCE", "IFNULL", "MIN", "MAX" -> arguments;
+            case "CAST" ->
+                operands.castOfConstant(first + 2)
+                                .filter(DeclaredType::hasTextForm)
+                                .isPresent()
+                        ? List.of(new Range(first + 2, first + 2))
+                        : List.of();
             case "NULLIF" -> arguments.stream().limit(1).toList();
             case "IIF", "IF" ->
                 IntStream.range(1, arguments.size())

@@ -49,7 +49,10 @@ final class ValueTargets {
             readWrite(scopes.written().getAsInt());
         }
         for (int at = 0; at < tokens.size(); at++) {
-            if (!assignments.contains(at)) {
+            if (tokens.is(at, "ON") && scopes.endsInsertedRows(at)) {
+                // An upsert's target must stay as written, or it no longer matches its partial index.
+                at = Math.max(at, tokens.find(at, tokens.size(), "DO"));
+            } else if (!assignments.contains(at)) {
                 readComparison(at);
             }
         }

@@ -150,6 +150,19 @@ public record DeclaredType(String name, int precision, int scale) {
         return name.equals("UUID") || name.startsWith("UUID ");
     }
 
+    /** Whether it is a date, time or UUID, which the driver writes as text of one form. */
+    public boolean hasTextForm() {
+        return hasTextFormOf(this);
+    }
+
+    /** Whether both are timestamps, dates, times or UUIDs. */
+    public boolean hasTextFormOf(DeclaredType other) {
+        return (isTimestamp() && other.isTimestamp())
+                || (isDate() && other.isDate())
+                || (isTime() && other.isTime())
+                || (isUuid() && other.isUuid());
+    }
+
     /** Rounds a number half up to the declared scale, if there is one. */
     public BigDecimal round(BigDecimal number) {
         if (!hasScale() || number.scale() <= scale) {
