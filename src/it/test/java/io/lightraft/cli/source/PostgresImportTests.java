@@ -359,6 +359,17 @@ class PostgresImportTests extends DatabaseImportTestBase {
     }
 
     @Test
+    void reportNamesWhatDeclaredTypesLeaveDifferent() throws SQLException {
+        inSource("CREATE TABLE t(amount numeric, price numeric(9, 2), doc jsonb)");
+
+        String report = imported();
+
+        assertThat(remarksOn("t.amount", report)).contains("without a scale");
+        assertThat(remarksOn("t.price", report)).contains("Divide by 2.0").doesNotContain("without a scale");
+        assertThat(remarksOn("t.doc", report)).contains("not = '2'");
+    }
+
+    @Test
     void userWithAPasswordFileGetsAllRowsOrNone() throws Exception {
         inSource("""
                 CREATE USER reader PASSWORD 'top secret '; CREATE TABLE t(a int); INSERT INTO t VALUES(1), (2);

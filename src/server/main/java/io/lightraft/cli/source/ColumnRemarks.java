@@ -44,13 +44,17 @@ final class ColumnRemarks {
             case BOOLEAN -> List.of("booleans are 1 and 0, which 't' and 'true' don't equal. Write true and false");
             case DECIMAL ->
                 List.of(
-                        "decimals are computed in floating point, and not rounded when stored. Add types=declared to the JDBC URL, and round() results in native SQL");
+                        type.declaration().scale().isPresent()
+                                ? "decimals are computed in floating point, and not rounded when stored. Add types=declared to the JDBC URL, and round() results in native SQL. Divide by 2.0 there, not by 2"
+                                : "decimals without a scale are computed in floating point, even with types=declared. Give them one in the source, as in NUMERIC(19, 2), or round() every result");
             case FLOAT ->
                 List.of(
                         "floats keep their exact value, but show more digits: 19.99 as 19.989999771118164. Read them as float, or round() them");
             case TEXT -> ofText(type.declaration().collation());
             case LABEL -> List.of("enums are text, which sorts alphabetically. For their declared order, use CASE");
-            case JSON -> List.of("JSON is stored and compared as it is written. Compare its parts, with ->>");
+            case JSON ->
+                List.of(
+                        "JSON is stored and compared as it is written. Compare its parts, with ->>, which gives numbers and booleans as numbers: write = 2 and = true, not = '2' and = 'true'");
             case UUID -> List.of("UUIDs are text in lower case. Write them so, or add types=declared to the JDBC URL");
             case DATE ->
                 List.of(

@@ -79,7 +79,9 @@ final class MySqlTypes {
             case "char", "varchar" -> ColumnType.varchar(column.getLong("character_maximum_length"));
             case "tinytext", "text", "mediumtext", "longtext" -> ColumnType.TEXT;
             case "json" -> ColumnType.JSON;
-            case "enum" -> enumOf(labels(column));
+            case "enum" ->
+                enumOf(labels(column))
+                        .withRemark("new labels keep the case that they are given in. Write them as declared");
             case "binary" ->
                 ColumnType.BLOB.withRemark("new BINARY values aren't padded with zeros. Write all their bytes");
             case "varbinary", "tinyblob", "blob", "mediumblob", "longblob" -> ColumnType.BLOB;
