@@ -36,9 +36,7 @@ enum PlantedBug {
                     + "                && isUpToDate(request.lastLogIndex(), request.lastLogTerm())",
             "request.term() > state.term())"),
     TWO_VOTES_ARE_GIVEN_IN_ONE_TERM(
-            "raft/role/Elections.java",
-            "boolean grant = (free || state.vote() == request.from())",
-            "boolean grant = (state.leaderId() == 0)"),
+            "raft/role/Elections.java", "(free || state.vote() == request.from()) &&", "state.leaderId() == 0 &&"),
     READ_INDEX_BEFORE_AN_ENTRY_OF_THE_OWN_TERM_IS_COMMITTED(
             "raft/role/ReadIndexRounds.java", "if (!state.log.matches(committed, state.term()))", "if (committed < 0)"),
     A_READ_JOINS_A_ROUND_THAT_IS_UNDER_WAY(

@@ -93,6 +93,8 @@ class FrameQueueTests {
                         "ReadIndex: control, small",
                         "ReadIndexResponse: control, small",
                         "TimeoutNow: control, small",
+                        "Progress: control, small",
+                        "Trusted: control, small",
                         "TransferLeadership: control, small",
                         "ProposalReplies: control, small",
                         "Hash: control, small",
