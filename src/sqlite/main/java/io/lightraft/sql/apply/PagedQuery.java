@@ -1,6 +1,5 @@
 package io.lightraft.sql.apply;
 
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Cursor;
@@ -38,10 +37,7 @@ public final class PagedQuery implements AutoCloseable {
             return fetch(cursor == null ? start() : cursor, bytes);
         } catch (SQLException e) {
             finished = true;
-            if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
-                throw e;
-            }
-            return CommandExecutor.checkedRead(SqlErrors.failed(e));
+            return CommandExecutor.checkedRead(StatementErrors.asResultOfRead(e));
         }
     }
 

@@ -37,6 +37,18 @@ final class StatementErrors {
     }
 
     /**
+     * Converts an exception into the result of a transaction's query, which no other node runs.
+     *
+     * @throws SQLException if the query was interrupted, or has met a damaged page
+     */
+    static StatementResult.Failed asResultOfRead(SQLException e) throws SQLException {
+        if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT) || SqlErrors.isDamagedFile(e)) {
+            throw e;
+        }
+        return SqlErrors.failed(e);
+    }
+
+    /**
      * Converts an exception into a statement's result.
      *
      * @throws SQLException if it is a failure of this node instead

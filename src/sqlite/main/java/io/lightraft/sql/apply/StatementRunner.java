@@ -185,10 +185,7 @@ final class StatementRunner implements AutoCloseable {
                     ? new StatementResult.Rows(rows.columns(), rows.rows())
                     : result;
         } catch (SQLException e) {
-            if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
-                throw e;
-            }
-            return SqlErrors.failed(e);
+            return StatementErrors.asResultOfRead(e);
         } finally {
             isReading = false;
             if (guarded) {

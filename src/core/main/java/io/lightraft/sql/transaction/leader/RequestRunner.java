@@ -117,8 +117,10 @@ public final class RequestRunner {
         } catch (ReplicaException e) {
             return reply(Status.NOT_DONE, String.valueOf(e.getMessage()), results);
         } catch (SQLException e) {
+            leader.machine().damage().notice(e); // it may come from a lookup of rowids or locks
             return rollBack(EndReason.SQLITE_FAILED.ending(SqlErrors.message(e)), results);
         } catch (RuntimeException | Error e) {
+            leader.machine().damage().notice(e);
             log.error("Rolled back a transaction, because one of its statements caused an internal error", e);
             return rollBack(EndReason.INTERNAL_ERROR.ending(e), results);
         }
