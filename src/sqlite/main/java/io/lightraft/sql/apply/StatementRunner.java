@@ -1,7 +1,6 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.sql.apply.TextLimits.Guard;
-import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.Rules;
@@ -25,7 +24,6 @@ import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -78,6 +76,7 @@ final class StatementRunner implements AutoCloseable {
     private final TextLimits textLimits;
     private final SchemaChanges schema;
     private final StatementErrors errors;
+    private final SharedColumns sharedColumns = new SharedColumns();
     /** Null before version 4 of the rules, where {@link OlderRowidCheck} takes its place. */
     private final @Nullable LargestRowid largest;
 
@@ -86,7 +85,6 @@ final class StatementRunner implements AutoCloseable {
     private final SchemaTraits traits;
     private CommandState command = new CommandState(false, false);
     private long returnableBytes;
-    private List<Column> lastColumns = List.of();
     /** Whether the current statement has started to execute. */
     private boolean ran;
 
@@ -428,16 +426,8 @@ final class StatementRunner implements AutoCloseable {
         boolean answers = !cursor.columns().isEmpty() && !head.changesSchema();
         return answers
                 ? new StatementResult.Rows(
-                        shared(cursor.columns()), fetched.rows(), counts.rowsAffected(), counts.rowid())
+                        sharedColumns.of(cursor.columns()), fetched.rows(), counts.rowsAffected(), counts.rowid())
                 : changed;
-    }
-
-    /** Lets the results of a repeated statement share their columns, which may take more memory than their rows. */
-    private List<Column> shared(List<Column> columns) {
-        if (!columns.equals(lastColumns)) {
-            lastColumns = columns;
-        }
-        return lastColumns;
     }
 
     /** Releases this runner's resources, but leaves the writer open. */
