@@ -147,6 +147,13 @@ class SmallHeapIT {
     }
 
     @Test
+    void ncRefusesACommandOfManyWords() throws IOException {
+        try (NcClient nc = cluster.nc(follower())) {
+            assertThat(nc.ask(".mode" + " a".repeat(2_000_000))).contains("this request " + TOO_LARGE);
+        }
+    }
+
+    @Test
     void shortRequestsThatEachFitShareTheHeap() throws Exception {
         HttpSql node = cluster.http(follower());
         Callable<String> request =

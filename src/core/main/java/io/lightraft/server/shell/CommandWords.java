@@ -1,5 +1,6 @@
 package io.lightraft.server.shell;
 
+import io.lightraft.sql.memory.HeapBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -16,9 +17,14 @@ final class CommandWords {
     private static final String ESCAPED = "abtnvfr";
     private static final String UNESCAPED = "\u0007\b\t\n\u000B\f\r";
 
+    /** The heap that a word takes besides its letters, with room for a copy. */
+    private static final int WORD_BYTES = 128;
+
     private CommandWords() {}
 
     static List<String> of(String text) {
+        HeapBudget.OF_PROCESS.checkFits(
+                WORD_BYTES * WORD.matcher(text).results().count());
         List<String> words = new ArrayList<>();
         Matcher word = WORD.matcher(text);
         while (word.find()) {
