@@ -82,6 +82,9 @@ final class Errors {
         if (error.isDeadlock()) {
             return new SQLTransactionRollbackException(message, SqlStates.DEADLOCK, code);
         }
+        if (error.cause() == ErrorCause.REQUEST_TOO_LARGE) {
+            return new SQLException(message, SqlStates.LIMIT_EXCEEDED, TOO_BIG);
+        }
         if (error.isNodeUnavailable()) {
             return new SQLTransientConnectionException(message, SqlStates.UNABLE_TO_CONNECT);
         }

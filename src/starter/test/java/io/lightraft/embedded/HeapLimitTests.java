@@ -23,7 +23,8 @@ class HeapLimitTests {
             assertThatThrownBy(() ->
                             db.update(insert, Collections.nCopies(count, text).toArray()))
                     .rootCause()
-                    .hasMessageContaining("needs more memory");
+                    .hasMessageContaining("needs more memory")
+                    .hasFieldOrPropertyWithValue("SQLState", "54000");
 
             assertThat(db.update("INSERT INTO t VALUES(?)", text)).isOne();
         }

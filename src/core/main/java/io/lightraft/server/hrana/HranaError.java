@@ -52,6 +52,8 @@ public record HranaError(
             return known.error();
         } else if (failure instanceof SqlFailure statement) {
             return of(statement.code(), message);
+        } else if (failure instanceof ReplicaException.TooLarge) {
+            return new HranaError(message, ErrorCode.nameOf(SqlErrors.REFUSED), "REQUEST_TOO_LARGE");
         } else if (failure instanceof ReplicaException replica) {
             return of(ErrorCode.of(replica), message);
         } else if (failure instanceof KeyReusedException) {

@@ -15,6 +15,7 @@ public enum ErrorCause {
     POSITION_UNAVAILABLE("position is no longer available", "BLOCKED", "SQLITE_ERROR"),
     UPGRADE_PENDING("the change feed needs version 5 of the rules", "BLOCKED", "SQLITE_ERROR"),
     READ_ONLY_USER("this user may only read", "SQLITE_READONLY", "BLOCKED"),
+    REQUEST_TOO_LARGE("this request needs more memory", "BLOCKED"),
     OUTCOME_UNKNOWN("outcome unknown");
 
     /** What precedes the phrase of {@link #READ_ONLY_USER} if a write was refused. */

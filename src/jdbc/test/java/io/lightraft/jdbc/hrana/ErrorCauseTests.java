@@ -28,6 +28,7 @@ class ErrorCauseTests {
             UPGRADE_PENDING      | BLOCKED         | the change feed needs version 5 of the rules, which the cluster
             READ_ONLY_USER       | SQLITE_READONLY | attempt to write a readonly database: this user may only read
             READ_ONLY_USER       | SQLITE_READONLY | this user may only read, but consumer= needs the role write
+            REQUEST_TOO_LARGE    | BLOCKED         | this request needs more memory than the node allows per request
             OUTCOME_UNKNOWN      | ''              | outcome unknown: no quorum
             """)
     void anOlderNodesErrorIsKnownByItsMessage(ErrorCause cause, String code, String message) {

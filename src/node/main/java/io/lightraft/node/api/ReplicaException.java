@@ -41,6 +41,13 @@ public abstract sealed class ReplicaException extends RuntimeException {
         }
     }
 
+    /** Not done: the request needs more memory than the node ever gives to one. */
+    public static final class TooLarge extends Rejected {
+        public TooLarge(String message) {
+            super(message);
+        }
+    }
+
     /** Not read: the node has not heard from the leader as recently as the client demands. */
     public static final class StaleRead extends Rejected {
 

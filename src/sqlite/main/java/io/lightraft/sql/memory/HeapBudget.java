@@ -70,7 +70,7 @@ public final class HeapBudget {
     }
 
     public static ReplicaException.Rejected tooLarge() {
-        return new ReplicaException.Rejected(
+        return new ReplicaException.TooLarge(
                 "this request needs more memory than the node allows per request. Nothing was done;"
                         + " send less at once, or give the node a larger heap (-Xmx).");
     }
