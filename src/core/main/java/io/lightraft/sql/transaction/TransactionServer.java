@@ -47,7 +47,6 @@ import io.lightraft.sql.transaction.rowid.RowidReservations;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -60,6 +59,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -354,9 +354,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return null;
     }
 
-    /** A hash of the name, which is the key of the COMMIT and so must stay hidden from other users. */
-    private static UUID shownId(UUID name) {
-        return UUID.nameUUIDFromBytes(name.toString().getBytes(StandardCharsets.UTF_8));
+    /** Returns an id for operators. The transaction's name is the key of its COMMIT, and must stay hidden from other users. */
+    private static UUID newShownId() {
+        ThreadLocalRandom random = ThreadLocalRandom.current();
+        return new UUID(random.nextLong(), random.nextLong());
     }
 
     long appliedIndex() {
@@ -377,7 +378,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                             ? closedFor.message()
                             : "a node of the cluster runs an older release; upgrade all nodes");
         }
-        RowLocks.Locker locker = rowLocks.newLocker(shownId(request.transaction()));
+        RowLocks.Locker locker = rowLocks.newLocker(newShownId());
         LeaderTransaction transaction = new LeaderTransaction(
                 locker, request.options().client(), newRecord(request, locker), services, freeSlot);
         ServedTransaction served =
