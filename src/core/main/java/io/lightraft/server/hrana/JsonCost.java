@@ -99,8 +99,13 @@ final class JsonCost {
             return of(describe.sql(), describe.sqlId());
         } else if (request instanceof StreamRequest.StoreSql store) {
             storedTexts.put(store.sqlId(), HeapCost.ofSql(store.sql()));
+            return 0;
+        } else if (request instanceof StreamRequest.CloseSql
+                || request instanceof StreamRequest.GetAutocommit
+                || request instanceof StreamRequest.Close) {
+            return 0;
         }
-        return 0;
+        throw new IllegalStateException("unexpected request: " + request);
     }
 
     private long of(Batch batch) {

@@ -165,6 +165,8 @@ final class ValueSources {
                     merge(row, subquery.names(), columns);
                 }
             }
+        } else {
+            throw new IllegalStateException("unexpected rows: " + rows);
         }
         return columns;
     }
