@@ -143,7 +143,9 @@ class ConcurrentTransactionTests {
     @Test
     void aLongReportIsNotRepeatedUnderTheLock() throws IOException {
         a.ask("BEGIN");
-        a.ask("SELECT zeroblob(1100000)");
+        for (int i = 0; i < 6; i++) {
+            a.ask("SELECT zeroblob(1100000)");
+        }
         b.ask("UPDATE t SET v = 21 WHERE id = 2");
 
         assertThat(a.ask("UPDATE t SET v = 11 WHERE id = 1")).contains("has read too much");
