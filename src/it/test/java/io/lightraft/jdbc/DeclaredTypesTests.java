@@ -125,6 +125,29 @@ class DeclaredTypesTests extends StatementFixture {
         assertFinds(withParameterAndLiteral(INDIRECT_WAYS_TO_FIND, sought), sought);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            v/2                                      | 2.5
+            t.v * 19 / 100                           | 0.95
+            (v + 2) / 2                              | 3.5
+            id / t.v                                 | 0.2
+            -coalesce(v, 0) / 4 / 2                  | -0.63
+            CASE WHEN id = 1 THEN v END / 2          | 2.5
+            (SELECT sum(v) / (count(*) + 1) FROM t)  | 2.5
+            v + 3 / 2                                | 6
+            v * (3 / 2)                              | 5
+            CAST(v AS INTEGER) / 2                   | 2
+            CASE WHEN (v > 1) THEN (id + 2) / 2 END  | 1
+            """)
+    void aWholeAmountIsDividedAsADecimalAndIntegersAreNot(String expression, String stored) throws SQLException {
+        create("NUMERIC(19, 2)");
+        statement.execute("UPDATE t SET v = 5.00");
+
+        statement.execute("UPDATE t SET v = " + expression);
+
+        assertThat(query("SELECT v FROM t")).isEqualTo(stored);
+    }
+
     @Test
     void everyWayToStoreRoundsUnderReadCommitted() throws SQLException {
         create("?types=declared&isolation=read-committed", "NUMERIC(19, 2)");

@@ -41,9 +41,8 @@ final class Operands {
     /** Returns the operand that ends at a token, or an empty range if an operator precedes it. */
     Range endingAt(int last) {
         int first = tokens.partner(last) >= 0 ? tokens.partner(last) : last;
-        boolean isCall = tokens.is(first, "(") && isName(first - 1) && !BEFORE_GROUP.contains(tokens.word(first - 1));
         boolean isBlob = isText(first) && tokens.is(first - 1, "X");
-        if (isCall || isBlob) {
+        if (opensArguments(first) || isBlob) {
             first--;
         }
         while (tokens.is(first - 1, ".") && isName(first - 2)) {
@@ -96,6 +95,10 @@ final class Operands {
         return range.first() < range.last()
                 && tokens.is(range.first(), "(")
                 && tokens.partner(range.first()) == range.last();
+    }
+
+    boolean opensArguments(int open) {
+        return tokens.is(open, "(") && isName(open - 1) && !BEFORE_GROUP.contains(tokens.word(open - 1));
     }
 
     boolean opensQuery(int open) {

@@ -52,6 +52,7 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
                 convertLiteral(tokens, constant.getKey(), constant.getValue(), catalog, dateTimes);
             }
         }
+        new DecimalDivisions(tokens, targets.sources).rewrite();
         for (ValueTargets.StoredExpression stored : targets.expressions) {
             if (stored.type().hasScale()) {
                 tokens.wrap(

@@ -33,7 +33,7 @@ final class ValueTargets {
     private final Tokens tokens;
     private final Operands operands;
     private final Scopes scopes;
-    private final ValueSources sources;
+    final ValueSources sources;
     private final TableColumn.Catalog catalog;
 
     /** The equals signs that compare nothing. */
