@@ -77,6 +77,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     private volatile @Nullable String failure;
     private volatile long appliedIndex;
+
+    /** Completed by the apply worker, so that waiting for the batch under way takes no turn of the loop. */
+    private volatile CompletableFuture<Long> nextBatch = new CompletableFuture<>();
+
     private volatile boolean drained;
     private volatile boolean closed;
     private volatile ReplicaStatus lastStatus;
@@ -260,7 +264,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     @Override
     public CompletableFuture<Long> awaitCommitted(Duration timeout) {
         long index = core.commitIndex;
-        return appliedIndex >= index ? CompletableFuture.completedFuture(index) : awaitApplied(index, timeout);
+        CompletableFuture<Long> batch = nextBatch; // read first, as it is replaced after the index has moved
+        return appliedIndex >= index
+                ? CompletableFuture.completedFuture(index)
+                : batch.thenCompose(applied -> applied >= index ? batch : awaitApplied(index, timeout));
     }
 
     @Override
@@ -308,7 +315,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         if (!entries.isEmpty()) {
             appliedIndex = entries.get(entries.size() - 1).index();
         }
+        CompletableFuture<Long> batch = nextBatch;
+        nextBatch = new CompletableFuture<>();
         loop.runOrPost(new ReplicaEvents.Report("applied", entries.size()), () -> core.applied(entries, responses));
+        batch.complete(appliedIndex);
     }
 
     private void stuck(StuckEntry entry) {

@@ -63,7 +63,7 @@ public interface Replicator<R> {
         return readIndex(timeout);
     }
 
-    /** Completes when this node has applied all entries that it knows to be committed. It asks no other node. */
+    /** Completes when this node has applied all entries that it knows to be committed. It asks no other node. The future may outlast the timeout. */
     default CompletableFuture<Long> awaitCommitted(Duration timeout) {
         return readIndex(timeout);
     }

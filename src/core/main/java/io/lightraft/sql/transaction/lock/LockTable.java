@@ -289,11 +289,17 @@ public final class LockTable<T> {
         return waiting.size();
     }
 
-    /** Whether anybody waits for a transaction. */
+    /** Whether anybody waits for a lock that a transaction holds. */
     public boolean blocksOthers(T transaction) {
         Owner owner = owners.get(transaction);
-        return owner != null
-                && waiting.stream().anyMatch(request -> blockers(request).contains(owner));
+        for (Request request : waiting) {
+            for (Request held : request.lock.holders) {
+                if (held.owner == owner && request.waitsFor(held)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns all waits, oldest first. */

@@ -60,6 +60,9 @@ public final class Attempt {
     /** What the statement keeps if it succeeds. */
     private final LockSet locks = new LockSet();
 
+    /** How many locks it has asked for. */
+    private int acquired;
+
     private final List<RowHashes.Row> hashes = new ArrayList<>();
 
     public Attempt(WriteRecord record, Workspace workspace, Request request) {
@@ -80,9 +83,12 @@ public final class Attempt {
             }
             record.pin();
         }
+        int locksBefore = record.locker().count();
         Outcome outcome = run(request.statement, text);
         if (outcome instanceof Done) {
-            record.locker().releaseAfter(request.lockMark, locks);
+            if (locksBefore > request.lockMark || acquired > locks.size()) {
+                record.locker().releaseAfter(request.lockMark, locks);
+            }
             hashes.forEach(record.hashes()::add);
         }
         return outcome;
@@ -252,6 +258,7 @@ public final class Attempt {
 
     /** Takes locks for as long as the attempt lasts. Returns its outcome if one is taken. */
     Optional<Outcome> acquire(LockSet wanted) {
+        acquired += wanted.size();
 
         LockTable.Answer<RowLocks.Locker> answer =
                 record.locker().acquire(wanted, request.ifTaken, request.text.withLocks());
@@ -259,8 +266,8 @@ public final class Attempt {
     }
 
     /** Keeps acquired locks beyond the attempt, if the statement has an effect. */
-    void hold(LockSet acquired, List<RowHashes.Row> rows) {
-        locks.addAll(acquired);
+    void hold(LockSet kept, List<RowHashes.Row> rows) {
+        locks.addAll(kept);
         hashes.addAll(rows);
     }
 
