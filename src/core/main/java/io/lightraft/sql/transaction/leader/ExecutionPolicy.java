@@ -78,10 +78,20 @@ final class ExecutionPolicy {
         } else if (mode == Mode.READ_COMMITTED) {
             return withRowLocks(state, statement, text, finding, budget);
         }
+        return serializable(state, mode, statement, text, finding, budget);
+    }
+
+    private static Decision serializable(
+            TransactionState state,
+            Mode mode,
+            Statement statement,
+            SqlText text,
+            Finding finding,
+            ReplayBudget budget) {
         boolean needsWriter = writes(text) || state instanceof Optimistic;
         if (state instanceof Exclusive || !needsWriter) {
             return Run.ON_OWN_CONNECTION;
-        } else if (mode == Mode.DEFAULT || state instanceof Stale) {
+        } else if (mode == Mode.DEFAULT || isStale(state)) {
             return escalate(state, LockReason.FIRST_WRITE);
         } else if (writes(text) && !changesOnlyRows(text)) {
             return new Escalate(LockReason.SCHEMA_CHANGE);
@@ -145,6 +155,10 @@ final class ExecutionPolicy {
 
     private static Decision escalate(TransactionState state, LockReason reason) {
         return state instanceof Stale stale ? new Refuse(stale.conflict().ofSnapshot()) : new Escalate(reason);
+    }
+
+    private static boolean isStale(TransactionState state) {
+        return state instanceof Stale;
     }
 
     static boolean writes(SqlText text) {

@@ -64,8 +64,10 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
         } else if (answer instanceof LockTable.Queued<Locker> queued) {
             giveBackWriteLock(queued.pending());
             return await(queued.pending(), deadline);
+        } else if (answer instanceof LockTable.Granted) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        throw new IllegalStateException("unexpected answer of the lock table: " + answer);
     }
 
     private void giveBackWriteLock(LockTable.Wait<Locker> wait)

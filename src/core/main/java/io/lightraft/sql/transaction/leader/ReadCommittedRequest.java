@@ -200,6 +200,8 @@ final class ReadCommittedRequest {
             statements.found(unfit.finding());
         } else if (outcome instanceof Outcome.Blocked blocked) {
             obstacle = blocked;
+        } else {
+            throw new IllegalStateException("unexpected outcome of an attempt: " + outcome);
         }
     }
 }

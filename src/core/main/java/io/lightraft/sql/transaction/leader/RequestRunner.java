@@ -319,6 +319,8 @@ public final class RequestRunner {
                 }
                 statements.found(Finding.TOO_SLOW);
             }
+        } else {
+            throw new IllegalStateException("unexpected decision: " + decision);
         }
     }
 

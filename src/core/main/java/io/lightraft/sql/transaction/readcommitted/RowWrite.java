@@ -102,8 +102,12 @@ final class RowWrite {
         } else if (method instanceof WritePlan.Keyed keyed && keyed.row().isPresent()) {
             Execution row = attempt.read(keyed.row().get().bind(values));
             return finish(tryOn(row.connection(), plan, Form.of(statement, 1)), Optional.of(row));
+        } else if (method instanceof WritePlan.Keyed
+                || method instanceof WritePlan.Values
+                || method instanceof WritePlan.Numbered) {
+            return finish(tryWithFewSteps(plan, statement, values), Optional.empty());
         }
-        return finish(tryWithFewSteps(plan, statement, values), Optional.empty());
+        throw new IllegalStateException("unexpected plan of a write: " + method);
     }
 
     private Outcome runAsItIs(WritePlan plan, Statement statement, Finding finding)
