@@ -22,25 +22,38 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Opens the database and the backup of a node that ran the release with version 5 of the rules. It watched a table, and
- * ran a write with a key, transactions of both modes, and a REPLACE that version 6 records differently.
+ * Opens the database and the backup of nodes that ran earlier releases. Each watched a table, and ran a write with a key,
+ * transactions of both modes, and a write that the next version of the rules applies differently.
  */
+@ParameterizedClass(name = "rules {0}")
+@CsvSource({"5, reset c c c u", "6, reset c c u"})
 class PreviousReleaseDataTests {
 
-    private static final Path KEPT = Path.of("src/testing/test/resources/formats/rules-5");
     private static final List<List<Object>> SEATS = List.of(List.of(2L, 7L, "Taken"), List.of(3L, 9L, "ü€"));
 
     @TempDir
     Path directory;
 
+    private final int rules;
+    private final Path kept;
+    private final List<String> changes;
+
+    PreviousReleaseDataTests(int rules, String changes) {
+        this.rules = rules;
+        this.changes = List.of(changes.split(" "));
+        kept = Path.of("src/testing/test/resources/formats/rules-" + rules);
+    }
+
     @Test
     void itsDatabaseOpensUnderItsRulesAndCanBeRaised() throws IOException {
         try (SqliteStateMachine node = openDatabase()) {
-            assertThat(node.rules().inForce().getAsInt()).isEqualTo(5);
+            assertThat(node.rules().inForce().getAsInt()).isEqualTo(rules);
             assertThat(seats(node)).isEqualTo(SEATS);
-            assertThat(feed(node)).containsExactly("reset", "c", "c", "c", "u");
+            assertThat(feed(node)).isEqualTo(changes);
 
             node.apply(List.of(new Log(node.appliedIndex()).entry(new Command.RaiseRules(Rules.NEWEST.version()))));
 
@@ -52,7 +65,7 @@ class PreviousReleaseDataTests {
     @Test
     void replayingItsBackupGivesTheStateThatItHad() throws IOException {
         Path file = directory.resolve("restored.sqlite");
-        try (Place place = Places.open(new PlaceSettings(KEPT.resolve("backup").toString(), null, null, null))) {
+        try (Place place = Places.open(new PlaceSettings(kept.resolve("backup").toString(), null, null, null))) {
             new Restore(place, BackupOrigin.here("", ""), RestoreProgress.NONE).run(null, Target.NEWEST, file);
         }
 
@@ -66,7 +79,7 @@ class PreviousReleaseDataTests {
 
     private SqliteStateMachine openDatabase() throws IOException {
         Path file = directory.resolve("node.sqlite");
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(KEPT.resolve("node.sqlite.gz")))) {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(kept.resolve("node.sqlite.gz")))) {
             Files.copy(in, file);
         }
         return SqliteStateMachine.open(file, ClusterLimits.DEFAULT);
