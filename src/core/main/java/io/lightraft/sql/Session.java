@@ -61,6 +61,7 @@ public final class Session {
 
     private volatile @Nullable ReaderLease reading;
     private volatile boolean abandoned;
+    private volatile boolean runsOnLease;
 
     private Supplier<String> user = () -> "this node";
 
@@ -321,6 +322,15 @@ public final class Session {
     /** Whether a transaction is open for which COMMIT and ROLLBACK are the same: it has only read, and not failed. */
     public boolean hasOnlyRead() {
         return transactionStatus() == TransactionStatus.READING;
+    }
+
+    /** Whether the leader is running a statement of a transaction with a lease. May be called by any thread. */
+    public boolean runsOnLease() {
+        return runsOnLease;
+    }
+
+    void setRunsOnLease(boolean runs) {
+        runsOnLease = runs;
     }
 
     public TransactionStatus transactionStatus() {

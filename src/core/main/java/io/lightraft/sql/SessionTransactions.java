@@ -184,9 +184,11 @@ final class SessionTransactions {
         TransactionReply reply;
         open.client.applyTimeoutTo(call.timeoutScope());
         session.setCanceller(open.client::close);
+        session.setRunsOnLease(open.client.isLeased());
         try {
             reply = ask(call, open.client, step);
         } finally {
+            session.setRunsOnLease(/* runs= */ false);
             session.setCanceller(null);
         }
         for (ParsedStatement statement : step.statements()) {

@@ -200,6 +200,32 @@ class JdbcHeartbeatTests {
     }
 
     @Test
+    void aClientThatVanishesWhileItWaitsForARowLosesItsOtherRows() throws Exception {
+        OneNode node = nodeWithTable();
+        run(open(node.connect()), "INSERT INTO t VALUES(0), (1), (2)");
+        String mode = "&isolation=read-committed&socketTimeout=";
+        Connection holder = connect(proxy(node).address(), "protocol=auto" + mode + "100s");
+        holder.setAutoCommit(false);
+        run(holder, "DELETE FROM t WHERE x = 2");
+        overEachProtocol(protocol -> {
+            String takeOwnRow = "DELETE FROM t WHERE x = " + PROTOCOLS.indexOf(protocol);
+            NodeProxy network = proxy(node);
+            Connection vanishing = connect(network.address(), protocol + mode + "100s");
+            Connection next = connect(proxy(node).address(), protocol + mode + "25s");
+            vanishing.setAutoCommit(false);
+            next.setAutoCommit(false);
+            run(vanishing, takeOwnRow);
+            Future<Long> waiting = threads.submit(() -> run(next, takeOwnRow));
+            Future<Long> unanswered = threads.submit(() -> run(vanishing, "DELETE FROM t WHERE x = 2"));
+            soon().until(() -> network.hasSeen("x = 2") || unanswered.isDone());
+            soon().during(Duration.ofSeconds(2)).until(() -> !waiting.isDone()); // so it outlasts a lease too
+            network.frozen = true;
+            open(network); // closes it first, so that its client stops waiting
+            assertThat(waiting.get()).isOne();
+        });
+    }
+
+    @Test
     void aProxyThatClosesIdleSocketsCostsNeitherATransactionNorAWriteAfterSlowRows() throws Exception {
         OneNode node = nodeWithTable();
         overEachProtocol(protocol -> {

@@ -213,8 +213,10 @@ final class FrameSession implements UpgradedConnection.Handler {
         DriverHints hints = new DriverHints(opened, endpoint.readiness);
         RunningRequest request = Objects.requireNonNull(running);
         request.runsOn(opened);
-        Runnable stopWatching =
-                endpoint.clients.watch(() -> connection.isClientGone(request::heardFromClient), opened::cancel);
+        Runnable stopWatching = endpoint.clients.watch(
+                () -> connection.isClientGone(request::heardFromClient)
+                        || (sendsHeartbeats && request.hasLeaseExpired()),
+                opened::cancel);
         try {
             work.run();
         } finally {

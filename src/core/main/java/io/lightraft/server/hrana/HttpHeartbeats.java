@@ -78,6 +78,10 @@ final class HttpHeartbeats {
             }
         }
 
+        boolean hasLeaseExpired() {
+            return name != null && request.hasLeaseExpired();
+        }
+
         boolean leavesLocksToSilentClient() {
             return name != null && request.leavesLocksToSilentClient(node.maxClientSilence());
         }

@@ -1,6 +1,7 @@
 package io.lightraft.server.hrana;
 
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.sql.transaction.TransactionLimits;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -32,5 +33,13 @@ final class RunningRequest {
     boolean leavesLocksToSilentClient(Duration limit) {
         ClientStream now = stream;
         return now != null && System.nanoTime() - heardNanos > limit.toNanos() && now.mayBlockOthers();
+    }
+
+    /** While a statement waits or runs, only the client's heartbeats renew the lease on its row locks. */
+    boolean hasLeaseExpired() {
+        ClientStream now = stream;
+        return now != null
+                && now.session.runsOnLease()
+                && System.nanoTime() - heardNanos > TransactionLimits.LEASE.toNanos();
     }
 }

@@ -158,7 +158,11 @@ final class StreamHandler implements HttpRequestHandler {
         String nextBaton = streams.newBaton();
         boolean kept = false;
         long startNanos = System.nanoTime();
-        Runnable stopWatching = clients.watch(request, stream::cancel);
+        Runnable stopWatching = clients.watch(request, stream::cancel, () -> {
+            if (running.hasLeaseExpired()) {
+                stream.cancel();
+            }
+        });
         try {
             response.setContentType(replies.contentType);
             OutputStream out = response.getOutputStream();

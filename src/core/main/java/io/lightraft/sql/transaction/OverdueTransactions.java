@@ -32,8 +32,7 @@ final class OverdueTransactions {
     /** Lets a request whose wait has ended at the deadline say so, which leaves its transaction open. */
     private static final long REPLY_MILLIS = 100;
 
-    /** The driver renews a lease several times within this. */
-    private static final long LEASE_MILLIS = 12_000;
+    private static final long LEASE_MILLIS = TransactionLimits.LEASE.toMillis();
 
     private final Replicator<?> replicator;
     private final SqliteStateMachine machine;

@@ -1,5 +1,7 @@
 package io.lightraft.sql.transaction;
 
+import java.time.Duration;
+
 /**
  * How long interactive transactions may last, and how much they may do.
  *
@@ -11,6 +13,9 @@ package io.lightraft.sql.transaction;
  */
 public record TransactionLimits(
         long idleMillis, long contendedIdleMillis, long totalMillis, long workMillis, long recordedBytes) {
+
+    /** How long a client with a lease on its row locks may be silent. The driver renews it several times within this. */
+    public static final Duration LEASE = Duration.ofSeconds(12);
 
     public static final TransactionLimits DEFAULT =
             new TransactionLimits(60_000, 5_000, 3_600_000, 300_000, 256L << 20);

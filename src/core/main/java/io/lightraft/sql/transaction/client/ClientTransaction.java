@@ -112,6 +112,10 @@ public final class ClientTransaction {
         rowLocking = how;
     }
 
+    public boolean isLeased() {
+        return rowLocking == RowLocking.LEASED;
+    }
+
     public boolean locksRows() {
         return rowLocking != RowLocking.OFF;
     }
