@@ -80,7 +80,11 @@ class SkipCommandTests {
         long index = plant();
 
         start();
-        await().atMost(Duration.ofSeconds(60)).until(() -> complaints().size() >= 2);
+        // A node that reaches the entry while it starts ends the process, perhaps before any other has reached it.
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(complaints())
+                        .as("%s", output())
+                        .hasSizeGreaterThanOrEqualTo(process.isAlive() ? 2 : 1));
         if (process.waitFor(5, TimeUnit.SECONDS)) {
             assertThat(process.exitValue()).isEqualTo(1);
         } else {
