@@ -110,10 +110,12 @@ class DamagedNodeTests {
         cluster.start(second);
     }
 
-    private Connection connectToVictimFirst() throws SQLException {
-        return DriverManager.getConnection(Stream.of(victim, second, third)
+    /** Only the first connection to a list of hosts starts at its first host, so each test has a list of its own. */
+    private Connection connectToVictimFirst(String... options) throws SQLException {
+        return DriverManager.getConnection(Stream.concat(
+                        Stream.of(victim, second), Stream.generate(() -> third).limit(tests))
                 .map(node -> "127.0.0.1:" + cluster.files.http(node))
-                .collect(Collectors.joining(",", "jdbc:lightraft://", "/")));
+                .collect(Collectors.joining(",", "jdbc:lightraft://", "/?" + String.join("&", options))));
     }
 
     private static String divergence(int node) throws IOException {
@@ -233,11 +235,11 @@ class DamagedNodeTests {
     }
 
     @Test
-    void aWriteThatADamagedLeaderCannotApplyIsDoneOnceAndAnswered() throws Exception {
+    void aKeyedWriteThatADamagedLeaderCannotApplyIsDoneOnceAndAnswered() throws Exception {
         damage(FlippedBits::inPageHeader);
         letVictimLead();
 
-        try (Connection connection = connectToVictimFirst();
+        try (Connection connection = connectToVictimFirst("once=true");
                 Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate(insert("more"))).isEqualTo(1);
         }
