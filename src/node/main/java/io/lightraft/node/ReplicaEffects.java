@@ -11,6 +11,7 @@ import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.SnapshotMetadata;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,8 +95,9 @@ final class ReplicaEffects implements Effects {
     }
 
     @Override
-    public boolean isRunningEntry() {
-        return activity() != null;
+    public OptionalLong runningIndex() {
+        ApplyActivity running = activity();
+        return running == null ? OptionalLong.empty() : OptionalLong.of(running.index());
     }
 
     @Override

@@ -230,6 +230,30 @@ class GrayFailureTests {
     }
 
     @Test
+    void aQuickEntryThatOneNodeAppliesInTheBatchOfAMigrationIsNotLate() {
+        forEachSeed(10, world -> {
+            long term = leader(world).status().term();
+            SimulationNode batching = world.anyNode();
+            world.runFor(SECOND);
+            batching.databaseDisk.slowDown(SimulationWorker.FOR_EVER);
+            write(world, leader(world), 60 * SECOND);
+            world.runFor(SECOND / 2);
+            others(world, batching).forEach(node -> node.databaseDisk.slowDown(15 * SECOND));
+            CompletableFuture<String> migration = write(world, leader(world), 60 * SECOND);
+            world.runFor(SECOND / 2);
+            batching.databaseDisk.heal(); // it now takes both entries at once
+            batching.databaseDisk.slowDown(16 * SECOND);
+
+            for (int second = 0; second < 20; second++) {
+                world.runFor(SECOND);
+                assertAllAreReady(world);
+            }
+            assertThat(migration).isCompleted();
+            assertThat(leader(world).status().term()).isEqualTo(term);
+        });
+    }
+
+    @Test
     void aLargeWriteOnLinksThatAreAllSlowIsNoFault() {
         forEachSeed(5, world -> {
             long term = leader(world).status().term();

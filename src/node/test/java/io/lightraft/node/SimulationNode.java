@@ -22,6 +22,7 @@ import io.lightraft.node.storage.segment.LogIdentity;
 import io.lightraft.node.storage.segment.StorageException;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameHandler;
+import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.api.SnapshotMetadata;
@@ -31,9 +32,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -416,8 +419,13 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     }
 
     @Override
-    public boolean isRunningEntry() {
-        return !applies.isEmpty();
+    public OptionalLong runningIndex() {
+        return applies.stream()
+                .limit(Math.max(1, databaseDisk.taken()))
+                .flatMap(task ->
+                        task instanceof ApplyWorker.Apply work ? work.message().entries().stream() : Stream.empty())
+                .mapToLong(Entry::index)
+                .max();
     }
 
     @Override

@@ -22,6 +22,11 @@ final class SimulationWorker {
         return ticksPerBatch > 0;
     }
 
+    /** Returns how many tasks are in the batch that is under way. */
+    int taken() {
+        return taken;
+    }
+
     /** Returns how many of the queued tasks are finished in this tick. */
     int finished(long now, int queued) {
         if (taken == 0) {

@@ -16,6 +16,7 @@ import io.lightraft.raft.api.Role;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +36,9 @@ public final class NodeHealth {
             return false;
         }
 
-        /** Whether the apply worker is executing or committing an entry, as opposed to waiting. */
-        default boolean isRunningEntry() {
-            return false;
+        /** The index of the entry that the apply worker is executing or committing; empty while it waits. */
+        default OptionalLong runningIndex() {
+            return OptionalLong.empty();
         }
 
         /** Whether applying is suspended on purpose, for a vacuum or to install a snapshot. */

@@ -7,6 +7,7 @@ import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -41,6 +42,12 @@ final class OwnProgress {
     private long storedIndex;
     private long term;
     private long termStartMillis;
+
+    /**
+     * The applied index, or more if this node has reached an entry that the others haven't finished. Each node forms its
+     * own batches, so quick entries may wait for a long one here and not elsewhere.
+     */
+    private long executedIndex;
 
     /** How many responses the storage worker owes this node. Responses to peers go out directly. */
     private long missingAnswers;
@@ -90,7 +97,10 @@ final class OwnProgress {
         long othersApplied = peers.reachedByMost(Frame.Progress::applied);
         receive.observe(millis, othersCommitted, othersCommitted, committed);
         log.observe(millis, raft.lastIndex(), Math.max(committed, othersCommitted), storedIndex);
-        apply.observe(millis, Math.min(committed, storedIndex), othersApplied, raft.appliedIndex());
+        OptionalLong running = workers.runningIndex();
+        boolean hasCaughtUp = running.isPresent() && running.getAsLong() > othersApplied;
+        executedIndex = Math.max(executedIndex, hasCaughtUp ? running.getAsLong() - 1 : raft.appliedIndex());
+        apply.observe(millis, Math.min(committed, storedIndex), othersApplied, executedIndex);
         observeSending();
         if (peers.leaderLacks(unansweredProposal) && raft.term() == term) {
             forward.observe(millis, unansweredProposal, unansweredProposal, unansweredProposal - 1);
@@ -111,7 +121,7 @@ final class OwnProgress {
             slowLog.chargeIfLate();
         }
         // Under full load a follower may trail a little, and a leader's entries may wait for its transactions.
-        if ((raft.role() == Role.LEADER || slowApply.isOftenLate()) && workers.isRunningEntry()) {
+        if ((raft.role() == Role.LEADER || slowApply.isOftenLate()) && running.isPresent()) {
             slowApply.chargeIfLate();
         }
         slowReceive.tick();
