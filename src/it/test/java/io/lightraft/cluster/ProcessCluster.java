@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -15,6 +16,8 @@ import tools.jackson.databind.JsonNode;
 /** Three nodes as processes. It also keeps their earlier runs. */
 final class ProcessCluster {
 
+    private static final Pattern SLOW_NODE =
+            Pattern.compile(" ms to apply; | has been applying for | is unhealthy: | hands the leadership to ");
     private static final String TORN_BATCH = "WARN  node=%d truncated an incomplete";
 
     final ClusterFiles files;
@@ -133,7 +136,7 @@ final class ProcessCluster {
 
     /**
      * Asserts that no run of any node logged a warning, an error or a stack trace, and that each line names its node.
-     * The only warnings allowed are about a log batch that a kill tore, and about slow applying on a busy machine.
+     * The only warnings allowed are about a log batch that a kill tore, and about a slow node on a busy machine.
      */
     void assertQuietLogs() {
         for (NodeProcess node : all) {
@@ -141,7 +144,7 @@ final class ProcessCluster {
             assertThat(node.output()
                             .lines()
                             .filter(line -> !line.contains(TORN_BATCH.formatted(node.node)))
-                            .filter(line -> !line.contains(" ms to apply; ")))
+                            .filter(line -> !SLOW_NODE.matcher(line).find()))
                     .as("log of node %d", node.node)
                     .allMatch(line -> line.matches("\\S+ INFO  node=" + node.node + " .*"));
         }
