@@ -119,7 +119,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         snapshots = new SimulationSnapshots(this, world, opened);
         frames = new SimulationFrames(world.plan, world.random, opened);
         SnapshotInstaller installer = new SnapshotInstaller(shelf, opened, state, state, List.of(), this::replaceState);
-        installer.recover();
+        state.withoutReaders(installer::recover);
         StateMachine.AppliedPosition applied = state.applied();
         world.invariants.stands(id, applied);
         StateLogMismatchException.check(applied, opened);

@@ -43,6 +43,7 @@ final class SimulationState implements StateMachine<String>, StateFile {
     private final SimulationShelf shelf;
     private final long id;
     private int looks;
+    private boolean hasReaders = true;
 
     private final SimulationPoison poison;
 
@@ -150,10 +151,20 @@ final class SimulationState implements StateMachine<String>, StateFile {
         return content.applied();
     }
 
+    /** Runs a step of the node's start, when no reader is open yet. */
+    void withoutReaders(Runnable step) {
+        hasReaders = false;
+        try {
+            step.run();
+        } finally {
+            hasReaders = true;
+        }
+    }
+
     /** Fails now and then, as if a reader blocked the checkpoint. */
     @Override
     public boolean makeDurable() {
-        if (++looks % 3 == 0) {
+        if (++looks % 3 == 0 && hasReaders) {
             return false;
         }
         checkpoint();

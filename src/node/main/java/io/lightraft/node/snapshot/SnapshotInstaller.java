@@ -119,7 +119,11 @@ public record SnapshotInstaller(
             throw new UncheckedIOException("can't finish the installation of a snapshot", e);
         }
         StateMachine.AppliedPosition applied = stateMachine.applied();
-        if (log.hasLost(applied.index(), applied.term()) && stateFile.makeDurable()) {
+        if (log.hasLost(applied.index(), applied.term())) {
+            if (!stateFile.makeDurable()) {
+                throw new IllegalStateException("can't sync the database, which has entries that the log has lost."
+                        + " Free some disk space, close other programs that read the file, and start again");
+            }
             restartLog(new SnapshotMetadata(applied.confState(), applied.index(), applied.term()));
             logger.info("the database has the log's lost entries up to {}; continuing from there", applied.index());
         }
