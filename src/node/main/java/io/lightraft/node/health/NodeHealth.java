@@ -314,7 +314,10 @@ public final class NodeHealth {
         if (raft.role() == Role.LEADER) {
             return null;
         }
-        return isBlocked() ? whatIsMissing() : isStalled() ? impediment() : null;
+        if (isBlocked()) {
+            return whatIsMissing();
+        }
+        return isStalled() ? impediment() : null;
     }
 
     /** Whether this node has stalled, so that nobody can tell whether it will go on. */
