@@ -43,7 +43,7 @@ final class ExecutionPolicy {
     /** The transaction takes the write lock first. */
     record Escalate(LockReason reason) implements Decision {}
 
-    /** The statement fails, and the transaction goes on. */
+    /** The statement fails, and the transaction stays open. */
     record Refuse(StatementResult.Failed failure) implements Decision {}
 
     private ExecutionPolicy() {}

@@ -37,7 +37,7 @@ public record TransactionReply(
     public enum Status {
         /** The transaction goes on. */
         OPEN,
-        /** The transaction goes on, and its result is a page of rows that others follow. */
+        /** The transaction stays open, and more pages of rows follow this one. */
         MORE_ROWS,
         /** SQLite or a conflict rolled the transaction back. The last result is the failure that caused it. */
         ENDED,

@@ -211,7 +211,7 @@ public final class WriteRecord implements TransactionRecord {
         ownPlans = null;
     }
 
-    /** Ends a transaction that has written under another schema. One that only holds locks goes on. */
+    /** Ends a transaction that has written under another schema. One that only holds locks stays open. */
     void checkSchema(TransactionConnection connection) throws SQLException, ConflictException {
         if (schema != null && !schema.equals(schemaOf(connection))) {
             throw new ConflictException(Conflict.SCHEMA);
