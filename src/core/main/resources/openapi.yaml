@@ -130,7 +130,7 @@ paths:
       tags: [SQL]
       operationId: changes
       x-role: read
-      summary: Streams the changes of watched tables, in commit order. See docs/feed-protocol.md.
+      summary: Streams the changes of watched tables, in commit order. See docs/change-feed-protocol.md.
       parameters:
         - name: after
           in: query

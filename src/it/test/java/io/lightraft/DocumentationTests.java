@@ -150,7 +150,7 @@ class DocumentationTests {
 
     @Test
     void everyPropertyOfTheDriverIsDescribed() throws Exception {
-        String page = Files.readString(Path.of("docs/java.md"));
+        String page = Files.readString(Path.of("docs/jdbc.md"));
 
         assertThat(new Driver().getPropertyInfo("jdbc:lightraft://localhost/", new Properties()))
                 .extracting(property -> property.name)

@@ -1,6 +1,6 @@
 package io.lightraft.server;
 
-/** What this release tells the JDBC driver that it supports. docs/protocol.md explains the names. */
+/** What this release tells the JDBC driver that it supports. docs/driver-protocol.md explains the names. */
 public final class DriverFeatures {
 
     /** The header of {@code /readyz} that has {@link #ALL}. */

@@ -57,7 +57,7 @@ import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Runs each framework that {@code docs/java.md} lists, with eight users on a HikariCP pool. They read and increment three
+ * Runs each framework that {@code docs/jdbc.md} lists, with eight users on a HikariCP pool. They read and increment three
  * shared counters, and retry after SQLState 40001. No other error may occur, and no increment may be lost.
  */
 @Tag("thorough")

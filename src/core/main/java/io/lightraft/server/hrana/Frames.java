@@ -2,7 +2,7 @@ package io.lightraft.server.hrana;
 
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 
-/** The constants of the driver's binary protocol, which docs/protocol.md describes. The driver has the same. */
+/** The constants of the driver's binary protocol, which docs/driver-protocol.md describes. The driver has the same. */
 final class Frames {
 
     static final String PATH = "/v3/frames";

@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.hrana;
 
-/** The constants of the binary protocol, which docs/protocol.md describes. The server has the same. */
+/** The constants of the binary protocol, which docs/driver-protocol.md describes. The server has the same. */
 final class Frames {
 
     static final String PATH = "/v3/frames";
