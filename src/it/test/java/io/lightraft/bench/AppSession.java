@@ -16,18 +16,20 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class AppSession implements AutoCloseable {
 
-    static final String CONFLICT = "40001";
-
-    private static final Set<String> RETRIED = Set.of(CONFLICT, "40P01");
+    private static final Set<String> RETRIED = Set.of("40001", "40P01");
 
     /** The statements of a transaction, without its COMMIT. */
     interface Body {
         void run(AppSession session, SplittableRandom random) throws SQLException;
     }
 
+    /** The application's own optimistic lock has failed. That is not a retry that the database has asked for. */
+    static final class StaleVersion extends SQLException {
+        private static final long serialVersionUID = 1;
+    }
+
     long commits;
     long retries;
-    long roundTrips;
 
     /** Its number among the sessions of a measurement. */
     final int number;
@@ -35,14 +37,12 @@ final class AppSession implements AutoCloseable {
     private final Connection connection;
     private final long pauseNanos;
     private final boolean postgres;
-    private final boolean readsCommitted;
 
     AppSession(Connection connection, int number, long pauseMicros) throws SQLException {
         this.number = number;
         this.connection = connection;
         this.pauseNanos = pauseMicros * 1_000;
         this.postgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
-        this.readsCommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED;
     }
 
     /** Runs a transaction until it commits. Each attempt has the same input, so retries don't change the mix. */
@@ -57,11 +57,12 @@ final class AppSession implements AutoCloseable {
                 }
                 commits++;
                 return;
+            } catch (StaleVersion e) {
+                connection.rollback();
             } catch (SQLException e) {
                 if (connection.getAutoCommit() || !RETRIED.contains(String.valueOf(e.getSQLState()))) {
                     throw e;
                 }
-                roundTrips++;
                 connection.rollback();
                 retries++;
             }
@@ -83,7 +84,7 @@ final class AppSession implements AutoCloseable {
 
     /** Reads a value to compute a write from. READ COMMITTED would lose updates without the row lock. */
     long selectToUpdate(String sql, Object... values) throws SQLException {
-        return select(postgres || readsCommitted ? sql + " FOR UPDATE" : sql, values);
+        return select(sql + " FOR UPDATE", values);
     }
 
     int update(String sql, Object... values) throws SQLException {
@@ -148,7 +149,6 @@ final class AppSession implements AutoCloseable {
     }
 
     private void beforeRoundTrip() {
-        roundTrips++;
         LockSupport.parkNanos(pauseNanos);
     }
 

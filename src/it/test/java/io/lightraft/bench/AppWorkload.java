@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The workloads of {@link TransactionBenchmark}. */
+/** The workloads of {@link PostgresComparison}. */
 enum AppWorkload {
     SAVE("one INSERT with a generated key", Shop::save, "SELECT count(*) FROM visit"),
     EDIT("read a row, update it", Shop::edit, "SELECT sum(version) FROM customer"),
@@ -26,11 +26,11 @@ enum AppWorkload {
     POST("insert a row, list the newest", Forum::postAndList, "SELECT count(*) FROM message"),
     TRANSFER("lock and update two of 100 rows", Forum::transferCoin, null),
     QUEUE("jobs of 20 ms with `SKIP LOCKED`", Forum::sendMail, null),
-    EDIT_LOCK("`edit` beside a slow `lock`", Forum::lockCustomer),
-    EDIT_UPSERT("`edit` beside a slow `upsert`", Forum::countSearch),
-    EDIT_ROWS("`edit` beside a slow `rows`", Forum::mentionInOneInsert),
-    EDIT_REPORT("`edit` beside a slow report that writes", Forum::postStatistics),
-    TPCC("a mix like TPC-C; 8 terminals, no pause", Warehouses::mix, null);
+    EDIT_LOCK("edits beside a slow `FOR UPDATE`", Forum::lockCustomer),
+    EDIT_UPSERT("edits beside a slow upsert", Forum::countSearch),
+    EDIT_ROWS("edits beside a slow INSERT of three rows", Forum::mentionInOneInsert),
+    EDIT_REPORT("edits beside a slow report that writes", Forum::postStatistics),
+    TPCC("TPC-C's mix, with `FOR UPDATE`", Warehouses::mix, null);
 
     private static final Duration NEIGHBOUR_PAUSE = Duration.ofMillis(100);
 

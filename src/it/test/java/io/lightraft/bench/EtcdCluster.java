@@ -6,44 +6,33 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.op.Op;
-import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.lightraft.bench.Load.Workload;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Three etcd nodes, used through gRPC with jetcd. All threads share one client for a node, as in an application. */
 final class EtcdCluster extends MeasuredCluster {
 
     private static final int KEYS = 10_000;
-    private static final GetOption LOCAL =
-            GetOption.builder().withSerializable(true).build();
 
     private final Map<Integer, Client> clients = new HashMap<>();
 
-    EtcdCluster() throws IOException {}
-
-    static boolean isInstalled() {
-        return Stream.of(System.getenv("PATH").split(":"))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "etcd")));
+    EtcdCluster() throws IOException {
+        super(NODES);
     }
 
-    @Override
-    String name() {
-        return "etcd";
+    static String version() throws IOException {
+        return firstLineOf("etcd", "--version").replace("etcd Version: ", "");
     }
 
     private static String peers() {
@@ -118,16 +107,13 @@ final class EtcdCluster extends MeasuredCluster {
     }
 
     @Override
-    Optional<Workload> workload(Work work, int node) {
+    Workload workload(Work work, int node) {
         KV store = store(node);
-        return Optional.ofNullable(
-                switch (work) {
-                    case WRITES -> calls((client, n) -> store.put(key(client, n), value(client, n)));
-                    case HUNDRED_ROWS -> calls((client, n) -> putHundred(store, client, n));
-                    case LINEARIZABLE_READS -> calls((client, n) -> store.get(key(client, n)));
-                    case LOCAL_READS -> calls((client, n) -> store.get(key(client, n), LOCAL));
-                    default -> null;
-                });
+        // Our HTTP is compared with gRPC too, as etcd's JSON gateway is slower.
+        return switch (work) {
+            case WRITES, HTTP_WRITES -> calls((client, n) -> store.put(key(client, n), value(client, n)));
+            case READS, HTTP_READS -> calls((client, n) -> store.get(key(client, n)));
+        };
     }
 
     private KV store(int node) {

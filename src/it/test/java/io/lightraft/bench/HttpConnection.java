@@ -7,9 +7,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A keep-alive connection that speaks just enough HTTP over a bare socket. The clients share the machine with the
@@ -17,11 +15,7 @@ import java.util.Optional;
  */
 final class HttpConnection implements AutoCloseable {
 
-    /** The Authorization header from {@code -Duser=NAME:PASSWORD}, for clusters that require a login. */
-    private static final String LOGIN = Optional.ofNullable(System.getProperty("user"))
-            .map(user -> "Authorization: Basic "
-                    + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)) + "\r\n")
-            .orElse("");
+    private static final int ANSWER_MILLIS = 30_000;
 
     private final Socket socket;
     private final OutputStream out;
@@ -31,6 +25,7 @@ final class HttpConnection implements AutoCloseable {
         int colon = address.lastIndexOf(':');
         socket = new Socket(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
         socket.setTcpNoDelay(true);
+        socket.setSoTimeout(ANSWER_MILLIS);
         out = socket.getOutputStream();
         in = new BufferedInputStream(socket.getInputStream());
     }
@@ -51,7 +46,7 @@ final class HttpConnection implements AutoCloseable {
 
     private String send(String method, String path, String json) throws IOException {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
-        String head = method + " " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n" + LOGIN
+        String head = method + " " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
                 + "Content-Length: " + body.length + "\r\n\r\n";
         byte[] request = Arrays.copyOf(head.getBytes(StandardCharsets.ISO_8859_1), head.length() + body.length);
         System.arraycopy(body, 0, request, head.length(), body.length);

@@ -3,10 +3,9 @@ package io.lightraft.bench;
 import io.lightraft.bench.Load.Client;
 import io.lightraft.bench.Load.Workload;
 import java.io.IOException;
-import java.util.List;
 
 /** A workload in which each client sends one POST after another over its own connection. */
-record HttpRequests(List<String> addresses, String path, Body body) implements Workload {
+record HttpRequests(String address, String path, Body body) implements Workload {
 
     /** Makes the body of a client's nth request. */
     interface Body {
@@ -15,7 +14,7 @@ record HttpRequests(List<String> addresses, String path, Body body) implements W
 
     @Override
     public Client connect(int client) throws IOException {
-        HttpConnection connection = new HttpConnection(addresses.get(client % addresses.size()));
+        HttpConnection connection = new HttpConnection(address);
         return new Client() {
             @Override
             public void once(long n) throws IOException {

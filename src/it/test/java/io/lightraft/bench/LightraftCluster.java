@@ -1,31 +1,28 @@
 package io.lightraft.bench;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.lightraft.bench.Load.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Lightraft nodes, started the way users start them. */
 final class LightraftCluster extends MeasuredCluster {
 
     private static final int ROWS = 10_000;
+    private static final String INSERT = "INSERT INTO written(value) VALUES(?)";
+    private static final String SELECT = "SELECT value FROM read WHERE id = ?";
 
-    private final List<String> command;
+    private final String script;
 
-    /**
-     * @param command the command that starts a node
-     */
-    LightraftCluster(String... command) throws IOException {
-        this.command = List.of(command);
+    LightraftCluster(Path script, int size) throws IOException {
+        super(size);
+        this.script = script.toAbsolutePath().toString();
         StringBuilder toml = new StringBuilder("[cluster]\nname = \"benchmark\"\n");
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < size; node++) {
             toml.append("[[nodes]]\nclientBindPort = %d\nrpcBindPort = %d\nhttpBindPort = %d\n"
                     .formatted(16_450 + node, 16_460 + node, 16_470 + node));
         }
@@ -33,24 +30,26 @@ final class LightraftCluster extends MeasuredCluster {
         Files.writeString(directory.resolve("lightraft.toml"), toml);
     }
 
-    /** Returns a cluster that uses the start script, after a training run that only creates the class archive. */
-    static LightraftCluster byScript() throws Exception {
-        String script = Path.of("target", "lightraft", "bin", "lightraft")
-                .toAbsolutePath()
-                .toString();
-        new ProcessBuilder(script, "train").inheritIO().start().waitFor();
-        return new LightraftCluster(script);
+    @Override
+    void start() throws Exception {
+        // Creates the class archive once, instead of in each node.
+        Process training = new ProcessBuilder(script, "train").inheritIO().start();
+        if (!training.waitFor(2, TimeUnit.MINUTES) || training.exitValue() != 0) {
+            training.destroyForcibly();
+            throw new IOException(script + " train failed");
+        }
+        super.start();
     }
 
-    @Override
-    String name() {
-        return "Lightraft";
+    String url() {
+        return IntStream.range(0, size)
+                .mapToObj(this::address)
+                .collect(Collectors.joining(",", "jdbc:lightraft://", "/"));
     }
 
     @Override
     List<String> command(int node) {
-        return Stream.concat(command.stream(), Stream.of("--node.index=" + node))
-                .toList();
+        return List.of(script, "--node.index=" + node);
     }
 
     @Override
@@ -79,76 +78,27 @@ final class LightraftCluster extends MeasuredCluster {
     }
 
     @Override
-    Optional<Workload> workload(Work work, int node) {
-        return Optional.of(
-                switch (work) {
-                    case WRITES ->
-                        new DriverRequests(
-                                address(node),
-                                "INSERT INTO written(value) VALUES(?)",
-                                (client, n) -> "value " + client + " " + n);
-                    case HTTP_WRITES -> requests(node, "/db/execute", (client, n) -> "[" + insert(client, n) + "]");
-                    case HUNDRED_ROWS ->
-                        requests(
-                                node,
-                                "/db/execute?transaction",
-                                (client, n) -> IntStream.range(0, 100)
-                                        .mapToObj(row -> insert(client, n * 100 + row))
-                                        .collect(Collectors.joining(",", "[", "]")));
-                    case LINEARIZABLE_READS ->
-                        new DriverRequests(address(node), "SELECT value FROM read WHERE id = ?", LightraftCluster::key);
-                    case HTTP_READS -> reads(node, "linearizable");
-                    case LOCAL_READS -> reads(node, "none");
-                    case NC_LINES -> client -> Nc.client(nc(node), (nc, n) -> nc.ask(statement(client, n)));
-                });
+    Workload workload(Work work, int node) {
+        String address = address(node);
+        return switch (work) {
+            case WRITES -> new DriverRequests(address, INSERT, LightraftCluster::value);
+            case READS -> new DriverRequests(address, SELECT, LightraftCluster::key);
+            case HTTP_WRITES ->
+                new HttpRequests(
+                        address, "/db/execute", (client, n) -> "[[\"" + INSERT + "\",\"" + value(client, n) + "\"]]");
+            case HTTP_READS ->
+                new HttpRequests(
+                        address,
+                        "/db/query?level=linearizable",
+                        (client, n) -> "[[\"" + SELECT + "\"," + key(client, n) + "]]");
+        };
     }
 
-    private static String nc(int node) {
-        return "127.0.0.1:" + (16_450 + node);
-    }
-
-    private static String insert(int client, long n) {
-        return "[\"INSERT INTO written(value) VALUES(?)\",\"value " + client + " " + n + "\"]";
-    }
-
-    private static String statement(int client, long n) {
-        return "INSERT INTO written(value) VALUES('value " + client + " " + n + "')";
+    private static String value(int client, long n) {
+        return "value " + client + " " + n;
     }
 
     private static long key(int client, long n) {
         return 1 + (client * 7919L + n * 31) % ROWS;
-    }
-
-    private Workload reads(int node, String level) {
-        return requests(
-                node,
-                "/db/query?level=" + level,
-                (client, n) -> "[[\"SELECT value FROM read WHERE id = ?\"," + key(client, n) + "]]");
-    }
-
-    /** Returns the size of one node's database. All nodes have the same. */
-    long databaseMegabytes() throws IOException {
-        return Files.size(directory.resolve("data/node-0.sqlite")) >> 20;
-    }
-
-    /** Returns the total size of all nodes' logs. */
-    long logMegabytes() throws IOException {
-        long bytes = 0;
-        for (int node = 0; node < NODES; node++) {
-            try (Stream<Path> files = Files.list(directory.resolve("data/node-" + node + ".raft"))) {
-                bytes += files.mapToLong(file -> file.toFile().length()).sum();
-            }
-        }
-        return bytes >> 20;
-    }
-
-    /** Returns the total resident memory of all nodes. */
-    long residentMegabytes() throws IOException {
-        long kilobytes = 0;
-        for (int node = 0; node < NODES; node++) {
-            Process ps = new ProcessBuilder("ps", "-o", "rss=", "-p", Long.toString(pid(node))).start();
-            kilobytes += Long.parseLong(new String(ps.getInputStream().readAllBytes(), US_ASCII).trim());
-        }
-        return kilobytes >> 10;
     }
 }

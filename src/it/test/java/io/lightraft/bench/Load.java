@@ -1,94 +1,83 @@
 package io.lightraft.bench;
 
 import java.io.IOException;
-import java.util.concurrent.CountDownLatch;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 
 /** Clients that send one request after another, each in its own thread. */
 final class Load {
 
-    private static final int MICROS = 10_000_000;
-    private static final int MICROS_A_BUCKET = 10;
+    private static final long LAST_ANSWER_SECONDS = 40;
 
     /** What clients do. */
     interface Workload {
-        Client connect(int client) throws IOException;
+        Client connect(int client) throws IOException, SQLException;
     }
 
     interface Client extends AutoCloseable {
         /** Sends the nth request and waits for the answer. */
-        void once(long n) throws IOException;
+        void once(long n) throws IOException, SQLException;
 
         @Override
-        void close() throws IOException;
+        void close() throws IOException, SQLException;
     }
 
-    /**
-     * @param p50Micros the median latency
-     */
-    record Result(double perSecond, long p50Micros, long p99Micros, long maxMicros) {}
+    /** @param rampUp how long the clients run before their answers are counted */
+    record Timing(Duration rampUp, Duration counted) {}
 
-    private final AtomicLongArray latencyCounts = new AtomicLongArray(MICROS / MICROS_A_BUCKET);
-    private volatile boolean measuring;
+    private final LongAdder answers = new LongAdder();
     private volatile boolean done;
 
     private Load() {}
 
-    static Result run(int clients, int warmUpSeconds, int seconds, Workload workload) throws InterruptedException {
-        return new Load().measure(clients, warmUpSeconds, seconds, workload);
+    /** Returns the answers per second. Fails if any request does. */
+    static double perSecond(int clients, Timing timing, Workload workload) throws Exception {
+        return new Load().measure(clients, timing, workload);
     }
 
-    private Result measure(int clients, int warmUpSeconds, int seconds, Workload workload) throws InterruptedException {
-        CountDownLatch ended = new CountDownLatch(clients);
-        for (int i = 0; i < clients; i++) {
-            int number = i;
-            new Thread(() -> {
-                        try (Client client = workload.connect(number)) {
-                            repeat(client);
-                        } catch (IOException e) {
-                            System.err.println("client " + number + " gave up: " + e.getMessage());
-                        } finally {
-                            ended.countDown();
-                        }
-                    })
-                    .start();
-        }
-        TimeUnit.SECONDS.sleep(warmUpSeconds);
-        measuring = true;
-        long start = System.nanoTime();
-        TimeUnit.SECONDS.sleep(seconds);
-        measuring = false;
-        double elapsedSeconds = (System.nanoTime() - start) / 1e9;
-        done = true;
-        ended.await();
-        long total = 0;
-        for (int i = 0; i < latencyCounts.length(); i++) {
-            total += latencyCounts.get(i);
-        }
-        return new Result(
-                total / elapsedSeconds, percentile(total, 0.5), percentile(total, 0.99), percentile(total, 1));
-    }
-
-    private void repeat(Client client) throws IOException {
-        for (long n = 0; !done; n++) {
+    private double measure(int clients, Timing timing, Workload workload) throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            List<Future<Long>> running = IntStream.range(0, clients)
+                    .mapToObj(client -> threads.submit(() -> repeat(workload, client)))
+                    .toList();
+            Thread.sleep(timing.rampUp.toMillis());
             long start = System.nanoTime();
-            client.once(n);
-            if (measuring) {
-                long bucket = (System.nanoTime() - start) / 1000 / MICROS_A_BUCKET;
-                latencyCounts.incrementAndGet((int) Math.min(latencyCounts.length() - 1, bucket));
+            long before = answers.sum();
+            Thread.sleep(timing.counted.toMillis());
+            double perSecond = (answers.sum() - before) * 1e9 / (System.nanoTime() - start);
+            done = true;
+            threads.shutdown();
+            if (!threads.awaitTermination(LAST_ANSWER_SECONDS, TimeUnit.SECONDS)) {
+                throw new TimeoutException("a client got no answer in " + LAST_ANSWER_SECONDS + " s");
             }
+            for (Future<Long> client : running) {
+                client.get();
+            }
+            return perSecond;
+        } finally {
+            done = true;
+            threads.shutdownNow();
         }
     }
 
-    private long percentile(long total, double share) {
-        long seen = 0;
-        for (int i = 0; i < latencyCounts.length(); i++) {
-            seen += latencyCounts.get(i);
-            if (seen >= total * share) {
-                return (i + 1L) * MICROS_A_BUCKET;
+    /** Returns the number of requests. */
+    private long repeat(Workload workload, int number) throws IOException, SQLException {
+        try (Client client = workload.connect(number)) {
+            long sent = 0;
+            while (!done) {
+                client.once(sent++);
+                answers.increment();
             }
+            return sent;
         }
-        return -1;
     }
 }

@@ -1,32 +1,30 @@
 package io.lightraft.bench;
 
-import io.lightraft.bench.Load.Result;
 import io.lightraft.bench.Load.Workload;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
 
-/** Three node processes on this machine, and the workloads for them. */
+/** Node processes on this machine, and the workloads for them. */
 abstract class MeasuredCluster implements AutoCloseable {
 
     static final int NODES = 3;
     private static final long START_SECONDS = 60;
 
+    final int size;
     final Path directory;
     private final List<Process> processes = new ArrayList<>();
 
-    MeasuredCluster() throws IOException {
+    MeasuredCluster(int size) throws IOException {
+        this.size = size;
         this.directory = Files.createTempDirectory("lightraft-benchmark-");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> processes.forEach(Process::destroyForcibly)));
     }
-
-    abstract String name();
 
     abstract List<String> command(int node);
 
@@ -38,24 +36,26 @@ abstract class MeasuredCluster implements AutoCloseable {
 
     abstract void setUp(HttpConnection leader) throws IOException;
 
-    /** Returns the workload for this kind of work, or empty if the cluster does not support it. */
-    abstract Optional<Workload> workload(Work work, int node);
+    abstract Workload workload(Work work, int node);
 
-    Workload requests(int node, String path, HttpRequests.Body body) {
-        return new HttpRequests(List.of(address(node)), path, body);
+    double residentMegabytes(int node) throws IOException {
+        return Long.parseLong(firstLineOf(
+                        "ps",
+                        "-o",
+                        "rss=",
+                        "-p",
+                        Long.toString(processes.get(node).pid())))
+                / 1024.0;
     }
 
-    /** Runs a workload, and returns the figures measured after the warm-up. */
-    Result load(Work work, int node, int clients, int warmUpSeconds, int seconds) throws InterruptedException {
-        return Load.run(clients, warmUpSeconds, seconds, workload(work, node).orElseThrow());
-    }
-
-    long pid(int node) {
-        return processes.get(node).pid();
+    static String firstLineOf(String... command) throws IOException {
+        try (BufferedReader output = new ProcessBuilder(command).start().inputReader()) {
+            return output.lines().findFirst().orElseThrow().trim();
+        }
     }
 
     void start() throws Exception {
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < size; node++) {
             processes.add(launch(node));
         }
         try (HttpConnection leader = new HttpConnection(address(awaitLeader()))) {
@@ -85,38 +85,17 @@ abstract class MeasuredCluster implements AutoCloseable {
     }
 
     private Path log(int node) {
-        return directory.resolve(name() + "-" + node + ".log");
-    }
-
-    /** Restarts a node, and returns the milliseconds from its start until it is ready. */
-    long restart(int node) throws Exception {
-        processes.get(node).waitFor();
-        long start = System.nanoTime();
-        processes.set(node, launch(node));
-        await(node);
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-    }
-
-    /** Restarts all nodes at once. */
-    void restart() throws Exception {
-        processes.forEach(Process::destroy);
-        for (int node = 0; node < NODES; node++) {
-            processes.get(node).waitFor();
-        }
-        for (int node = 0; node < NODES; node++) {
-            processes.set(node, launch(node));
-        }
-        awaitLeader();
+        return directory.resolve("node-" + node + ".log");
     }
 
     /** Kills a node with SIGKILL. */
     void kill(int node) {
-        processes.get(node).destroyForcibly();
+        processes.get(node).destroyForcibly().onExit().join();
     }
 
     int awaitLeader() throws Exception {
         int leader = -1;
-        for (int node = 0; node < NODES; node++) {
+        for (int node = 0; node < size; node++) {
             leader = await(node);
         }
         return leader;
@@ -137,6 +116,7 @@ abstract class MeasuredCluster implements AutoCloseable {
                 if (leader >= 0) {
                     return leader;
                 }
+                throw new IOException("node " + node + " knows no leader");
             } catch (IOException e) {
                 if (System.nanoTime() > deadline) {
                     throw e;
@@ -154,15 +134,9 @@ abstract class MeasuredCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        processes.forEach(Process::destroy);
-        for (Process process : processes) {
-            process.onExit().completeOnTimeout(process, 20, TimeUnit.SECONDS).join();
-            process.destroyForcibly().onExit().join();
+        for (int node = 0; node < processes.size(); node++) {
+            kill(node);
         }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
+        FileSystemUtils.deleteRecursively(directory);
     }
 }

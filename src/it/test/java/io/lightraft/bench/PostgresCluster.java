@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,47 +16,42 @@ import org.springframework.util.FileSystemUtils;
  * A PostgreSQL primary with two standbys. A commit waits until one standby has it on disk, which is what a majority of
  * three Raft nodes promises.
  */
-final class PostgresCluster implements JdbcCluster {
+final class PostgresCluster implements AutoCloseable {
 
     private static final int PORT = 16_500;
-    private static final String URL = "jdbc:postgresql://127.0.0.1:" + PORT + "/postgres?user=postgres";
+    static final String URL = "jdbc:postgresql://127.0.0.1:" + PORT + "/postgres?user=postgres";
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
     /** PostgreSQL refuses to run as root. */
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
 
-    private final Path programs = programs().orElseThrow();
+    private final Path programs =
+            programs().orElseThrow(() -> new IOException("initdb was not found; install PostgreSQL"));
     private final Path directory = Files.createTempDirectory("postgres-benchmark-");
     private final List<ProcessHandle> servers = new CopyOnWriteArrayList<>();
 
-    PostgresCluster(String isolation) throws IOException {
+    PostgresCluster() throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> servers.forEach(ProcessHandle::destroy)));
+    }
+
+    void start() throws IOException {
         if (ROOT) {
             Files.setOwner(
                     directory,
                     directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
         }
         run("initdb", "--pgdata=node0", "--username=postgres", "--auth=trust", "--no-sync");
-        Files.writeString(
-                directory.resolve("node0/postgresql.conf"), """
+        Files.writeString(directory.resolve("node0/postgresql.conf"), """
                 listen_addresses = '127.0.0.1'
                 unix_socket_directories = ''
-                max_connections = 300
-                max_pred_locks_per_transaction = 1024
                 synchronous_standby_names = 'ANY 1 (*)'
-                default_transaction_isolation = '%s'
-                """.formatted(isolation), StandardOpenOption.APPEND);
+                """, StandardOpenOption.APPEND);
         start(0);
         for (int node = 1; node < MeasuredCluster.NODES; node++) {
             String primary = "--dbname=host=127.0.0.1 user=postgres port=" + PORT;
             run("pg_basebackup", primary, "--pgdata=node" + node, "--write-recovery-conf", "--checkpoint=fast");
             start(node);
         }
-    }
-
-    /** Whether the server is installed, and its driver is on the class path. */
-    static boolean isAvailable() throws IOException {
-        return programs().isPresent() && ClassLoader.getSystemResource("org/postgresql/Driver.class") != null;
     }
 
     /** Finds the server's programs where Debian installs them, or else on the PATH. */
@@ -96,14 +88,8 @@ final class PostgresCluster implements JdbcCluster {
         }
     }
 
-    @Override
-    public Connection connect() throws SQLException {
-        return DriverManager.getConnection(URL);
-    }
-
-    @Override
-    public Stream<ProcessHandle> processes() {
-        return servers.stream().flatMap(server -> Stream.concat(Stream.of(server), server.children()));
+    String version() throws IOException {
+        return Files.readString(directory.resolve("node0/PG_VERSION")).trim();
     }
 
     @Override

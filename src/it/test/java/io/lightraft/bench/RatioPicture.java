@@ -1,41 +1,69 @@
 package io.lightraft.bench;
 
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Draws the ratios of Lightraft's figures to a peer's as an SVG. */
+/** Draws the ratios of Lightraft's figures to its peers' as an SVG. */
 final class RatioPicture {
 
-    private RatioPicture() {}
+    private static final int LINE_HEIGHT = 16;
+    private static final int LEFT = 330;
+    private static final int LONGEST_BAR = 380;
 
-    /** Returns an SVG with a bar for each ratio, and a line where both systems would be equal. */
-    static String of(Map<String, Double> ratios, String peer) {
-        double longest = 1;
-        for (double ratio : ratios.values()) {
-            longest = Math.max(longest, ratio);
-        }
-        int width = (int) Math.min(200, 370 / longest);
-        StringBuilder bars = new StringBuilder();
-        int y = 10;
-        for (Map.Entry<String, Double> ratio : ratios.entrySet()) {
-            bars.append("<text x=\"330\" y=\"%d\" text-anchor=\"end\">%s</text>".formatted(y + 13, ratio.getKey()));
-            bars.append("<rect x=\"340\" y=\"%d\" width=\"%.0f\" height=\"16\" fill=\"#4878a8\"/>"
-                    .formatted(y, ratio.getValue() * width));
-            bars.append(String.format(
-                            Locale.ROOT,
-                            "<text x=\"%.0f\" y=\"%d\">%.2f</text>",
-                            345 + ratio.getValue() * width,
-                            y + 13,
-                            ratio.getValue()))
-                    .append('\n');
-            y += 22;
+    record Bar(String title, double median, double lowest, double highest) {}
+
+    private final Map<String, List<Bar>> groups = new LinkedHashMap<>();
+
+    void addGroup(String heading, List<Bar> bars) {
+        groups.put(heading, bars);
+    }
+
+    String svg() {
+        double scale = LONGEST_BAR
+                / groups.values().stream()
+                        .flatMap(List::stream)
+                        .mapToDouble(Bar::highest)
+                        .reduce(1, Math::max);
+        StringBuilder shapes = new StringBuilder();
+        int y = 0;
+        for (Map.Entry<String, List<Bar>> group : groups.entrySet()) {
+            y += 2 * LINE_HEIGHT;
+            int top = y;
+            for (Bar bar : group.getValue()) {
+                shapes.append(draw(bar, y, scale));
+                y += LINE_HEIGHT;
+            }
+            shapes.append(String.format(Locale.ROOT, """
+                    <text x="380" y="%d" text-anchor="middle" font-weight="bold">%s</text>
+                    <path d="M%.0f %dV%d" stroke="black" stroke-dasharray="3"/>
+                    """, top - 8, group.getKey(), LEFT + scale, top - 3, y));
         }
         return """
-                <svg xmlns="http://www.w3.org/2000/svg" width="760" height="%d" font-family="sans-serif" font-size="12">
-                <rect width="760" height="%d" fill="white"/>
-                %s<line x1="%d" x2="%d" y1="5" y2="%d" stroke="black" stroke-dasharray="4"/>
-                <text x="%d" y="%d">%s = 1</text>
+                <svg xmlns="http://www.w3.org/2000/svg" width="760" height="%s" font-family="sans-serif" font-size="12">
+                <rect width="100%%" height="100%%" fill="white"/>
+                %s<text x="380" y="%s" text-anchor="middle">Longer is faster. Bars are medians, lines the range of the rounds.</text>
                 </svg>
-                """.formatted(y + 25, y + 25, bars, 340 + width, 340 + width, y, 345 + width, y + 12, peer);
+                """.formatted(y + 2 * LINE_HEIGHT, shapes, y + 20);
+    }
+
+    private static String draw(Bar bar, int y, double scale) {
+        return String.format(
+                Locale.ROOT,
+                """
+                <g transform="translate(%d %d)"><text x="-8" y="10" text-anchor="end">%s</text>\
+                <rect width="%.0f" height="12" fill="%s"/><path d="M%.0f 6H%.0f" stroke="black"/>\
+                <text x="%d" y="10">%.2f</text></g>
+                """,
+                LEFT,
+                y,
+                bar.title,
+                bar.median * scale,
+                bar.median < 1 ? "#e8a860" : "#78a8d8",
+                bar.lowest * scale,
+                bar.highest * scale,
+                LONGEST_BAR + 10,
+                bar.median);
     }
 }

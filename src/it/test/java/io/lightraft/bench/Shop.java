@@ -58,7 +58,7 @@ final class Shop {
         long version = db.select("SELECT version FROM customer WHERE id = ?", customer);
         String sql = "UPDATE customer SET nickname = ?, version = ? WHERE id = ? AND version = ?";
         if (db.update(sql, "user" + random.nextInt(), version + 1, customer, version) == 0) {
-            throw new SQLException("Optimistic lock failed.", AppSession.CONFLICT);
+            throw new AppSession.StaleVersion();
         }
     }
 

@@ -1,0 +1,79 @@
+package io.lightraft.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures Lightraft beside its peers, and writes the tables of {@code docs/performance.md}, which has the usage. */
+final class Benchmark {
+
+    private enum Section {
+        SQLITE,
+        ETCD,
+        POSTGRES
+    }
+
+    private Benchmark() {}
+
+    public static void main(String[] args) throws IOException {
+        List<Section> sections;
+        Options options;
+        try {
+            sections = args.length == 0
+                    ? List.of(Section.values())
+                    : Options.named(List.of(args), List.of(Section.values()));
+            options = Options.fromSystemProperties();
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
+            System.exit(2);
+            return;
+        }
+        // The manual describes the default method, so other runs go to a copy.
+        ResultsPage page =
+                new ResultsPage(Path.of("docs"), Path.of(options.equals(Options.DEFAULT) ? "docs" : "target"));
+        List<Section> failed = new ArrayList<>();
+        for (Section section : sections) {
+            long start = System.nanoTime();
+            try {
+                List<Table> tables = measure(section, options);
+                for (Table table : tables) {
+                    System.out.println(table.markdown());
+                    page.write(table, conditions(options));
+                }
+                if (tables.stream().anyMatch(Table::hasFailures)) {
+                    failed.add(section);
+                }
+            } catch (Exception e) {
+                e.printStackTrace();
+                failed.add(section);
+            }
+            System.err.println(Options.nameOf(section) + " took "
+                    + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s");
+        }
+        failed.forEach(section -> System.err.println(Options.nameOf(section) + " failed; see the errors above"));
+        System.exit(failed.isEmpty() ? 0 : 1);
+    }
+
+    private static List<Table> measure(Section section, Options options) throws Exception {
+        return switch (section) {
+            case SQLITE -> new SqliteComparison(options).measure();
+            case ETCD -> new EtcdComparison(options).measure();
+            case POSTGRES -> new PostgresComparison(options).measure();
+        };
+    }
+
+    private static String conditions(Options options) {
+        return "%s rounds on %s: %s cores, %s %s, Java %s"
+                .formatted(
+                        options.rounds(),
+                        LocalDate.now(ZoneOffset.UTC),
+                        Runtime.getRuntime().availableProcessors(),
+                        System.getProperty("os.name"),
+                        System.getProperty("os.arch"),
+                        Runtime.version().feature());
+    }
+}

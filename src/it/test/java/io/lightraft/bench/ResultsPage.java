@@ -1,0 +1,58 @@
+package io.lightraft.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The manual's page of results. Each table stands between two comments, and the picture is drawn from the tables. */
+final class ResultsPage {
+
+    private static final String PAGE = "performance.md";
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| (?:`[^`]+`: )?([^|]+) \\|.*\\| ([\\d.]+) \\(([\\d.]+) to ([\\d.]+)\\) \\|$");
+
+    private final Path folder;
+
+    ResultsPage(Path manual, Path folder) throws IOException {
+        this.folder = folder;
+        Files.writeString(folder.resolve(PAGE), Files.readString(manual.resolve(PAGE)));
+    }
+
+    void write(Table table, String conditions) throws IOException {
+        String before = Files.readString(folder.resolve(PAGE));
+        Matcher place = find(table.name, before);
+        String page = before.substring(0, place.start(1)) + "\n\n" + table.markdown() + "\n*" + conditions + ".*\n\n"
+                + before.substring(place.end(1));
+        Files.writeString(folder.resolve(PAGE), page);
+
+        RatioPicture picture = new RatioPicture();
+        picture.addGroup("Requests per second (etcd = 1)", bars("requests", page));
+        picture.addGroup(
+                "Transactions per second with isolation=read-committed (PostgreSQL = 1)", bars("transactions", page));
+        Files.writeString(folder.resolve("performance.svg"), picture.svg());
+    }
+
+    private static List<RatioPicture.Bar> bars(String table, String page) {
+        return ROW.matcher(find(table, page).group(1))
+                .results()
+                .map(row -> new RatioPicture.Bar(
+                        row.group(1).replace("`", ""),
+                        Double.parseDouble(row.group(2)),
+                        Double.parseDouble(row.group(3)),
+                        Double.parseDouble(row.group(4))))
+                .toList();
+    }
+
+    private static Matcher find(String table, String page) {
+        String start = "<!-- generated: " + table + " -->";
+        Matcher place =
+                Pattern.compile(start + "(.*?)<!-- end -->", Pattern.DOTALL).matcher(page);
+        if (!place.find()) {
+            throw new IllegalStateException(PAGE + " lacks the lines " + start + " and <!-- end -->");
+        }
+        return place;
+    }
+}
