@@ -114,6 +114,12 @@ public final class GroupCommit {
         return last.term == term && time.nanoTime() - last.nanos < MAX_CONFIRMATION_NANOS;
     }
 
+    /** Whether a group has shown that this node still led in that term after that time. */
+    public boolean wasConfirmedAfter(long term, long nanos) {
+        Confirmation last = confirmed;
+        return last.term == term && last.nanos - nanos > 0;
+    }
+
     /** Takes a member out of the queue. Returns false if it is too late: its outcome will be completed. */
     public synchronized boolean withdraw(Candidate transaction) {
         return waiting.removeIf(member -> member.transaction == transaction);
@@ -198,6 +204,11 @@ public final class GroupCommit {
         }
     }
 
+    private synchronized void noteApplied(Confirmation appended, int members) {
+        confirmed = appended;
+        pacing.completed(members, time.nanoTime() - appended.nanos);
+    }
+
     /** Each member is based on the one before it, so one that is not applied as checked takes the later ones with it. */
     private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
         List<LongFunction<byte[]>> commands = new ArrayList<>();
@@ -208,16 +219,15 @@ public final class GroupCommit {
         stats.committedGroup(group.size());
         long appendedNanos = time.nanoTime();
         List<CompletableFuture<List<StatementResult>>> results = lock.appendAll(commands);
-        results.get(0).thenRun(() -> {
-            confirmed = new Confirmation(lock.term(), appendedNanos);
-            synchronized (this) {
-                pacing.completed(group.size(), time.nanoTime() - appendedNanos);
-            }
-        });
+
         for (int i = 0; i < group.size(); i++) {
             CompletableFuture<List<StatementResult>> outcome = group.get(i).member().outcome;
+            boolean isFirst = i == 0;
             results.get(i).whenComplete((applied, failure) -> {
                 if (failure == null) {
+                    if (isFirst) { // before the outcome wakes those who wait for its rows
+                        noteApplied(new Confirmation(lock.term(), appendedNanos), group.size());
+                    }
                     outcome.complete(applied);
                 } else {
                     lock.release();

@@ -26,6 +26,8 @@ final class Freshness {
     private final LeaderTransaction transaction;
     private final LeaderServices leader;
     private Level level = Level.UNKNOWN;
+    /** When the level last became ASSUMED. */
+    private long assumedNanos;
 
     Freshness(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
@@ -54,6 +56,7 @@ final class Freshness {
     /** Makes {@link #confirmBeforeShowing} ask a majority. */
     void doubt() {
         level = Level.ASSUMED;
+        assumedNanos = leader.time().nanoTime();
     }
 
     /** Makes the next statement wait again, because the last one may not have taken the snapshot. */
@@ -94,15 +97,34 @@ final class Freshness {
     /** Proves that this node has led since the transaction's first write, if these results need that. */
     void confirmBeforeShowing(List<StatementResult> results, RequestDeadline deadline)
             throws TransactionEndedException {
-        if (!withholds(results)) {
-            return;
+        if (withholds(results)) {
+            confirm(deadline);
         }
+    }
+
+    /** Waits before a query that locks rows, so that it needs no heartbeats while it holds them. */
+    void awaitConfirmed(RequestDeadline deadline) throws TransactionEndedException {
+        await(deadline);
+        if (level == Level.ASSUMED) {
+            confirm(deadline);
+        }
+    }
+
+    /** A later group commit proves as much as heartbeats do. A transaction that has waited for a row has mostly seen one. */
+    private void confirm(RequestDeadline deadline) throws TransactionEndedException {
+        if (!leader.groups().wasConfirmedAfter(transaction.term(), assumedNanos)) {
+            askMajority(deadline);
+        }
+        level = Level.CONFIRMED;
+    }
+
+    private void askMajority(RequestDeadline deadline) throws TransactionEndedException {
+        CompletableFuture<Long> round = transaction.blocksOthers()
+                ? leader.replicator().readIndex(deadline.remaining())
+                : leader.readPoints().await(deadline);
         // Not a wait of the transaction, which the last of these statements may have ended.
         try {
-            leader.time()
-                    .await(
-                            leader.readPoints().await(deadline),
-                            deadline.remainingWithGrace().toNanos());
+            leader.time().await(round, deadline.remainingWithGrace().toNanos());
         } catch (ExecutionException | TimeoutException e) {
             throw EndReason.LEADER_UNCONFIRMED.exception();
         } catch (InterruptedException e) {
@@ -112,7 +134,6 @@ final class Freshness {
         if (!leader.replicator().leadership().leadsIn(transaction.term())) {
             throw EndReason.LEADER_CHANGED.exception();
         }
-        level = Level.CONFIRMED;
     }
 
     private void awaitLeader(CompletableFuture<Long> applied, RequestDeadline deadline)

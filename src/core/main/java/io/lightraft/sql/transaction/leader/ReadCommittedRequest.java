@@ -167,7 +167,7 @@ final class ReadCommittedRequest {
             if (ExecutionPolicy.writes(statements.nextText())) {
                 writer.freshness().awaitForWrite(deadline);
             } else {
-                writer.freshness().await(deadline); // now, rather than while it holds the rows
+                writer.freshness().awaitConfirmed(deadline);
             }
             writer.runShared(this::takeTurn, until);
         }
