@@ -70,6 +70,12 @@ class ReadCommittedStatementsTests {
             DELETE FROM badge WHERE name = 'b#'
             INSERT INTO pair SELECT id, #, score FROM team WHERE id = #
             DELETE FROM pair WHERE a = # AND b = #
+            UPDATE team SET score = score + id WHERE id > # RETURNING id, score
+            UPDATE player SET team = # WHERE id > #
+            DELETE FROM team WHERE id > #
+            DELETE FROM badge WHERE n < #
+            SELECT count(*), max(code) FROM team
+            SELECT id FROM team WHERE score > # ORDER BY id
             SELECT * FROM team WHERE id = #
             SELECT * FROM team WHERE code = 'c#' FOR UPDATE
             SELECT * FROM player WHERE id = # FOR SHARE
@@ -155,6 +161,35 @@ class ReadCommittedStatementsTests {
         Stream.of(statements.split("; ")).map(Statement::of).forEach(this::compare);
         assertThat(leader.log.isLocked()).isTrue();
         commitAndCompareRows();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT [N] FROM one", "SELECT o.'n' FROM one o", "SELECT o.* FROM one o", "SELECT 2 IN one",
+                "SELECT count(*) FROM one NATURAL JOIN twice", "SELECT m FROM renamed", "SELECT doubled FROM twice",
+                        "SELECT b FROM copy",
+                "WITH w(m) AS (SELECT * FROM one) DELETE FROM twice WHERE id < (SELECT m FROM w)"
+            })
+    void anUpdateIsSeenHoweverItsColumnIsRead(String sql) {
+        for (String setup : List.of(
+                "CREATE TABLE one AS SELECT 1 AS n",
+                "CREATE VIEW renamed(m) AS SELECT n FROM one",
+                "CREATE TABLE twice(id INTEGER PRIMARY KEY, n, doubled AS (n + n))",
+                "INSERT INTO twice VALUES(1, 0)",
+                "CREATE TABLE copy AS SELECT 0 AS a, 0 AS b")) {
+            client.run(setup);
+            plain.ask(setup);
+        }
+        begin();
+        Stream.of(
+                        "UPDATE one SET n = 2",
+                        "UPDATE twice SET n = 2",
+                        "UPDATE copy SET a = 1",
+                        "UPDATE copy SET b = a",
+                        sql)
+                .map(Statement::of)
+                .forEach(this::compare);
     }
 
     @Test

@@ -106,6 +106,32 @@ class RowLockTests {
         }
     }
 
+    /** If each round replayed the earlier ones, they would use up the budget for replays, and take the write lock. */
+    @Test
+    void searchesAndReadsOfOtherColumnsReplayNothing() {
+        try (ScriptedLeader leader = leaderWith(150)) {
+            Client client = leader.client(BEGIN);
+            for (int id = 1; id <= 150; id++) {
+                client.run("UPDATE item SET stock = 0 WHERE id IN (0, " + id + ")");
+                assertThat(client.holdsLock()).isFalse();
+                leader.park();
+                assertThat(client.rows("SELECT count(*) FROM item")).isEqualTo("150");
+            }
+            assertThat(client.run("COMMIT").rows("SELECT sum(stock) FROM item")).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void writesThatFindNoRowCauseNoReplays() {
+        try (ScriptedLeader leader = leaderWith(150)) {
+            Client client = leader.client(BEGIN);
+            for (int id = 1; id <= 150; id++) {
+                client.run("DELETE FROM item WHERE id = " + id, "DELETE FROM item WHERE id = 0");
+            }
+            assertThat(client.holdsLock()).isFalse();
+        }
+    }
+
     @Test
     void tooManySelectedRowsBecomeATableLock() {
         try (ScriptedLeader leader = leaderWith(MANY)) {

@@ -23,6 +23,7 @@ import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.LongPatterns;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.rewrite.ColumnUse;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -223,6 +224,17 @@ public final class Attempt {
 
     Execution read(Statement query) throws SQLException, TransactionLost, TransactionEndedException {
         return read(workspace.with(neededSteps()), query);
+    }
+
+    /** Runs a query that uses only some columns of the statement's tables. */
+    Execution read(Statement query, ColumnUse columns) throws SQLException, TransactionLost, TransactionEndedException {
+        if (workspace.missing(neededSteps()).isEmpty()) {
+            return read(workspace.any(), query);
+        }
+        return read(
+                workspace.with(
+                        record.steps().neededFor(record.analysis(request.text).reads(), columns)),
+                query);
     }
 
     Execution read(TransactionConnection connection, Statement query) throws SQLException, TransactionLost {

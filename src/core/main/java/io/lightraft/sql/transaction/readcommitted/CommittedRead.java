@@ -27,7 +27,10 @@ public final class CommittedRead {
             throws SQLException, TransactionLost {
         BitSet needed = record.steps().size() == 0
                 ? new BitSet()
-                : record.steps().neededFor(record.analysis(text).reads());
+                : record.steps()
+                        .neededFor(
+                                record.analysis(text).reads(),
+                                record.planner(reader).columnsOf(text.sql()));
         if (needed.isEmpty()) {
             return Optional.of(read(record, reader, query));
         } else if (!text.head().verb().equals("SELECT")) {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.readcommitted;
 
+import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.SqlErrors;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Runs an INSERT, UPDATE or DELETE by its {@link WritePlan}, locks what it has touched, and records it. */
 final class RowWrite {
 
+    private static final TableSet SEQUENCES = TableSet.of("sqlite_sequence");
+
     /**
      * The statement in the form that is recorded.
      *
@@ -45,6 +48,11 @@ final class RowWrite {
         static Form unrepeatable(Statement statement) {
             return new Form(statement, OptionalInt.empty(), List.of(), List.of());
         }
+    }
+
+    /** The rowids in a form depend on the rows that the connection has. */
+    private interface FormSource {
+        Form on(TransactionConnection connection) throws SQLException;
     }
 
     /** A write that has run, and is yet to be kept or undone. */
@@ -105,7 +113,7 @@ final class RowWrite {
         } else if (method instanceof WritePlan.Keyed
                 || method instanceof WritePlan.Values
                 || method instanceof WritePlan.Numbered) {
-            return finish(tryWithFewSteps(plan, statement, values), Optional.empty());
+            return finish(tryWithFewSteps(plan, on -> form(on, plan, statement, values)), Optional.empty());
         }
         throw new IllegalStateException("unexpected plan of a write: " + method);
     }
@@ -122,7 +130,8 @@ final class RowWrite {
     private Outcome search(
             WritePlan plan, WritePlan.Searched searched, Statement statement, List<@Nullable Object> values)
             throws SQLException, TransactionLost, TransactionEndedException {
-        if (!(attempt.read(searched.search().bind(values)).result() instanceof StatementResult.Rows found)) {
+        if (!(attempt.read(searched.search().bind(values), searched.columns()).result()
+                instanceof StatementResult.Rows found)) {
             return run(plan, Form.unrepeatable(statement));
         } else if (found.rows().size() > RowLocks.MAX_PER_TRANSACTION) {
             return runAsItIs(plan, statement, Finding.TOO_MANY_ROWS);
@@ -130,7 +139,9 @@ final class RowWrite {
         List<Long> rowids = found.rows().stream()
                 .map(row -> (Long) Objects.requireNonNull(row.get(0)))
                 .toList();
-        return run(plan, new Form(searched.ofRows(rowids, values), OptionalInt.of(rowids.size()), rowids, List.of()));
+        Form form = new Form(searched.ofRows(rowids, values), OptionalInt.of(rowids.size()), rowids, List.of());
+        Trial trial = rowids.isEmpty() ? tryOn(workspace.any(), plan, form) : tryWithFewSteps(plan, connection -> form);
+        return finish(trial, Optional.empty());
     }
 
     private Outcome select(
@@ -154,7 +165,7 @@ final class RowWrite {
     }
 
     /** First tries a write of given rows without the earlier ones. That stands if it shares no row or key with them. */
-    private Trial tryWithFewSteps(WritePlan plan, Statement statement, List<@Nullable Object> values)
+    private Trial tryWithFewSteps(WritePlan plan, FormSource form)
             throws SQLException, TransactionLost, TransactionEndedException {
         BitSet needed = attempt.neededSteps();
         if (!workspace.missing(needed).isEmpty() && !plan.effects().passesOn()) {
@@ -165,7 +176,7 @@ final class RowWrite {
             TransactionConnection connection = workspace.with(record.steps().indispensable(needed, parents));
             BitSet leftOut = workspace.missing(needed);
             try {
-                Trial trial = tryOn(connection, plan, form(connection, plan, statement, values));
+                Trial trial = tryOn(connection, plan, form.on(connection));
                 if (leftOut.isEmpty()
                         || (trial.isSelfContained() && record.steps().commute(leftOut, trial.found.locks()))) {
                     return trial;
@@ -176,7 +187,7 @@ final class RowWrite {
             workspace.undoWrite();
         }
         TransactionConnection connection = workspace.with(needed);
-        return tryOn(connection, plan, form(connection, plan, statement, values));
+        return tryOn(connection, plan, form.on(connection));
     }
 
     private Form form(
@@ -266,15 +277,21 @@ final class RowWrite {
     private Outcome finish(Trial trial, Optional<Execution> check) throws SQLException {
         if (!trial.hasWritten && !attempt.logsEverything()) {
             StatementResult result = count(trial);
-            workspace.undoWrite();
+            if (hasLeftNoTrace(trial)) {
+                workspace.forgetWrite();
+            } else {
+                workspace.undoWrite();
+            }
             return attempt.answerWithoutLocks(result);
         }
         LockSet locks = trial.found.locks();
         boolean isTooLarge = trial.touched.areTooMany() || !record.locker().hasRoomFor(locks.size());
         boolean pins = isTooLarge || !trial.isRepeatable();
-        Optional<Outcome> obstacle = pins && !workspace.hasDatabaseLock()
-                ? Optional.of(new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.UNREPEATABLE_WRITE))
-                : attempt.acquire(locks);
+        if (pins && !workspace.hasDatabaseLock()) {
+            workspace.undoWrite();
+            return new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.UNREPEATABLE_WRITE);
+        }
+        Optional<Outcome> obstacle = attempt.acquire(locks);
         if (obstacle.isPresent()) {
             workspace.undoWrite();
             return obstacle.get();
@@ -290,6 +307,12 @@ final class RowWrite {
         check.ifPresent(row -> record.addCheck(row, attempt.request.text().sql()));
         keep(trial);
         return new Outcome.Done(count(trial));
+    }
+
+    /** An INSERT that skips its row may still advance AUTOINCREMENT. */
+    private boolean hasLeftNoTrace(Trial unwritten) {
+        return !unwritten.run.hasFailed()
+                && !record.analysis(attempt.request.text()).writes().intersects(SEQUENCES);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.readcommitted;
 
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.rewrite.ColumnUse;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -31,6 +32,22 @@ final class Steps {
     /** Returns the positions of the steps without which these tables may have other rows. */
     BitSet neededFor(TableSet reads) {
         return withDependencies(new BitSet(), reads);
+    }
+
+    /** Returns the positions of the steps without which a query of these tables and columns may have another result. */
+    BitSet neededFor(TableSet reads, ColumnUse columns) {
+        if (reads.isAll()) {
+            return neededFor(reads);
+        }
+        BitSet chosen = new BitSet();
+        for (int i = 0; i < steps.size(); i++) {
+            if (get(i).role() instanceof Step.Write write
+                    && write.tables().writes().intersects(reads)
+                    && columns.isAffectedBy(write.plan().effects())) {
+                chosen.set(i);
+            }
+        }
+        return withDependencies(chosen, TableSet.NONE);
     }
 
     /**

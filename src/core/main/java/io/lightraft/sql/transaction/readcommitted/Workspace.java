@@ -42,6 +42,9 @@ public abstract sealed class Workspace {
 
     abstract void undoWrite() throws SQLException;
 
+    /** Ends a write that has changed nothing. Unlike {@link #undoWrite}, it leaves the earlier steps on the connection. */
+    abstract void forgetWrite() throws SQLException;
+
     private static final class Own extends Workspace {
         private final TransactionConnection connection;
 
@@ -73,6 +76,11 @@ public abstract sealed class Workspace {
         void undoWrite() throws SQLException {
             connection.execute("ROLLBACK TO _lightraft_attempt");
             keepWrite();
+        }
+
+        @Override
+        void forgetWrite() throws SQLException {
+            undoWrite();
         }
     }
 
@@ -132,6 +140,11 @@ public abstract sealed class Workspace {
         @Override
         void undoWrite() {
             turn.rollBack();
+        }
+
+        @Override
+        void forgetWrite() {
+            // The connection is as it was.
         }
     }
 }

@@ -38,6 +38,7 @@ public final class StatementPlanner {
         private final TextCache<WritePlan> writes = new TextCache<>();
         private final TextCache<Optional<QueryPlan>> queries = new TextCache<>();
         private final TextCache<Set<String>> names = new TextCache<>();
+        private final TextCache<ColumnUse> columns = new TextCache<>();
 
         public Cache(SchemaCatalog catalog) {
             this.catalog = catalog;
@@ -91,6 +92,15 @@ public final class StatementPlanner {
                 !readsSchema && accepts(text.sql())
                         ? new QueryPlanner(text.withLocks(), this).plan()
                         : Optional.empty());
+    }
+
+    /** Returns the columns that a query may read. */
+    public ColumnUse columnsOf(String query) {
+        if (!TextCache.accepts(query)) {
+            return ColumnUse.ALL;
+        }
+        ColumnUse known = cache.columns.get(query);
+        return known != null ? known : cache.columns.put(query, ColumnUse.of(query, cache.catalog));
     }
 
     /** Describes one of the user's stored tables. Empty for any other name, including a virtual table's own tables. */

@@ -23,6 +23,7 @@ public final class WriteEffects {
     private final Set<String> withMovedRows = new HashSet<>();
     private final Set<String> withChangedKeys = new HashSet<>();
     private final Set<String> writtenByTriggers = new HashSet<>();
+    private Optional<Set<String>> onlyColumns = Optional.empty();
     private boolean passesOn;
     private boolean hasEarlyTriggers;
     private boolean writesVirtualTables;
@@ -35,7 +36,17 @@ public final class WriteEffects {
     static WriteEffects of(WriteText write, StatementPlanner schema) throws SQLException {
         WriteEffects effects = new WriteEffects();
         effects.new Search(schema, write.table).add(write, "", Cause.STATEMENT);
+        boolean changesOnlyValues =
+                write.verb == Verb.UPDATE && !effects.passesOn && !effects.maySetKeysOf(write.table);
+        if (changesOnlyValues) {
+            effects.onlyColumns = Optional.of(write.assigned());
+        }
         return effects;
+    }
+
+    /** Returns the columns that it sets, if it changes nothing else: no key, no generated column and no other table. */
+    Optional<Set<String>> onlyColumns() {
+        return onlyColumns;
     }
 
     /** Returns the tables in which it may change rows that the update hook doesn't report. */

@@ -34,7 +34,8 @@ public record WritePlan(
     public record Keyed(Optional<SqlFragment> row) implements Method {}
 
     /** Any other UPDATE or DELETE. Its search selects the rowids, and it is recorded with those. */
-    public record Searched(SqlFragment search, SqlFragment before, SqlFragment after) implements Method {
+    public record Searched(SqlFragment search, ColumnUse columns, SqlFragment before, SqlFragment after)
+            implements Method {
 
         public Statement ofRows(List<Long> rowids, List<@Nullable Object> given) {
             List<@Nullable Object> values = new ArrayList<>(given);

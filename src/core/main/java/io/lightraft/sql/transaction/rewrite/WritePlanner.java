@@ -83,16 +83,18 @@ final class WritePlanner {
             return new Unrepeatable();
         }
         String rowid = table.orElseThrow().rowid();
-        SqlFragment search =
-                limited(SqlFragment.of("SELECT " + rowid).then(rows).then(source.cut(write.order(), tokens.size())));
-        return schema.accepts(search.sql())
-                ? new WritePlan.Searched(
-                        search,
-                        source.cut(write.start, write.afterTarget)
-                                .then(source.cut(set, where))
-                                .then("WHERE " + rowid + " IN"),
-                        source.cut(write.returning, write.order()))
-                : new Unrepeatable();
+        SqlFragment query = SqlFragment.of("SELECT " + rowid).then(rows).then(source.cut(write.order(), tokens.size()));
+        SqlFragment search = limited(query);
+        if (!schema.accepts(search.sql())) {
+            return new Unrepeatable();
+        }
+        return new WritePlan.Searched(
+                search,
+                ColumnUse.of(source.cut(0, write.start).then(query).sql(), schema.catalog()),
+                source.cut(write.start, write.afterTarget)
+                        .then(source.cut(set, where))
+                        .then("WHERE " + rowid + " IN"),
+                source.cut(write.returning, write.order()));
     }
 
     /** A statement that sets the rowid needs a search, to find the old one. */
