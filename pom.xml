@@ -26,8 +26,11 @@
     <module>src/raft</module>
     <module>src/node</module>
     <module>src/sqlite</module>
+    <module>src/driver</module>
+    <module>src/adapters</module>
+    <module>src/engine</module>
+    <module>src/importer</module>
     <module>src/core</module>
-    <module>src/jdbc</module>
     <module>src/server</module>
     <module>src/starter</module>
     <module>src/it</module>
@@ -285,7 +288,11 @@
             <configuration>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <flattenedPomFilename>published.pom</flattenedPomFilename>
-              <pomElements><name/><description/></pomElements>
+              <pomElements>
+                <name>expand</name>
+                <description>expand</description>
+                <profiles>remove</profiles>
+              </pomElements>
             </configuration>
           </execution>
         </executions>
@@ -346,6 +353,66 @@
         <thorough>true</thorough>
         <test.compiler/>
       </properties>
+    </profile>
+    <!-- For a module whose published jar also contains unpublished modules: src/adapters and src/core. -->
+    <profile>
+      <id>combined-jar</id>
+      <activation>
+        <file><exists>${basedir}/main/assembly/jar.xml</exists></file>
+      </activation>
+      <build>
+        <!-- Only the complete jar is named after the artifact. -->
+        <finalName>module</finalName>
+        <plugins>
+          <plugin>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>combined-jar</id>
+                <phase>package</phase>
+                <goals><goal>single</goal></goals>
+                <configuration>
+                  <!-- Also in builds that skip the distribution. -->
+                  <skipAssembly>false</skipAssembly>
+                  <descriptors><descriptor>main/assembly/jar.xml</descriptor></descriptors>
+                  <outputDirectory>${jars}</outputDirectory>
+                  <finalName>${project.artifactId}-${project.version}</finalName>
+                  <!-- Makes this jar the main artifact, which the plugin reports as a warning. -->
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <archive>
+                    <manifest>
+                      <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                    </manifest>
+                    <manifestEntries>
+                      <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                    </manifestEntries>
+                  </archive>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Adds the parts' sources after compiling, for the source and Javadoc jars. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals><goal>add-source</goal></goals>
+                <configuration>
+                  <sources>${parts.sources}</sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- From JDK 25 on, CompletableFuture always uses the common pool. -->
     <profile>

@@ -17,8 +17,7 @@
   <properties>
     <module.name>io.lightraft.core</module.name>
     <!-- These test through real sockets, or simulate whole clusters. -->
-    <integration.tests>**/server/http/*Tests.java,**/server/tcp/*Tests.java,**/server/changes/*Tests.java,
-      **/backup/store/**/*Tests.java</integration.tests>
+    <integration.tests>**/server/http/*Tests.java,**/server/tcp/*Tests.java,**/server/changes/*Tests.java</integration.tests>
   </properties>
 
   <dependencies>
@@ -106,31 +105,19 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- An S3 server that checks signatures, in the test JVM. Its cloud backends are excluded: they would bring
-         100 jars, and an old OkHttp. -->
     <dependency>
-      <groupId>org.gaul</groupId>
-      <artifactId>s3proxy</artifactId>
-      <version>4.1.0</version>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
-      <exclusions>
-        <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.github.openstack4j.core</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>com.github.openstack4j.core.connectors</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.apache.sshd</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.opentelemetry.semconv</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>io.prometheus</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></exclusion>
-        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
-        <exclusion><groupId>args4j</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.slf4j</groupId><artifactId>*</artifactId></exclusion>
-        <!-- S3Proxy's jar has a copy. -->
-        <exclusion><groupId>org.eclipse.jetty.ee10</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-importer</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -151,4 +138,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- What main/assembly/jar.xml packs into this jar. It is in a profile to keep it out of the published pom. -->
+    <profile>
+      <id>parts</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <properties>
+        <parts.sources>${root}/src/engine/main/java,${root}/src/importer/main/java</parts.sources>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.lightraft</groupId>
+          <artifactId>lightraft-engine</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.lightraft</groupId>
+          <artifactId>lightraft-importer</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

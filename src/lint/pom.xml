@@ -63,9 +63,12 @@
                 <root>${root}/src/raft/main/java</root>
                 <root>${root}/src/node/main/java</root>
                 <root>${root}/src/sqlite/main/java</root>
+                <root>${root}/src/engine/main/java</root>
+                <root>${root}/src/importer/main/java</root>
                 <root>${root}/src/core/main/java</root>
                 <root>${root}/src/server/main/java</root>
-                <root>${root}/src/jdbc/main/java</root>
+                <root>${root}/src/driver/main/java</root>
+                <root>${root}/src/adapters/main/java</root>
                 <root>${root}/src/starter/main/java</root>
               </compileSourceRoots>
               <compilerArgs combine.children="append">

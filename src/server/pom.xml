@@ -114,6 +114,13 @@
     </dependency>
     <dependency>
       <groupId>io.lightraft</groupId>
+      <artifactId>lightraft-engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lightraft</groupId>
       <artifactId>lightraft-node</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
@@ -204,6 +211,19 @@
             <node.index>${node.index}</node.index>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>repackage</id>
+            <configuration>
+              <!-- lightraft-jdbc and lightraft-core contain these. -->
+              <excludes>
+                <exclude><groupId>io.lightraft</groupId><artifactId>lightraft-driver</artifactId></exclude>
+                <exclude><groupId>io.lightraft</groupId><artifactId>lightraft-engine</artifactId></exclude>
+                <exclude><groupId>io.lightraft</groupId><artifactId>lightraft-importer</artifactId></exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <!-- target/lightraft, also as a tar.gz: a start script and plain jars, so the JVM can archive their classes. -->
       <plugin>

@@ -31,6 +31,12 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
+      <!-- lightraft-jdbc and lightraft-core contain these. -->
+      <excludes>
+        <exclude>io.lightraft:lightraft-driver</exclude>
+        <exclude>io.lightraft:lightraft-engine</exclude>
+        <exclude>io.lightraft:lightraft-importer</exclude>
+      </excludes>
     </dependencySet>
   </dependencySets>
 </assembly>

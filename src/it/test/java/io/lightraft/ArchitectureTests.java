@@ -56,6 +56,7 @@ class ArchitectureTests {
             entry("sql", Set.of("common", "node", "raft")), // Raft only for the membership that the api carries
             entry("backup", Set.of("common", "node", "node.storage", "raft", "sql")),
             entry("load", Set.of("common", "node", "sql", "backup")),
+            entry("load.source", Set.of("sql", "backup", "jdbc")),
             entry("server", Set.of("common", "node", "sql")),
             entry("server.access", Set.of("common", "node", "sql")),
             entry("server.format", Set.of("common")),
@@ -96,7 +97,7 @@ class ArchitectureTests {
             entry("backup.dump.SqlDump", "writes SQL that runs elsewhere"),
             entry("backup.undo.UndoGuards", "writes SQL that runs later"),
             entry("load.imports.ImportPlan", "writes SQL that runs when the import is applied"),
-            entry("cli.source.SchemaWriter", "edits definitions in the file that it builds"));
+            entry("load.source.SchemaWriter", "edits definitions in the file that it builds"));
 
     @Test
     void packagesKnowOnlyThoseBelowThem() {
@@ -134,7 +135,7 @@ class ArchitectureTests {
     private static String part(JavaClass type) {
         String name = type.getPackageName()
                 .substring(Math.min(ROOT.length(), type.getPackageName().length()));
-        int depth = name.matches("server\\..*|node\\.(storage|transport).*|app\\.config") ? 2 : 1;
+        int depth = name.matches("server\\..*|node\\.(storage|transport).*|app\\.config|load\\.source") ? 2 : 1;
         return Stream.of(name.split("\\.")).limit(depth).collect(Collectors.joining("."));
     }
 
@@ -404,7 +405,7 @@ class ArchitectureTests {
     void onlyTheStarterAndTheCommandsKnowTheDriver() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "embedded..", ROOT + "cli..")
+                .resideOutsideOfPackages(ROOT + "jdbc..", ROOT + "embedded..", ROOT + "cli..", ROOT + "load.source")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + "jdbc..")
@@ -420,7 +421,6 @@ class ArchitectureTests {
                         ROOT + "backup.dump..",
                         ROOT + "backup.undo..",
                         ROOT + "load..",
-                        ROOT + "cli.source",
                         ROOT + "node.storage..",
                         ROOT + "jdbc..",
                         ROOT + "embedded..")

@@ -30,7 +30,7 @@ class DocumentationTests {
 
     private static final Pattern TEST_NAME = Pattern.compile("`(?:([A-Z]\\w*[a-z](?:Tests|IT))|(?=#))(?:#(\\w+))?`");
     private static final Pattern CODE_NAME = Pattern.compile(
-            "`(?:io\\.lightraft\\.)?((?:raft|common|node|sql|backup|server|app|cli|embedded|jdbc)(?:\\.[a-z0-9]+)*(?:\\.[A-Z]\\w+)?)[.`]");
+            "`(?:io\\.lightraft\\.)?((?:raft|common|node|sql|backup|load|server|app|cli|embedded|jdbc)(?:\\.[a-z0-9]+)*(?:\\.[A-Z]\\w+)?)[.`]");
     private static final Pattern BARE_CLASS_NAME = Pattern.compile("`([A-Z][a-z]\\w*)[.`]");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)(?:#[^)]*)?\\)");
     private static final Pattern SECTION_LINK = Pattern.compile("\\]\\(([^)#:]*)#([^)]+)\\)");
@@ -81,8 +81,8 @@ class DocumentationTests {
     }
 
     private static boolean isInMainSources(String name) {
-        return Stream.of("raft", "node", "sqlite", "core", "server", "jdbc", "starter")
-                .map(module -> "src/" + module + "/main/java/io/lightraft/" + name.replace('.', '/'))
+        return Sources.roots("main").stream()
+                .map(root -> root + "/" + name.replace('.', '/'))
                 .anyMatch(path -> Files.isDirectory(Path.of(path)) || Files.exists(Path.of(path + ".java")));
     }
 

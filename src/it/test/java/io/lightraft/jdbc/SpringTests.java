@@ -66,7 +66,7 @@ class SpringTests {
     void theDriversOwnScriptRunsAgainAndAgain() {
         String script =
                 String.valueOf(SqliteDefaults.of(new StandardEnvironment()).get("spring.integration.jdbc.schema"));
-        Path file = Path.of("src/jdbc/main/resources", script.replaceFirst("^classpath:", ""));
+        Path file = Path.of("src/adapters/main/resources", script.replaceFirst("^classpath:", ""));
         SingleConnectionDataSource memory = new SingleConnectionDataSource("jdbc:sqlite::memory:", true);
         ResourceDatabasePopulator populator = new ResourceDatabasePopulator(new FileSystemResource(file));
         populator.execute(memory);

@@ -3,7 +3,7 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
-import io.lightraft.cli.source.SourceServer;
+import io.lightraft.load.source.SourceServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

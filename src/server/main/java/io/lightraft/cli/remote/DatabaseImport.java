@@ -1,9 +1,10 @@
 package io.lightraft.cli.remote;
 
-import io.lightraft.cli.source.CopyOptions;
-import io.lightraft.cli.source.DatabaseCopy;
-import io.lightraft.cli.source.Report;
-import io.lightraft.cli.source.Source;
+import io.lightraft.load.source.CopyOptions;
+import io.lightraft.load.source.DatabaseCopy;
+import io.lightraft.load.source.Report;
+import io.lightraft.load.source.Source;
+import io.lightraft.server.format.CellText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -78,7 +79,7 @@ final class DatabaseImport {
                 report = new DatabaseCopy(source, copyOptions, progress::show).writeTo(file, cluster);
             }
             if (options.containsKey("dry-run")) {
-                report.lines(Map.of()).forEach(out::println);
+                print(report.lines(Map.of()), out);
                 errors.println("note: this was a dry run. Nothing was imported.");
             } else {
                 send(node, file, report, out, errors);
@@ -123,7 +124,7 @@ final class DatabaseImport {
         for (JsonNode table : result.path("tables")) {
             imported.put(table.path("name").asString(), table.path("rows").asLong());
         }
-        report.lines(imported).forEach(out::println);
+        print(report.lines(imported), out);
         result.path("notes").forEach(note -> errors.println("note: " + note.asString()));
         if (!imported.entrySet().containsAll(report.sourceRows().entrySet())) {
             throw new IOException("the imported tables don't have as many rows as the source's. Don't use them");
@@ -135,5 +136,9 @@ final class DatabaseImport {
         boolean hasLogin = user != null || passwordFile != null;
         boolean namesColumns = !approximate.isEmpty() || !largeObjects.isEmpty();
         return hasLogin || namesColumns || !driverJars.isEmpty() || schema != null || zone != null;
+    }
+
+    private static void print(List<String> lines, PrintStream out) {
+        lines.stream().map(CellText::onOneLine).forEach(out::println);
     }
 }

@@ -1,0 +1,21 @@
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
+  <id>jar</id>
+  <formats><format>jar</format></formats>
+  <includeBaseDirectory>false</includeBaseDirectory>
+  <dependencySets>
+    <dependencySet>
+      <includes>
+        <include>io.lightraft:lightraft-core</include>
+        <include>io.lightraft:lightraft-engine</include>
+        <include>io.lightraft:lightraft-importer</include>
+      </includes>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <excludes>
+          <exclude>META-INF/maven/io.lightraft/lightraft-engine/**</exclude>
+          <exclude>META-INF/maven/io.lightraft/lightraft-importer/**</exclude>
+        </excludes>
+      </unpackOptions>
+    </dependencySet>
+  </dependencySets>
+</assembly>
