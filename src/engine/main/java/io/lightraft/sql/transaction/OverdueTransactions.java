@@ -17,6 +17,8 @@ import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,8 @@ final class OverdueTransactions {
     private final SharedWriter writer;
     private final TransactionLimits limits;
     private final long minFreeBytes;
+    /** Since when nodes have been unreachable. It is kept only while somebody waits. */
+    private final Map<NodeId, Long> goneSinceNanos = new HashMap<>();
 
     OverdueTransactions(LeaderServices leader, TransactionLimits limits, long minFreeBytes) {
         replicator = leader.replicator();
@@ -48,28 +52,30 @@ final class OverdueTransactions {
         this.minFreeBytes = minFreeBytes;
     }
 
-    void endAmong(Collection<ServedTransaction> open, long nowNanos) {
+    synchronized void endAmong(Collection<ServedTransaction> open, long nowNanos) {
         if (open.isEmpty()) {
+            goneSinceNanos.clear();
             return;
         }
         boolean isDiskShort = isDiskShort();
         Set<NodeId> gone = open.stream().anyMatch(this::isAwaited) ? unreachable() : Set.of();
+        goneSinceNanos.keySet().retainAll(gone);
+        gone.forEach(node -> goneSinceNanos.putIfAbsent(node, nowNanos));
         for (ServedTransaction served : open) {
             try {
-                reasonToEnd(served, nowNanos, isDiskShort, gone).ifPresent(served.transaction::abort);
+                reasonToEnd(served, nowNanos, isDiskShort).ifPresent(served.transaction::abort);
             } catch (RuntimeException e) { // the others must still be checked
                 log.error("a transaction could not be ended", e);
             }
         }
     }
 
-    private Optional<Ending> reasonToEnd(
-            ServedTransaction served, long nowNanos, boolean isDiskShort, Set<NodeId> gone) {
+    private Optional<Ending> reasonToEnd(ServedTransaction served, long nowNanos, boolean isDiskShort) {
         Optional<TransactionRequest> request =
                 served.request().filter(one -> one.options().locking() != TransactionRequest.Locking.RENEW);
         if (isDiskShort && request.isPresent() && served.activity() != State.COMMITTING) {
             return Optional.of(EndReason.DISK_FULL.ending());
-        } else if (gone.contains(served.origin) && isAwaited(served)) {
+        } else if (hasLostItsNode(served, nowNanos)) {
             return Optional.of(EndReason.CLIENT_NODE_UNREACHABLE.ending());
         }
         return obstacleToCommit(served.transaction)
@@ -102,7 +108,8 @@ final class OverdueTransactions {
         long ranMillis = served.millisSinceProgress(nowNanos);
         boolean isPastDeadline = request.options().timeoutScope() == TimeoutScope.WAITS_AND_WORK
                 && nowNanos - served.usedNanos() > request.timeout().toNanos();
-        return ranMillis > (isPastDeadline ? Math.min(workMillis, REPLY_MILLIS) : workMillis)
+        long allowedMillis = isPastDeadline ? Math.min(workMillis, REPLY_MILLIS) : workMillis;
+        return ranMillis > allowedMillis
                 ? Optional.of(EndReason.STATEMENT_TIMED_OUT.ending(workMillis))
                 : Optional.empty();
     }
@@ -135,6 +142,16 @@ final class OverdueTransactions {
                         + " With isolation=read-committed, a write locks only its rows";
             default -> "It held the write lock because " + cause.explanation() + ": " + cause.statement();
         };
+    }
+
+    /** A holder of rows outlasts a pause of its node, such as a garbage collection: its job would otherwise run twice. */
+    private boolean hasLostItsNode(ServedTransaction served, long nowNanos) {
+        Long sinceNanos = goneSinceNanos.get(served.origin);
+        if (sinceNanos == null) {
+            return false;
+        }
+        boolean isLongGone = TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos) > limits.contendedIdleMillis();
+        return isLongGone ? isAwaited(served) : holdsOthersUp(served);
     }
 
     private boolean isAwaited(ServedTransaction served) {

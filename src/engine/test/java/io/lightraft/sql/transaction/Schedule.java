@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.common.NodeId;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.transaction.report.TransactionReport;
@@ -159,6 +160,8 @@ record Schedule(String file, String name, List<Line> lines) {
                     leader.server.rollBack(transactionOf(words[1]).orElseThrow().id());
                 case ".advance" -> leader.advance(Duration.parse("PT" + words[1]));
                 case ".reelect" -> leader.log.beginNextTerm();
+                case ".cutoff" -> leader.log.cutOff(NodeId.of(1));
+                case ".reconnect" -> leader.log.reconnectAll();
                 case ".depose" -> leader.log.deposeUnnoticed();
                 default -> throw new IllegalArgumentException("unknown command " + words[0]);
             }

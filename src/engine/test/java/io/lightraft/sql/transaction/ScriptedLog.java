@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.LongFunction;
@@ -43,6 +45,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
             implements Waiter {}
 
     private final SqliteStateMachine machine;
+    private final List<ReplicaStatus.MemberStatus> unreachable = new CopyOnWriteArrayList<>();
     private final TransactionTime time;
     private final Runnable onChange;
     private final Log numbering;
@@ -231,7 +234,17 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         NodeId id = NodeId.of(0);
         ReplicaStatus.Counts counts = ReplicaStatus.Counts.NONE;
         return new ReplicaStatus(
-                id, NodeRole.LEADER, term, id, 0, 0, 0, 0, 0, true, null, null, null, counts, List.of());
+                id, NodeRole.LEADER, term, id, 0, 0, 0, 0, 0, true, null, null, null, counts, unreachable);
+    }
+
+    void cutOff(NodeId node) {
+        Member member = new Member(node, "", "", "", /* staysLearner= */ false);
+        unreachable.add(new ReplicaStatus.MemberStatus(
+                member, /* voter= */ true, /* leader= */ false, null, null, /* reachable= */ false));
+    }
+
+    void reconnectAll() {
+        unreachable.clear();
     }
 
     private final class Lock implements WriteLock<List<StatementResult>> {
