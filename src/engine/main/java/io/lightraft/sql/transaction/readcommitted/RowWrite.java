@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -211,9 +212,7 @@ final class RowWrite {
         if (!own.contains(null)) {
             return Form.of(statement, own.size());
         }
-        TableShape table = insert.table();
-        long last = record.rowids().highestTaken(table.definition().name(), (Long)
-                Objects.requireNonNull(connection.row(table.lastRowidQuery()).get(0)));
+        long last = lastRowid(connection, insert.table());
         List<@Nullable Object> values = new ArrayList<>(given);
         List<Long> generated = new ArrayList<>();
         for (Object rowid : own) {
@@ -228,6 +227,22 @@ final class RowWrite {
             }
         }
         return new Form(insert.text().bind(values), OptionalInt.of(own.size()), List.of(), generated);
+    }
+
+    private long lastRowid(TransactionConnection connection, TableShape table) throws SQLException {
+        String name = table.definition().name();
+        long present = (Long)
+                Objects.requireNonNull(connection.row(table.lastRowidQuery()).get(0));
+        long last = record.rowids().highestTaken(name, present);
+        if (record.isReplayable()) { // otherwise no trigger commits first
+            last = record.rowids().afterRoomForTriggers(name, last);
+        }
+        // A waiter may hold a row that was deleted meanwhile.
+        while (last < Long.MAX_VALUE
+                && record.locker().isTaken(LockKey.ofRow(table.name(), last + 1), LockMode.UPDATE)) {
+            last++;
+        }
+        return last;
     }
 
     private Trial tryOn(TransactionConnection connection, WritePlan plan, Form form)
@@ -291,7 +306,7 @@ final class RowWrite {
             workspace.undoWrite();
             return new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.UNREPEATABLE_WRITE);
         }
-        Optional<Outcome> obstacle = attempt.acquire(locks);
+        Optional<Outcome> obstacle = makeRoomForTriggers(trial).or(() -> attempt.acquire(locks));
         if (obstacle.isPresent()) {
             workspace.undoWrite();
             return obstacle.get();
@@ -307,6 +322,22 @@ final class RowWrite {
         check.ifPresent(row -> record.addCheck(row, attempt.request.text().sql()));
         keep(trial);
         return new Outcome.Done(count(trial));
+    }
+
+    /** Waits for uncommitted rows whose rowids its triggers could take. It locks its own rows later, as their holder may want them. */
+    private Optional<Outcome> makeRoomForTriggers(Trial trial) throws SQLException {
+        LockSet inTheWay = new LockSet();
+        for (String name : trial.plan.effects().numberedByTriggers()) {
+            TableShape table =
+                    record.planner(trial.run.connection()).table(name).orElseThrow();
+            LongSummaryStatistics inserted = trial.touched.insertedRowids(table);
+            if (inserted.getCount() > 0) {
+                record.rowids()
+                        .makeRoom(table.definition().name(), inserted.getMin(), inserted.getCount())
+                        .forEach(rowid -> inTheWay.add(LockKey.ofRow(name, rowid), LockMode.KEY_SHARE));
+            }
+        }
+        return inTheWay.size() == 0 ? Optional.empty() : attempt.acquire(inTheWay);
     }
 
     /** An INSERT that skips its row may still advance AUTOINCREMENT. */
@@ -341,6 +372,9 @@ final class RowWrite {
             } else {
                 record.rowids().insertedWithLock(name);
             }
+        }
+        if (!plan.effects().numberedByTriggers().isEmpty()) {
+            record.rowids().useRoom();
         }
         for (String written : plan.effects().writtenByTriggers()) {
             // A trigger that only stamps the statement's own rows does the same in each replay.

@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import org.sqlite.SQLiteUpdateListener;
@@ -68,6 +69,14 @@ final class TouchedRows implements SQLiteUpdateListener {
 
     boolean contains(TableShape table, long rowid) {
         return rows.containsKey(new Row(table.definition().name(), rowid));
+    }
+
+    LongSummaryStatistics insertedRowids(TableShape table) {
+        return rows.entrySet().stream()
+                .filter(row -> row.getValue() == Change.INSERTED
+                        && row.getKey().table.equals(table.definition().name()))
+                .mapToLong(row -> row.getKey().rowid)
+                .summaryStatistics();
     }
 
     int countIn(TableShape table) {

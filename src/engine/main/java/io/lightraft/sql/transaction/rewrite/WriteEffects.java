@@ -23,6 +23,7 @@ public final class WriteEffects {
     private final Set<String> withMovedRows = new HashSet<>();
     private final Set<String> withChangedKeys = new HashSet<>();
     private final Set<String> writtenByTriggers = new HashSet<>();
+    private final Set<String> numberedByTriggers = new HashSet<>();
     private Optional<Set<String>> onlyColumns = Optional.empty();
     private boolean passesOn;
     private boolean hasEarlyTriggers;
@@ -66,6 +67,11 @@ public final class WriteEffects {
 
     public Set<String> writtenByTriggers() {
         return writtenByTriggers;
+    }
+
+    /** Returns the tables into which its triggers insert rows whose rowids SQLite chooses. */
+    public Set<String> numberedByTriggers() {
+        return numberedByTriggers;
     }
 
     /** Whether it has triggers or foreign key actions, or writes a virtual table. */
@@ -122,6 +128,12 @@ public final class WriteEffects {
             add(new Change(write.table, write.verb, assigned, resolution, cause));
             if (!assigned.isEmpty()) {
                 add(new Change(write.table, Verb.UPDATE, assigned, resolution, cause));
+            }
+            if (cause == Cause.TRIGGER
+                    && schema.table(write.table)
+                            .filter(write::mayGenerateRowids)
+                            .isPresent()) {
+                numberedByTriggers.add(write.table);
             }
             boolean truncates = write.verb == Verb.DELETE && write.where() == write.returning;
             if (truncates && cause == Cause.TRIGGER) {

@@ -3,6 +3,8 @@ package io.lightraft.sql.transaction.rewrite;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -99,6 +101,16 @@ final class WriteText {
     /** The VALUES or SELECT of an INSERT. */
     int rows() {
         return tokens.get(afterTarget).isOther('(') ? tokens.after(afterTarget) : afterTarget;
+    }
+
+    /** Whether it is an INSERT that has no value for the rowid, or a NULL that may be that value. */
+    boolean mayGenerateRowids(TableShape shape) {
+        if (verb != Verb.INSERT) {
+            return false;
+        }
+        Collection<String> columns = rows() == afterTarget ? shape.storedColumns() : tokens.names(afterTarget, rows());
+        return Collections.disjoint(columns, shape.rowidNames())
+                || tokens.names(rows(), upsert()).contains("null");
     }
 
     int upsert() {

@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.rowid;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,23 @@ public final class RowidReservations {
     /** By the table's name as the schema spells it. Tables without reservations are absent. */
     private final Map<String, NavigableMap<Long, Owner>> tables = new ConcurrentHashMap<>();
 
+    /** By table, the sizes of all {@link Room}s together. Guarded by {@link #tables}. */
+    private final Map<String, Long> roomSizes = new HashMap<>();
+
+    /** The rowids that new reservations leave free below them, for one transaction's triggers in one table. */
+    private static final class Room {
+        long size;
+        /** The part of the size that is for a statement that has yet to succeed. */
+        long pending;
+        /** Reservations above this have left room for that statement. */
+        long ceiling;
+    }
+
     /** The reservations of one transaction. */
     final class Owner {
 
         private final List<Map.Entry<String, Long>> reserved = new ArrayList<>();
+        private final Map<String, Room> rooms = new HashMap<>();
         private boolean released;
         private volatile @Nullable String lostIn;
         private final Set<Map.Entry<String, Long>> lost = new HashSet<>();
@@ -54,6 +68,33 @@ public final class RowidReservations {
             }
         }
 
+        List<Long> makeRoom(String table, long first, long count) {
+            synchronized (tables) {
+                if (released) {
+                    return List.of();
+                }
+                Room room = rooms.computeIfAbsent(table, name -> new Room());
+                if (count > room.pending) {
+                    long more = count - room.pending;
+                    roomSizes.merge(table, more, Long::sum);
+                    room.size += more;
+                    room.pending = count;
+                    room.ceiling = highestTaken(table, Long.MIN_VALUE);
+                }
+                return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().entrySet().stream()
+                        .takeWhile(rowid -> rowid.getKey() >= first)
+                        .filter(rowid -> rowid.getKey() <= room.ceiling && rowid.getValue() != this)
+                        .map(Map.Entry::getKey)
+                        .toList();
+            }
+        }
+
+        void useRoom() {
+            synchronized (tables) {
+                rooms.values().forEach(room -> room.pending = 0);
+            }
+        }
+
         /** Returns the table in which somebody else has written a row with one of these rowids, or null. */
         @Nullable
         String lostIn() {
@@ -77,6 +118,9 @@ public final class RowidReservations {
                     });
                 }
                 reserved.clear();
+                rooms.forEach((table, room) ->
+                        roomSizes.computeIfPresent(table, (name, size) -> size == room.size ? null : size - room.size));
+                rooms.clear();
             }
         }
     }
@@ -89,6 +133,12 @@ public final class RowidReservations {
         synchronized (tables) {
             NavigableMap<Long, Owner> rowids = tables.get(table);
             return rowids == null ? last : Math.max(last, rowids.lastKey());
+        }
+    }
+
+    long roomIn(String table) {
+        synchronized (tables) {
+            return roomSizes.getOrDefault(table, 0L);
         }
     }
 

@@ -112,6 +112,29 @@ public final class TransactionRowids {
         return reservations.highestTaken(table, last);
     }
 
+    /** Skips as many rowids as the triggers of open transactions will need in a table. */
+    public long afterRoomForTriggers(String table, long highestTaken) {
+        long room = reservations.roomIn(table);
+        return Math.min(highestTaken, Long.MAX_VALUE - room) + room;
+    }
+
+    /**
+     * Notes that a statement's triggers insert rows. Those can't be given rowids: they get the next ones at COMMIT. So
+     * later reservations leave room for them, and the statement has to wait for the earlier ones. Repeating the call
+     * before {@link #useRoom} keeps its place, so that the wait ends.
+     *
+     * @param first the lowest rowid that they would get now
+     * @return the reserved rowids to wait for, highest first: once one is committed, the lower ones are safe
+     */
+    public List<Long> makeRoom(String table, long first, long count) {
+        return owner.makeRoom(table, first, count);
+    }
+
+    /** Notes that the statement of {@link #makeRoom} has succeeded. */
+    public void useRoom() {
+        owner.useRoom();
+    }
+
     public void reserve(String table, List<Long> rowids) {
         rowids.forEach(rowid -> owner.reserve(table, rowid));
     }
