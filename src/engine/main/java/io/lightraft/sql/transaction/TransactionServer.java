@@ -19,6 +19,7 @@ import io.lightraft.sql.transaction.commit.Pacing;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.ReadPoints;
+import io.lightraft.sql.transaction.leader.Slot;
 import io.lightraft.sql.transaction.leader.TransactionState.Queued;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.EndReason;
@@ -364,23 +365,23 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return machine.appliedIndex();
     }
 
-    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request, Runnable freeSlot) {
+    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request, Slot slot) {
         ServedTransaction known = find(request.transaction());
         if (known != null) {
-            freeSlot.run();
+            slot.free();
             return known;
         }
         Ending closedFor = connections.closedFor();
         if (closedFor != null || machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT) {
-            freeSlot.run();
+            slot.free();
             throw new ReplicaException.Busy(
                     closedFor != null
                             ? closedFor.message()
                             : "a node of the cluster runs an older release; upgrade all nodes");
         }
         RowLocks.Locker locker = rowLocks.newLocker(newShownId());
-        LeaderTransaction transaction = new LeaderTransaction(
-                locker, request.options().client(), newRecord(request, locker), services, freeSlot);
+        LeaderTransaction transaction =
+                new LeaderTransaction(locker, request.options().client(), newRecord(request, locker), services, slot);
         ServedTransaction served =
                 new ServedTransaction(origin, transaction, request.options().rowLocking(), services);
         open.put(request.transaction(), served);

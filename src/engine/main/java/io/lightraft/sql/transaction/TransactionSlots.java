@@ -1,10 +1,12 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.transaction.leader.Slot;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Limits how many transactions are open on the leader. Writes outside of transactions have slots of their own, so that idle transactions
@@ -16,28 +18,86 @@ final class TransactionSlots {
     private static final int MAX_HEAVY_WRITES = 64;
     private static final int MAX_AUTO_COMMITS = 256;
 
-    private final Semaphore interactive = new Semaphore(MAX_INTERACTIVE);
-    private final Semaphore heavyWrites = new Semaphore(MAX_HEAVY_WRITES, true);
-    private final Semaphore autoCommits = new Semaphore(MAX_AUTO_COMMITS, /* fair= */ true);
+    /** Further waiters keep their slots, which bounds the threads and the memory of them all. */
+    private static final int MAX_LENT = 512;
+
+    private final Pool interactive = new Pool(MAX_INTERACTIVE);
+    private final Pool heavyWrites = new Pool(MAX_HEAVY_WRITES);
+    private final Pool autoCommits = new Pool(MAX_AUTO_COMMITS);
+    private final Semaphore loans = new Semaphore(MAX_LENT);
+    private final AtomicInteger taken = new AtomicInteger();
+
+    private static final class Pool extends Semaphore {
+        Pool(int size) {
+            super(size, /* fair= */ true);
+        }
+
+        void overdraw() {
+            reducePermits(1);
+        }
+    }
+
+    private enum State {
+        HELD,
+        LENT,
+        FREE
+    }
+
+    private final class PooledSlot implements Slot {
+        private final Pool pool;
+        private State state = State.HELD;
+
+        PooledSlot(Pool pool) {
+            this.pool = pool;
+            taken.incrementAndGet();
+        }
+
+        @Override
+        public synchronized void lend() {
+            if (state == State.HELD && loans.tryAcquire()) {
+                state = State.LENT;
+                pool.release();
+            }
+        }
+
+        @Override
+        public synchronized void reclaim() {
+            if (state == State.LENT) {
+                state = State.HELD;
+                pool.overdraw();
+                loans.release();
+            }
+        }
+
+        @Override
+        public synchronized void free() {
+            reclaim();
+            if (state == State.HELD) {
+                state = State.FREE;
+                taken.decrementAndGet();
+                pool.release();
+            }
+        }
+    }
 
     /**
-     * Takes a slot. Returns what frees it, which must be run exactly once.
+     * Takes a slot, which the caller must free.
      *
      * @throws ReplicaException.Busy if there is none
      */
-    Runnable take(Purpose purpose, Duration timeout) {
+    Slot take(Purpose purpose, Duration timeout) {
         if (purpose == Purpose.HEAVY_WRITE) {
             await(heavyWrites, timeout, "other heavy writes");
-            return heavyWrites::release;
+            return new PooledSlot(heavyWrites);
         } else if (purpose == Purpose.AUTO_COMMIT) {
             await(autoCommits, timeout, "other writes");
-            return autoCommits::release;
+            return new PooledSlot(autoCommits);
         }
         if (!interactive.tryAcquire()) {
             throw new ReplicaException.Busy(
                     "the cluster has reached its limit of " + MAX_INTERACTIVE + " open transactions");
         }
-        return interactive::release;
+        return new PooledSlot(interactive);
     }
 
     private static void await(Semaphore slots, Duration timeout, String others) {
@@ -51,13 +111,8 @@ final class TransactionSlots {
         }
     }
 
-    /** How many slots are taken. */
+    /** How many transactions have a slot, or have lent it. */
     int taken() {
-        return MAX_INTERACTIVE
-                - interactive.availablePermits()
-                + MAX_HEAVY_WRITES
-                - heavyWrites.availablePermits()
-                + MAX_AUTO_COMMITS
-                - autoCommits.availablePermits();
+        return taken.get();
     }
 }

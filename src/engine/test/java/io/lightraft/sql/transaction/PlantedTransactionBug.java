@@ -160,8 +160,8 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#waitsAndLocks"),
     LOCKS_END_WHEN_THE_COMMIT_IS_APPENDED(
             "transaction/leader/LeaderTransaction.java",
-            "freeSlot.run();",
-            "freeSlot.run(); locker.close();",
+            "slot.free();",
+            "slot.free(); locker.close();",
             "transaction.RowLockTests#aCommitKeepsItsLocksUntilItIsApplied"),
     THE_OLD_ROWID_IS_NOT_LOCKED(
             "transaction/readcommitted/WriteLocks.java",

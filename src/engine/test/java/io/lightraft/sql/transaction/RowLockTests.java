@@ -133,6 +133,25 @@ class RowLockTests {
     }
 
     @Test
+    void aWaiterLendsItsSlotUntilItHasTheRow() {
+        try (ScriptedLeader leader = leaderWith(2)) {
+            Client holder = leader.client(BEGIN, "DELETE FROM item WHERE id = 1");
+            for (int open = 1; open < 255; open++) {
+                leader.client(BEGIN, "SELECT 1");
+            }
+            CompletableFuture<String> waiter =
+                    leader.start(() -> leader.client(BEGIN).ask("DELETE FROM item WHERE id = 1"));
+
+            Client nested = leader.client(BEGIN, "DELETE FROM item WHERE id = 2");
+            holder.run("ROLLBACK");
+
+            assertThat(waiter.join()).startsWith("changed 1");
+            assertThat(leader.client(BEGIN).ask("SELECT 1")).contains("limit of 256");
+            nested.run("COMMIT", BEGIN, "SELECT 1");
+        }
+    }
+
+    @Test
     void tooManySelectedRowsBecomeATableLock() {
         try (ScriptedLeader leader = leaderWith(MANY)) {
             Client holder = leader.client(BEGIN, "SELECT id FROM item WHERE id > 1 FOR UPDATE");

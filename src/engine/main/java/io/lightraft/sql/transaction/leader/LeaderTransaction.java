@@ -70,7 +70,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private final LeaderServices leader;
     private final TransactionRowids rowids;
     private final RowLocks.Locker locker;
-    private final Runnable freeSlot;
+    private final Slot slot;
     private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
 
     /** Changed only by {@link #tryMove}. */
@@ -94,17 +94,17 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     /**
      * @param locker has the id by which operators know it
      * @param client who uses its session, and from where
-     * @param freeSlot runs once, when it is rolled back or handed to the log
+     * @param slot is freed when it is rolled back or handed to the log
      */
     public LeaderTransaction(
-            RowLocks.Locker locker, String client, TransactionRecord record, LeaderServices leader, Runnable freeSlot) {
+            RowLocks.Locker locker, String client, TransactionRecord record, LeaderServices leader, Slot slot) {
         this.locker = locker;
         id = locker.transaction();
         this.client = client;
         this.record = record;
         mode = record instanceof WriteRecord ? Mode.READ_COMMITTED : Mode.DEFAULT;
         this.leader = leader;
-        this.freeSlot = freeSlot;
+        this.slot = slot;
         rowids = record.rowids();
         waitEndNanos = leader.time().nanoTime();
     }
@@ -135,7 +135,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     /** Releases what one state held and the next one doesn't. */
     private void release(TransactionState from, TransactionState to) {
         if (from.isOpen() && !to.isOpen()) {
-            freeSlot.run();
+            slot.free();
         }
         if (from instanceof Connected before && !holds(to, before.connection())) {
             before.connection().close();
@@ -460,6 +460,10 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     /** Returns the record of a serializable transaction. */
     Transcript transcript() throws TransactionEndedException {
         return (Transcript) record();
+    }
+
+    Slot slot() {
+        return slot;
     }
 
     public RowLocks.Locker locker() {

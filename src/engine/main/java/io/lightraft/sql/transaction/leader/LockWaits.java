@@ -88,12 +88,14 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
             throws TransactionEndedException {
         leader.groups().reconsiderDelay();
         long startNanos = leader.time().nanoTime();
+        transaction.slot().lend();
         try {
             transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());
             return Optional.empty();
         } catch (ReplicaException.Busy e) {
             return Optional.of(notAvailable(wait, "lock timeout"));
         } finally {
+            transaction.slot().reclaim();
             leader.readCommitted().locks().waitTimes().add(leader.time().nanoTime() - startNanos);
         }
     }
