@@ -175,8 +175,8 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#replays"),
     AN_UPSERT_THAT_UPDATES_RESERVES_NO_ROWID(
             "transaction/readcommitted/RowWrite.java",
-            "trial.form.generated",
-            "List.of()",
+            "name, trial.form.generated",
+            "name, List.of()",
             "transaction.RowLockTests#replays"),
     LOCKED_ROWS_ARE_NOT_COMPARED(
             "transaction/readcommitted/StepReplay.java",

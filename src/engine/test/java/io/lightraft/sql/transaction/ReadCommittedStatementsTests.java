@@ -32,6 +32,7 @@ class ReadCommittedStatementsTests {
         "CREATE TABLE pair(a, b, n, PRIMARY KEY(a, b)) WITHOUT ROWID",
         "CREATE TABLE note(id INTEGER PRIMARY KEY AUTOINCREMENT, body, edits DEFAULT 0)",
         "CREATE TABLE audit(what)",
+        "CREATE TRIGGER valid BEFORE INSERT ON note WHEN new.body = '' BEGIN SELECT RAISE(ABORT, 'empty'); END",
         "CREATE TRIGGER stamp AFTER UPDATE OF body ON note BEGIN UPDATE note SET edits = edits + 1 WHERE id = new.id; END",
         "CREATE TRIGGER trail AFTER DELETE ON note BEGIN INSERT INTO audit VALUES(old.body); END",
         "CREATE TABLE guarded(id INTEGER PRIMARY KEY, n)",
@@ -73,6 +74,8 @@ class ReadCommittedStatementsTests {
             UPDATE team SET score = score + id WHERE id > # RETURNING id, score
             UPDATE player SET team = # WHERE id > #
             DELETE FROM team WHERE id > #
+            UPDATE team SET score = (SELECT count(*) FROM player WHERE team = team.id) + # WHERE id = #
+            INSERT INTO badge VALUES('b#', NULL, #), ('b#', 'c#', #), ('b#', NULL, #) ON CONFLICT DO NOTHING
             DELETE FROM badge WHERE n < #
             SELECT count(*), max(code) FROM team
             SELECT id FROM team WHERE score > # ORDER BY id
@@ -116,6 +119,12 @@ class ReadCommittedStatementsTests {
                 "WITH s AS (SELECT code FROM team) INSERT INTO badge SELECT code, code, 1.5 FROM s ORDER BY 1",
                 "INSERT INTO audit SELECT code FROM team WHERE 0 RETURNING what",
                 "INSERT INTO audit VALUES((SELECT max(score) FROM team))",
+                "UPDATE team AS t SET score = score + (SELECT count(*) FROM player WHERE team = t.id), 'code' = score WHERE score < 15 RETURNING *",
+                "WITH s AS (SELECT 9) UPDATE team SET id = (SELECT * FROM s) WHERE id = 3; UPDATE team SET score = (SELECT 1) WHERE 0",
+                "UPDATE team SET score = (SELECT 1000) WHERE id = 1; UPDATE note SET body = (SELECT x'00') WHERE id = 1",
+                "INSERT INTO team(code) VALUES('a'), ('c1'), ('A') ON CONFLICT DO NOTHING RETURNING *; SELECT changes()",
+                "INSERT OR IGNORE INTO team SELECT id + 2, code || 'x', 0 FROM team",
+                "INSERT INTO note(body) VALUES('z'); INSERT INTO note(body) VALUES('')",
                 "UPDATE team AS t SET score = t.score + 1 WHERE t.id = 1 OR code IS DISTINCT FROM '*/' RETURNING id, score",
                 "UPDATE team SET (id, score) = (7, 7) WHERE id = 3; DELETE FROM team WHERE score = 0 RETURNING id",
                 "DELETE FROM team WHERE id NOT IN (SELECT team FROM player); DELETE FROM badge",
@@ -141,7 +150,10 @@ class ReadCommittedStatementsTests {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "UPDATE team SET score = (SELECT count(*) FROM player) WHERE id = 1",
+                "UPDATE team SET score = (SELECT count(*) FROM player) WHERE id < 3",
+                "UPDATE team SET (code, score) = (SELECT 'a', 1) WHERE id = 1",
+                "UPDATE team SET code = (SELECT CAST(x'ff' AS TEXT)) WHERE id = 3 RETURNING hex(code)",
+                "INSERT OR IGNORE INTO team VALUES(7, 'c1', 0), (7, 'b', 0), (NULL, 'c', 0)",
                 "UPDATE team SET score = 0 FROM player WHERE player.team = team.id",
                 "REPLACE INTO team VALUES(5, 'c3', 0)",
                 "INSERT INTO team VALUES(5, 'c3', 0) ON CONFLICT DO UPDATE SET score = 1",

@@ -20,6 +20,7 @@ import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
@@ -106,6 +107,8 @@ final class RowWrite {
             return runAsItIs(plan, statement, Finding.UNREPEATABLE_WRITE);
         } else if (method instanceof WritePlan.Searched searched) {
             return search(plan, searched, statement, values);
+        } else if (method instanceof WritePlan.Computed computed) {
+            return compute(plan, computed, statement, values);
         } else if (method instanceof WritePlan.Selected selected) {
             return select(plan, selected, statement, values);
         } else if (method instanceof WritePlan.Keyed keyed && keyed.row().isPresent()) {
@@ -114,7 +117,7 @@ final class RowWrite {
         } else if (method instanceof WritePlan.Keyed
                 || method instanceof WritePlan.Values
                 || method instanceof WritePlan.Numbered) {
-            return finish(tryWithFewSteps(plan, on -> form(on, plan, statement, values)), Optional.empty());
+            return runGivenRows(plan, statement, values);
         }
         throw new IllegalStateException("unexpected plan of a write: " + method);
     }
@@ -126,6 +129,56 @@ final class RowWrite {
 
     private Outcome run(WritePlan plan, Form form) throws SQLException, TransactionLost, TransactionEndedException {
         return finish(tryOn(workspace.with(attempt.neededSteps()), plan, form), Optional.empty());
+    }
+
+    private Outcome runGivenRows(WritePlan plan, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Trial trial = tryWithFewSteps(plan, connection -> form(connection, plan, statement, values));
+        Optional<Statement> rest = withoutSkippedRows(trial, values);
+        if (rest.isEmpty()) {
+            return finish(trial, Optional.empty());
+        }
+        workspace.undoWrite();
+        return run(rest.get());
+    }
+
+    /** If an INSERT has skipped some rows, returns one of the others, which a replay can repeat. Rowids tell them apart. */
+    private static Optional<Statement> withoutSkippedRows(Trial trial, List<@Nullable Object> given) {
+        boolean hasSkippedSome =
+                trial.hasWritten && !trial.run.hasFailed() && trial.form.rows.isPresent() && !trial.isRepeatable();
+        if (!hasSkippedSome
+                || !(trial.plan.method() instanceof WritePlan.Numbered insert)
+                || insert.skippable().isEmpty()) {
+            return Optional.empty();
+        }
+        Iterator<Long> generated = trial.form.generated.iterator();
+        List<Object> rowids = insert.ownRowids().stream()
+                .map(own -> Objects.<Object>requireNonNullElseGet(own.in(given), generated::next))
+                .toList();
+        if (!rowids.stream().allMatch(Long.class::isInstance)
+                || Set.copyOf(rowids).size() < rowids.size()) {
+            return Optional.empty();
+        }
+        Set<Object> inserted = Set.copyOf(trial.found.inserted());
+        List<@Nullable Object> values = new ArrayList<>(given);
+        values.addAll(rowids);
+        return Optional.of(insert.skippable()
+                .get()
+                .only(row -> inserted.contains(rowids.get(row)))
+                .bind(values));
+    }
+
+    private Outcome compute(
+            WritePlan plan, WritePlan.Computed computed, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!(attempt.read(computed.query().bind(values)).result() instanceof StatementResult.Rows found)
+                || found.rows().isEmpty()) {
+            return run(plan, Form.unrepeatable(statement));
+        }
+        Statement update = computed.ofRow(found.rows().get(0), values);
+        return found.rows().size() == 1 && record.budget().affords(update)
+                ? runInstead(update, plan, statement)
+                : runAsItIs(plan, statement, Finding.UNREPEATABLE_WRITE);
     }
 
     private Outcome search(
@@ -157,11 +210,17 @@ final class RowWrite {
                 || !record.budget().affords(insert)) {
             return runAsItIs(plan, statement, Finding.TOO_MANY_ROWS);
         }
+        return runInstead(insert, plan, statement);
+    }
+
+    /** Runs a statement that has the results of the original's queries as its values. */
+    private Outcome runInstead(Statement withResults, WritePlan plan, Statement statement)
+            throws SQLException, TransactionLost, TransactionEndedException {
         // A text that is not valid UTF-8 has not survived the way through Java.
-        boolean isExact = insert.positional().stream()
+        boolean isExact = withResults.positional().stream()
                 .noneMatch(value -> value instanceof String text && text.indexOf('\uFFFD') >= 0);
-        return isExact && attempt.planner().write(insert.sql()).isPresent()
-                ? run(insert)
+        return isExact && attempt.planner().write(withResults.sql()).isPresent()
+                ? run(withResults)
                 : runAsItIs(plan, statement, Finding.UNREPEATABLE_WRITE);
     }
 

@@ -152,6 +152,11 @@ public final class TableShape {
         return referringColumns;
     }
 
+    boolean mayShowRowid(Set<String> columns) {
+        return !Collections.disjoint(columns, rowidNames)
+                || !Collections.disjoint(definition.generatedFrom(), rowidNames);
+    }
+
     boolean mayChangeUniqueKey(Set<String> assigned) {
         return !Collections.disjoint(assigned, uniqueColumns);
     }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * What a write may do, with its triggers and foreign key actions, judged by their texts. It errs towards too much. Tables
@@ -210,6 +211,19 @@ public final class WriteEffects {
             }
         }
 
+        /** Whether a BEFORE INSERT trigger uses nothing but the new row's given values, as one that validates them does. */
+        private boolean onlyChecksValues(Tokens trigger, int on) throws SQLException {
+            Set<String> names = trigger.names(on, trigger.size());
+            boolean usesTables = !Collections.disjoint(names, Set.of("from", "insert", "replace", "update"))
+                    || IntStream.range(on, trigger.size())
+                            .anyMatch(at -> trigger.areAt(at, "IN")
+                                    && !trigger.get(at + 1).isOther('('));
+            return !usesTables
+                    && schema.table(target)
+                            .filter(table -> !table.mayShowRowid(names))
+                            .isPresent();
+        }
+
         private void addTrigger(Change change, SourceText trigger) throws SQLException {
             Tokens tokens = trigger.tokens;
             int end = tokens.size();
@@ -226,7 +240,9 @@ public final class WriteEffects {
             mayFailPartly |= tokens.names(on, end).contains("fail");
             boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
             hasEarlyTriggers |= !isAfter;
-            triggersAffectRowids |= !isAfter && change.verb == Verb.INSERT && change.table.equals(target);
+            if (!isAfter && change.verb == Verb.INSERT && change.table.equals(target)) {
+                triggersAffectRowids |= !onlyChecksValues(tokens, on);
+            }
             int at = 1
                     + tokens.find(
                             on,

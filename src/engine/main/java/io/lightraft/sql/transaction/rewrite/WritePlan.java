@@ -4,6 +4,8 @@ import io.lightraft.sql.command.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,21 @@ public record WritePlan(
         }
     }
 
+    /**
+     * An UPDATE with subqueries in SET. If it finds one row, it is planned again with that row's new values. With more, a
+     * subquery may see the rows that were updated before, so it can't be replayed.
+     *
+     * @param query selects the rowid and the new values, of at most two rows
+     * @param update takes the statement's values, followed by a row of the query
+     */
+    public record Computed(SqlFragment query, SqlFragment update) implements Method {
+        public Statement ofRow(List<@Nullable Object> row, List<@Nullable Object> given) {
+            List<@Nullable Object> values = new ArrayList<>(given);
+            values.addAll(row);
+            return update.bind(values);
+        }
+    }
+
     /** An INSERT whose rows come from a query. That runs first, and the INSERT is planned again with its rows. */
     public record Selected(SqlFragment query, SqlFragment before, SqlFragment after) implements Method {
 
@@ -63,9 +80,22 @@ public record WritePlan(
      * An INSERT of VALUES that may leave rowids to SQLite, and is given them instead.
      *
      * @param text takes the statement's values, followed by a rowid for each row
+     * @param skippable the parts of the text, if the rows that it skips have no effect
      * @param ownRowids for each row, gets its own rowid from the statement's values; null if it has none
      */
-    public record Numbered(TableShape table, SqlFragment text, List<OwnRowid> ownRowids) implements Method {}
+    public record Numbered(TableShape table, SqlFragment text, List<OwnRowid> ownRowids, Optional<RowTexts> skippable)
+            implements Method {}
+
+    public record RowTexts(SqlFragment before, List<SqlFragment> rows, SqlFragment after) {
+        /** Returns the INSERT of the rows at some positions. */
+        public SqlFragment only(IntPredicate isKept) {
+            List<SqlFragment> kept = IntStream.range(0, rows.size())
+                    .filter(isKept)
+                    .mapToObj(rows::get)
+                    .toList();
+            return before.then(SqlFragment.join(", ", kept)).then(after);
+        }
+    }
 
     public interface OwnRowid {
         @Nullable

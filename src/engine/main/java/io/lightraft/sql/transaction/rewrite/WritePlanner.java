@@ -70,12 +70,14 @@ final class WritePlanner {
     private Method updateOrDelete() throws SQLException {
         int set = write.set();
         int where = write.where();
-        if (tokens.hasSubquery(set, where) || tokens.find(set, where, "FROM") < where) {
+        if (tokens.find(set, where, "FROM") < where) {
             return new Unrepeatable();
         }
         SqlFragment rows =
                 SqlFragment.of("FROM").then(source.cut(write.target, set)).then(source.cut(where, write.returning));
-        if (isKeyed(where)) {
+        if (tokens.hasSubquery(set, where)) {
+            return hasRowLocks() ? computed(rows) : new Unrepeatable();
+        } else if (isKeyed(where)) {
             boolean needsRow = table.isPresent() && !hasRowLocks();
             return new WritePlan.Keyed(
                     needsRow ? Optional.of(SqlFragment.of("SELECT *").then(rows)) : Optional.empty());
@@ -84,7 +86,7 @@ final class WritePlanner {
         }
         String rowid = table.orElseThrow().rowid();
         SqlFragment query = SqlFragment.of("SELECT " + rowid).then(rows).then(source.cut(write.order(), tokens.size()));
-        SqlFragment search = limited(query);
+        SqlFragment search = limited(query, RowLocks.MAX_PER_TRANSACTION);
         if (!schema.accepts(search.sql())) {
             return new Unrepeatable();
         }
@@ -97,6 +99,32 @@ final class WritePlanner {
                 source.cut(write.returning, write.order()));
     }
 
+    private Method computed(SqlFragment rows) throws SQLException {
+        String rowid = table.orElseThrow().rowid();
+        int where = write.where();
+        SqlFragment results = SqlFragment.of("SELECT " + rowid);
+        List<SqlFragment> assignments = new ArrayList<>();
+        for (int at = write.set() + 1; at < where; at = tokens.findComma(at, where) + 1) {
+            if (!tokens.isName(at)) {
+                return new Unrepeatable(); // a list of columns
+            }
+            // The plus keeps an affinity from converting the value on its way out.
+            results = results.then(", +(")
+                    .then(source.cut(at + 2, tokens.findComma(at, where)))
+                    .then(")");
+            assignments.add(source.cut(at, at + 2)
+                    .then(SqlFragment.parameter(source.parameterCount() + 1 + assignments.size())));
+        }
+        SqlFragment query = limited(results.then(rows).then(source.cut(write.order(), tokens.size())), 1);
+        SqlFragment update = source.cut(write.start, write.afterTarget)
+                .then("SET")
+                .then(SqlFragment.join(", ", assignments))
+                .then("WHERE " + rowid + " =")
+                .then(SqlFragment.parameter(source.parameterCount()))
+                .then(source.cut(write.returning, write.order()));
+        return schema.accepts(query.sql()) ? new WritePlan.Computed(query, update) : new Unrepeatable();
+    }
+
     /** A statement that sets the rowid needs a search, to find the old one. */
     private boolean isKeyed(int where) {
         if (tokens.hasSubquery(0, tokens.size()) || !Collections.disjoint(write.assigned(), rowidNames)) {
@@ -106,12 +134,9 @@ final class WritePlanner {
         return table.isPresent() ? table.get().isIdentifiedBy(fixed) : fixed.contains("rowid");
     }
 
-    /** Gives a query the statement's WITH clause, and stops it once it has more rows than can be locked. */
-    private SqlFragment limited(SqlFragment query) {
-        return source.cut(0, write.start)
-                .then("SELECT * FROM (")
-                .then(query)
-                .then(") LIMIT " + (RowLocks.MAX_PER_TRANSACTION + 1));
+    /** Gives a query the statement's WITH clause, and stops it once it has more rows than are of use. */
+    private SqlFragment limited(SqlFragment query, int maxRows) {
+        return source.cut(0, write.start).then("SELECT * FROM (").then(query).then(") LIMIT " + (maxRows + 1));
     }
 
     private Method insert() throws SQLException {
@@ -151,7 +176,7 @@ final class WritePlanner {
     }
 
     private Method selected(int upsert) throws SQLException {
-        SqlFragment query = limited(source.cut(write.rows(), upsert));
+        SqlFragment query = limited(source.cut(write.rows(), upsert), RowLocks.MAX_PER_TRANSACTION);
         return schema.accepts(query.sql())
                 ? new WritePlan.Selected(
                         query, source.cut(write.start, write.rows()).then("VALUES"), source.cut(upsert, tokens.size()))
@@ -249,8 +274,14 @@ final class WritePlanner {
             return new Unrepeatable();
         }
 
-        SqlFragment text = head.then(SqlFragment.join(", ", rows)).then(source.cut(upsert, tokens.size()));
-        return schema.accepts(text.sql()) ? new WritePlan.Numbered(table.orElseThrow(), text, own) : new Unrepeatable();
+        WritePlan.RowTexts parts = new WritePlan.RowTexts(head, rows, source.cut(upsert, tokens.size()));
+        SqlFragment text = parts.only(row -> true);
+        if (!schema.accepts(text.sql())) {
+            return new Unrepeatable();
+        }
+        boolean maySkipSome = rows.size() > 1 && write.assigned().isEmpty() && !effects.passesOn();
+        return new WritePlan.Numbered(
+                table.orElseThrow(), text, own, maySkipSome ? Optional.of(parts) : Optional.empty());
     }
 
     private Optional<SqlFragment> withCounts() {
