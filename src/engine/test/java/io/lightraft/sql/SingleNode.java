@@ -105,6 +105,9 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     }
 
     public void catchUp() {
+        if (unapplied.isEmpty()) {
+            return; // even an empty batch would end the transaction that holds the write lock
+        }
         machine.apply(List.copyOf(unapplied));
         committed.addAll(unapplied);
         unapplied.clear();

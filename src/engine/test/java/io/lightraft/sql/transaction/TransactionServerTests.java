@@ -94,6 +94,15 @@ class TransactionServerTests {
     }
 
     @Test
+    void aLinearizableReadDoesNotEndTheHolderOfTheWriteLock() {
+        ask(1, "CREATE TABLE t(a)");
+
+        node.readIndex(Duration.ofSeconds(10)).join();
+
+        assertThat(ask(name, 2, Kind.COMMIT).status()).isEqualTo(Status.COMMITTED);
+    }
+
+    @Test
     void aQueryThatStaysPreparedHasTheColumnsOfItsOwnSnapshot() {
         List<String> changes = List.of(
                 "CREATE TABLE t(a)", "INSERT INTO t VALUES(1)", "ALTER TABLE t RENAME a TO b", "ALTER TABLE t ADD c");
