@@ -23,7 +23,6 @@ public final class LengthLimit implements AutoCloseable {
     private static final int UNCHANGED = -1;
 
     private static final int MIN_VALUE_BYTES = 256 << 10;
-    private static final int MAX_SNIPPET_BYTES = 100_000;
 
     private final SQLiteConnection connection;
     private final int usual;
@@ -48,15 +47,6 @@ public final class LengthLimit implements AutoCloseable {
                 share,
                 "this query may hold " + values + " values at once, so each is limited to " + share
                         + " bytes. Split the query, or raise -Xmx.");
-    }
-
-    /** Limits a write that calls snippet(), which could otherwise keep the node from applying entries for minutes. */
-    public static LengthLimit forSnippets(SQLiteConnection connection) throws SQLException {
-        return new LengthLimit(
-                connection,
-                MAX_SNIPPET_BYTES,
-                "a write that calls snippet() can't handle values of more than " + MAX_SNIPPET_BYTES
-                        + " bytes. Select the snippet first, and pass it as a parameter");
     }
 
     /** Returns the error to report instead of SQLite's. */

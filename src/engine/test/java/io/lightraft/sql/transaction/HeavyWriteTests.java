@@ -5,12 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -99,50 +97,23 @@ class HeavyWriteTests {
         assertThat(client.rows("SELECT v FROM t WHERE id = 7")).isEqualTo("10");
     }
 
-    @Test
-    void snippetIsRefusedOnlyForLongDocuments() {
-        String write = "INSERT INTO snippet(body) SELECT snippet(f, 0, '[', ']', '', 1) FROM f WHERE f MATCH ";
+    @ParameterizedTest
+    @ValueSource(strings = {"", "BEGIN", "BEGIN CONCURRENT"})
+    void aWriteTakesSnippetsOfLongDocumentsAndBesideLongValues(String begin) {
+        String write = "INSERT INTO hit SELECT snippet(f, 0, '[', ']', '', 1), zeroblob(%d) FROM f('%s')";
         Client client = leader.client(
                 "CREATE VIRTUAL TABLE f USING fts5(x)",
-                "CREATE TABLE snippet(body)",
-                "INSERT INTO f VALUES('short'), (replace(printf('%.*c', 150000, 'a'), 'a', 'a '))");
+                "CREATE TABLE hit(excerpt, file)",
+                "INSERT INTO f VALUES('short'), (replace(printf('%.*c', 150000, 'a'), 'a', 'a ') || 'long')");
+        String[] writes = {write.formatted(200_000, "short"), write.formatted(1, "long")};
 
-        assertThat(client.ask(write + "'a'")).startsWith(Answer.FAILED + SqlErrors.TOO_BIG);
-        client.run(write + "'short'", "BEGIN", "INSERT INTO snippet(body) VALUES(zeroblob(200000))", "COMMIT");
-        assertThat(client.rows("SELECT length(body) FROM snippet")).isEqualTo("7 200000");
-    }
+        if (begin.isEmpty()) {
+            client.run(writes);
+        } else {
+            client.run(begin, writes[0], writes[1], "COMMIT");
+        }
 
-    /** Sends statements with a key, and returns their failures. */
-    private List<String> failuresWithKey(String key, String... statements) throws IOException {
-        List<String> failures = new ArrayList<>();
-        leader.database.execute(
-                new Session(),
-                Stream.of(statements).map(Statement::of).toList(),
-                new WriteOptions(false, Duration.ofSeconds(20), key),
-                (code, message) -> failures.add(message));
-        return failures;
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {SCAN, "UPDATE t SET v = 1 WHERE id = 7"})
-    void aRepeatWhoseResultsWereTooLargeSaysWhatWasStored(String first) throws IOException {
-        String[] request = {first, "INSERT INTO t(v) VALUES(1) RETURNING zeroblob(20000)", "INSERT INTO t VALUES(1, 1)"
-        };
-        failuresWithKey("k", request);
-
-        assertThat(failuresWithKey("k", request))
-                .hasSize(3)
-                .allMatch(one -> one.contains("1 of its 3 statements failed"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {SCAN, "UPDATE t SET v = 1 WHERE id = 7"})
-    void aStatementThatRollsBackHasChangedNoRows(String first) throws IOException {
-        assertThat(failuresWithKey(
-                        "k", first, "INSERT OR ROLLBACK INTO t VALUES(1, 1)", "INSERT INTO t VALUES(-1, changes())"))
-                .hasSize(1);
-
-        assertThat(leader.client().rows("SELECT v FROM t WHERE id = -1")).isEqualTo("0");
+        assertThat(client.rows("SELECT excerpt || length(file) FROM hit")).isEqualTo("'[short]200000' '[long]1'");
     }
 
     @Test

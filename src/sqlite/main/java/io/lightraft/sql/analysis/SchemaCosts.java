@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The {@link QueryCost} of statements, with what the views and tables of one schema add to it. Thread-safe. */
 final class SchemaCosts {
 
-    private static final QueryCost SLOW_CALL = new QueryCost(0, true, false);
+    private static final QueryCost SLOW_CALL = new QueryCost(0, true);
 
     private final SchemaCatalog catalog;
     private final TextCache<QueryCost> statements = new TextCache<>();

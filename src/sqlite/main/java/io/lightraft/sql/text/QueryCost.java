@@ -16,11 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values how many long values it may hold at once
  * @param slowCall whether it has a call that may take minutes by itself
- * @param callsSnippet whether its own text calls snippet(), whose time is quadratic in a document's matches
  */
-public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
+public record QueryCost(int values, boolean slowCall) {
 
-    public static final QueryCost NONE = new QueryCost(0, false, false);
+    public static final QueryCost NONE = new QueryCost(0, false);
 
     /** A query that computes more values per row may take seconds between two checks for an interrupt. */
     private static final int MAX_ORDINARY_VALUES = 16;
@@ -34,8 +33,6 @@ public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
     private static final Set<String> SLOW = Stream.concat(
                     FULL_TEXT_FUNCTIONS.stream(), Stream.of("match", "json_patch", "jsonb_patch"))
             .collect(Collectors.toUnmodifiableSet());
-
-    private static final List<String> BEFORE_TABLE = List.of("INTO", "TABLE", "EXISTS", "REFERENCES", "WITH");
 
     /** Words that may precede a parenthesis without computing a text or blob. */
     private static final Set<String> NO_VALUE =
@@ -80,33 +77,11 @@ public record QueryCost(int values, boolean slowCall, boolean callsSnippet) {
         }
         int concatenations = bars / 2; // the lexer returns || as two tokens
         int values = (int) Math.min(MAX_VALUES, computed + concatenations + copies);
-        return new QueryCost(values, slow, slow && callsSnippet(sql));
+        return new QueryCost(values, slow);
     }
 
     private static boolean isNameOrStar(Token token) {
         return token.isOther('*') || (token.isName() && !token.isWord("NULL"));
-    }
-
-    /** A table may have that name too, and be followed by its columns. */
-    private static boolean callsSnippet(String sql) {
-        List<Token> tokens = SqlLexer.tokens(sql);
-        for (int i = 1; i + 1 < tokens.size(); i++) {
-            Token name = tokens.get(i);
-            boolean looksLikeCall = name.isName()
-                    && tokens.get(i + 1).isOther('(')
-                    && AsciiCase.lower(name.text()).equals("snippet");
-            if (looksLikeCall && !precedesTable(tokens.get(i - 1), sql)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean precedesTable(Token token, String sql) {
-        if (token.isWord("ON")) {
-            return SqlHead.of(sql).word().equals("INDEX"); // in a join, a condition follows
-        }
-        return token.isOther('.') || BEFORE_TABLE.stream().anyMatch(token::isWord);
     }
 
     /** Whether a table's definition calls a function that may take minutes. */

@@ -295,22 +295,7 @@ public final class TransactionConnection {
     }
 
     public StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        return watchedWrite(recorded, () -> executor.step(recorded));
-    }
-
-    private StatementResult watchedWrite(RecordedStatement recorded, Execution write)
-            throws SQLException, CommandExecutor.TransactionLost {
-        if (!cost(recorded).callsSnippet()) {
-            return watched(write);
-        }
-        try (LengthLimit limit = LengthLimit.forSnippets(writer.connection())) {
-            StatementResult result = watched(write);
-            Optional<StatementResult.Failed> violation = limit.violation(result);
-            if (violation.isPresent()) { // the statement must stay out of the log, where it has no such limit
-                throw new CommandExecutor.TransactionLost(violation.get());
-            }
-            return result;
-        }
+        return watched(() -> executor.step(recorded));
     }
 
     private QueryCost cost(RecordedStatement recorded) {
@@ -332,12 +317,12 @@ public final class TransactionConnection {
     /** See {@link CommandExecutor#repeat}. */
     void repeat(RecordedStatement recorded, StatementResult.@Nullable Failed known)
             throws SQLException, CommandExecutor.TransactionLost {
-        watchedWrite(recorded, () -> executor.repeat(recorded, known));
+        watched(() -> executor.repeat(recorded, known));
     }
 
     /** Runs a write again that has succeeded before. After a failure, the caller must roll back. */
     public StatementResult redo(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
-        return watchedWrite(recorded, () -> executor.redo(recorded));
+        return watched(() -> executor.redo(recorded));
     }
 
     /** Runs a read, which sees the transaction's snapshot and its own writes. */
