@@ -124,13 +124,14 @@ class SkipCommandTests {
         execute("CREATE TABLE t(a)");
         stop();
         long index = plant();
-        try (DurableLog log = log(0)) {
+        int node = nodeWith(index);
+        try (DurableLog log = log(node)) {
             HardState state = log.initialHardState();
             log.append(new HardState(state.term(), state.vote(), log.lastIndex()), List.of());
             log.sync();
         }
 
-        start("-Dnode.index=0");
+        start("-Dnode.index=" + node);
         assertThat(process.waitFor(60, TimeUnit.SECONDS))
                 .as("it ends: %s", output())
                 .isTrue();
@@ -170,25 +171,38 @@ class SkipCommandTests {
                 DurableLogOptions.DEFAULTS);
     }
 
-    /** Appends the bad entry to the longest logs. The other nodes get it by replication. */
+    /**
+     * Writes the bad entry to a majority of the logs, as a new leader would have, so that no election discards it. The
+     * logs may differ, because the leadership is handed over while the nodes stop.
+     */
     private long plant() {
-        long last = 0;
-        for (int node = 0; node < 3; node++) {
-            try (DurableLog log = log(node)) {
-                last = Math.max(last, log.lastIndex());
-            }
-        }
-        for (int node = 0; node < 3; node++) {
-            try (DurableLog log = log(node)) {
-                if (log.lastIndex() == last) {
-                    byte[] data = new EntryHeader(EntryHeader.FORMAT_VERSION, 0, 0, new UUID(1, 1), 1)
-                            .prepend(UNKNOWN_COMMAND);
-                    log.append(HardState.EMPTY, List.of(new Entry(log.term(last), last + 1, EntryType.NORMAL, data)));
+        try (DurableLog first = log(0);
+                DurableLog second = log(1);
+                DurableLog third = log(2)) {
+            List<DurableLog> logs = List.of(first, second, third);
+            long ofMajority =
+                    logs.stream().mapToLong(DurableLog::lastIndex).sorted().toArray()[1];
+            long term = 1
+                    + logs.stream()
+                            .mapToLong(log -> log.initialHardState().term())
+                            .max()
+                            .orElseThrow();
+            byte[] data = new EntryHeader(EntryHeader.FORMAT_VERSION, 0, 0, new UUID(1, 1), 1).prepend(UNKNOWN_COMMAND);
+            Entry bad = new Entry(term, ofMajority + 1, EntryType.NORMAL, data);
+            for (DurableLog log : logs) {
+                if (log.lastIndex() >= ofMajority) {
+                    log.append(new HardState(term, 0, log.initialHardState().commit()), List.of(bad));
                     log.sync();
                 }
             }
+            return bad.index();
         }
-        return last + 1;
+    }
+
+    private int nodeWith(long plantedIndex) {
+        try (DurableLog log = log(0)) {
+            return log.lastIndex() == plantedIndex ? 0 : 1;
+        }
     }
 
     private List<String> complaints() throws IOException {
