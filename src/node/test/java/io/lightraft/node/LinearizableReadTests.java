@@ -80,6 +80,28 @@ class LinearizableReadTests {
     }
 
     @Test
+    void aLateAnswerToAnEarlierRoundConfirmsNoRead() {
+        SimulatedCluster cluster = new SimulatedCluster(3, 1);
+        Node leader = cluster.leader();
+        long follower = cluster.follower().member.raftId();
+        CompletableFuture<Long> earlier = leader.read(1000);
+        cluster.run(50);
+        assertThat(earlier).isCompleted();
+        cluster.isolate(leader.member.raftId());
+        CompletableFuture<Long> read = leader.read(1000);
+        cluster.run(3);
+
+        String firstRound = "1";
+        leader.core.frames.received(
+                follower,
+                new Frame.Raft(new Message.HeartbeatResponse(
+                        follower, leader.member.raftId(), leader.status().term(), firstRound)));
+        cluster.run(3);
+
+        assertThat(read).isNotDone();
+    }
+
+    @Test
     void fromAnyNodeUnderFaultsItIsNeverStale() {
         for (long seed : Seeds.upTo(150)) {
             SimulatedCluster cluster = new SimulatedCluster(3, seed);

@@ -33,6 +33,24 @@ class LinearizableReadsTests {
     }
 
     @Test
+    void aReadDoesNotJoinARoundThatIsUnderWay() {
+        CompletableFuture<Long> early = new CompletableFuture<>();
+        CompletableFuture<Long> late = new CompletableFuture<>();
+        rounds.applied(6);
+        rounds.await(early, new LoopDeadline(1000));
+        rounds.flush();
+        rounds.await(late, new LoopDeadline(1000));
+
+        rounds.confirmed(asked.get(0), 5);
+        assertThat(early).isCompleted();
+        assertThat(late).isNotDone();
+
+        rounds.flush();
+        rounds.confirmed(asked.get(1), 6);
+        assertThat(late).isCompletedWithValue(6L);
+    }
+
+    @Test
     void aNewStreamToTheLeaderIsAReasonToAskAtOnce() {
         rounds.await(new CompletableFuture<>(), new LoopDeadline(100));
         rounds.flush();
