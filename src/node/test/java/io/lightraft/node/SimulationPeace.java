@@ -79,10 +79,7 @@ final class SimulationPeace {
 
     /** Waits for a leader, then for a fresh write by each member, then for the same state on all nodes. */
     void comeTogether() {
-        await("there is no leader", () -> leader() != null || world.logDamage.mayNeedOperator());
-        if (leader() == null) {
-            return;
-        }
+        await("there is no leader", () -> leader() != null);
         List<CompletableFuture<?>> asked = new ArrayList<>();
         world.runFor(60);
         await("there is no leader that stays", this::isSettled);

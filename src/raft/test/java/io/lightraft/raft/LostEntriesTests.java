@@ -2,6 +2,10 @@ package io.lightraft.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.raft.api.HardState;
+import io.lightraft.raft.api.Message;
+import io.lightraft.raft.confchange.ConfChange;
+import io.lightraft.raft.confchange.ConfChange.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +57,60 @@ class LostEntriesTests {
         cluster.run(cluster.raft(1).leaderId(), "next");
 
         assertThat(cluster.applied()).containsOnly(List.of("next"));
+    }
+
+    @Test
+    void campaignsThatFailDoNotRaiseTheTerm() {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.elect(1);
+        writeAndDamage(cluster, List.of(2L));
+        long term = cluster.raft(2).term();
+
+        cluster.isolate(2L);
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+
+        assertThat(cluster.raft(2).term()).isEqualTo(term);
+    }
+
+    @Test
+    void aVoterThatNeverCampaignsShowsByItsVoteThatItLacksTheEntry() {
+        TestCluster cluster = TestCluster.of(2);
+        cluster.elect(1);
+        cluster.isolate(2L);
+        writeAndDamage(cluster, List.of(1L));
+        cluster.heal();
+
+        cluster.lose(message -> message instanceof Message.RequestPreVote && message.from() == 2);
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+        cluster.run(1, "next");
+
+        assertThat(cluster.applied()).containsOnly(List.of("next"));
+    }
+
+    @Test
+    void aVoterThatDoesNotKnowOfItsPromotionIsToldAndBringsTheEntryBack() {
+        TestCluster cluster = TestCluster.of(1);
+        cluster.elect(1);
+        cluster.add(2, cluster.raft(1).confState());
+        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_LEARNER, 2));
+        cluster.settle();
+        cluster.node(1).stallStorage(true);
+        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_VOTER, 2));
+        cluster.run(1, "written");
+        cluster.isolate(2L);
+        cluster.node(1).stallApply(true);
+        cluster.node(1).stallStorage(false);
+        cluster.settle();
+        long last = cluster.node(1).storage.lastIndex();
+        cluster.node(1).storage.save(new HardState(cluster.raft(1).term(), 1, last)); // a commit alone isn't stored
+        cluster.node(1).storage.damageLastEntry();
+        cluster.node(1).crashAndRestart();
+        assertThat(cluster.raft(2).isLearner()).isTrue();
+
+        cluster.heal();
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+
+        assertThat(cluster.applied()).containsOnly(List.of("written"));
     }
 
     private static void writeAndDamage(TestCluster cluster, List<Long> damaged) {

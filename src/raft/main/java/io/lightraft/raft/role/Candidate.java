@@ -29,6 +29,9 @@ final class Candidate extends RoleBehaviour {
         votes.putIfAbsent(from, granted);
         switch (state.tracker.voters().voteResult(votes)) {
             case WON -> {
+                if (!state.elections.mayLeadWith(votes)) {
+                    return;
+                }
                 if (pre) {
                     state.elections.election(false, "pre-vote-won");
                 } else {

@@ -10,6 +10,8 @@ import io.lightraft.raft.api.Role;
 import io.lightraft.raft.log.LogEnd;
 import io.lightraft.raft.log.LogStorage;
 import io.lightraft.raft.tracker.Progress;
+import java.util.List;
+import java.util.Map;
 
 /** Runs this node's campaigns, and answers the vote requests of others (Raft §5.2, §5.4.1). */
 public final class Elections {
@@ -82,11 +84,14 @@ public final class Elections {
 
     private void preElection(String reason) {
         state.becomePreCandidate(reason);
+        if (lost.areMissingFrom(logEnd())) {
+            announceCommitted();
+        }
         long term = state.term() + 1;
         for (long voter : state.tracker.voters().ids()) {
             state.outbox.send(
                     voter == state.id()
-                            ? new RequestPreVoteResponse(voter, voter, term, lacksOwnEntries())
+                            ? new RequestPreVoteResponse(voter, voter, term, /* reject= */ false)
                             : new RequestPreVote(state.id(), voter, term, state.log.lastTerm(), state.log.lastIndex()));
         }
     }
@@ -98,14 +103,32 @@ public final class Elections {
         for (long voter : state.tracker.voters().ids()) {
             state.outbox.send(
                     voter == state.id()
-                            ? new RequestVoteResponse(voter, voter, term, lacksOwnEntries())
+                            ? new RequestVoteResponse(voter, voter, term, /* reject= */ false)
                             : new RequestVote(
                                     state.id(), voter, term, state.log.lastTerm(), state.log.lastIndex(), transfer));
         }
     }
 
-    private boolean lacksOwnEntries() {
-        return !isUpToDate(state.log.lastIndex(), state.log.lastTerm());
+    /** Whether this node may lead with these votes. Whoever grants one shows that it has no newer log. */
+    boolean mayLeadWith(Map<Long, Boolean> votes) {
+        List<Long> others = state.tracker.voters().ids().stream()
+                .filter(voter -> !votes.getOrDefault(voter, false))
+                .toList();
+        return lost.allowVoteFor(logEnd(), others);
+    }
+
+    private LogEnd logEnd() {
+        return new LogEnd(state.log.lastIndex(), state.log.lastTerm());
+    }
+
+    /** Lets voters that don't know of their promotion learn of it, so that they campaign; see {@link LostEntries}. */
+    private void announceCommitted() {
+        long index = state.log.committed();
+        for (long voter : state.tracker.voters().ids()) {
+            if (voter != state.id()) {
+                state.outbox.send(new Message.Committed(state.id(), voter, 0, state.log.termAt(index), index));
+            }
+        }
     }
 
     private boolean isUpToDate(long lastIndex, long lastTerm) {

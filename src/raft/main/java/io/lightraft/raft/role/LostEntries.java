@@ -15,6 +15,7 @@ import java.util.Optional;
  *
  * <p>Perhaps no node has them. So it also votes for a log that is as up to date as those of all other voters: if an
  * entry was committed and any copy is left, that log has it. Voters tell where their logs end whenever they campaign.
+ * Their votes for this node count too, as some never campaign: they may not know that they are voters.
  */
 final class LostEntries {
     private final long self;
@@ -36,8 +37,12 @@ final class LostEntries {
         }
     }
 
+    boolean areMissingFrom(LogEnd log) {
+        return endBeforeDamage.filter(end -> !log.isAtLeast(end)).isPresent();
+    }
+
     boolean allowVoteFor(LogEnd candidate, Collection<Long> voters) {
-        return endBeforeDamage.map(candidate::isAtLeast).orElse(true)
+        return !areMissingFrom(candidate)
                 || voters.stream()
                         .filter(voter -> voter != self)
                         .map(otherLogs::get)
