@@ -76,6 +76,9 @@ class SmallHeapIT {
         String names =
                 IntStream.range(0, 350_000).mapToObj(i -> "\"" + i + "\":1").collect(Collectors.joining(","));
         String thousandValues = "[\"INSERT INTO t VALUES(?1000)\"," + list("\"a\"", 1000) + "]";
+        String tenNames = """
+                ["INSERT INTO t VALUES(:a+:b+:c+:d+:e+:f+:g+:h+:i+:j)",
+                {"a":999,"b":999,"c":999,"d":999,"e":999,"f":999,"g":999,"h":999,"i":999,"j":999}]""";
         String storedText = "{\"type\":\"store_sql\",\"sql_id\":1,\"sql\":\"SELECT '" + "a".repeat(100_000) + "'\"}";
         String condition = "{\"cond\":".repeat(400) + "{\"conds\":[" + list("{\"type\":\"is_autocommit\"}", 20_000)
                 + "],\"type\":\"or\"}" + ",\"type\":\"not\"}".repeat(400);
@@ -91,6 +94,11 @@ class SmallHeapIT {
                         "[" + list(thousandValues, 1000) + "]",
                         "\"last_insert_id\":1000"),
                 new Request("named values", EXECUTE, "[[\"SELECT 1\",{" + names + "}]]", TOO_LARGE),
+                new Request(
+                        "named values of many statements",
+                        EXECUTE,
+                        "[" + list(tenNames, 20_000) + "]",
+                        "\"last_insert_id\":20000"),
                 new Request("statements", EXECUTE, "[" + list("\"a\"", 1_000_000) + "]", TOO_LARGE),
                 new Request(
                         "results of one write", EXECUTE + "&transaction", sql("SELECT 1;".repeat(140_000)), TOO_LARGE),

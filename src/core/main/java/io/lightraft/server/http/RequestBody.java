@@ -146,8 +146,10 @@ final class RequestBody {
             throw HttpError.badRequest("no statements");
         }
         List<Statement> statements = new ArrayList<>();
+        Map<String, ?> previousNamed = Map.of();
         for (; json.currentToken() != JsonToken.END_ARRAY; json.nextToken()) {
-            Statement statement = statement(json, heap);
+            Statement statement = statement(json, heap, previousNamed);
+            previousNamed = statement.named();
             if (!statement.sql().isEmpty()) {
                 heap.add(HeapCost.ofSql(statement.sql()));
                 statements.add(statement);
@@ -156,7 +158,7 @@ final class RequestBody {
         return statements;
     }
 
-    private static Statement statement(JsonParser json, HeapBudget.Claim heap) {
+    private static Statement statement(JsonParser json, HeapBudget.Claim heap, Map<String, ?> previousNamed) {
         if (json.currentToken() == JsonToken.VALUE_STRING) {
             return Statement.of(json.getString());
         }
@@ -168,7 +170,7 @@ final class RequestBody {
         Map<String, @Nullable Object> named = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             if (json.currentToken() == JsonToken.START_OBJECT) {
-                readNamed(json, heap, named);
+                readNamed(json, heap, named, previousNamed);
             } else {
                 Object value = value(json);
                 heap.add(HeapCost.ofValue(value));
@@ -178,11 +180,12 @@ final class RequestBody {
         return new Statement(sql, positional.build(), named.isEmpty() ? Map.of() : Collections.unmodifiableMap(named));
     }
 
-    private static void readNamed(JsonParser json, HeapBudget.Claim heap, Map<String, @Nullable Object> named) {
+    private static void readNamed(
+            JsonParser json, HeapBudget.Claim heap, Map<String, @Nullable Object> named, Map<String, ?> previous) {
         for (String name = json.nextName(); name != null; name = json.nextName()) {
             json.nextToken();
             Object value = value(json);
-            heap.add(HeapCost.ofNamed(name, value));
+            heap.add(HeapCost.ofNamed(name, value, previous));
             named.put(name.intern(), value); // shared with the entry that is applied
         }
     }

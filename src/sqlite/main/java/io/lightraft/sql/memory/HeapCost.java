@@ -23,7 +23,12 @@ public final class HeapCost {
     // These are in memory twice: as received, and as applied.
     private static final int SLOT_BYTES = 2 * Integer.BYTES;
     private static final int ARRAY_BYTES = 2 * 24;
-    private static final int NAME_BYTES = 2 * 110;
+    private static final int MAP_ENTRY_BYTES = 2 * 52;
+    private static final int NUMBER_BYTES = 2 * 16;
+    private static final int STRING_BYTES = 2 * 42;
+
+    /** A parameter's name, with its place in the parser's table. Statements that repeat it share it. */
+    private static final int NAME_BYTES = 84;
 
     /** The kind and the length, in a command. */
     private static final int VALUE_HEAD_BYTES = 2;
@@ -32,19 +37,25 @@ public final class HeapCost {
 
     public static long of(List<Statement> statements) {
         long bytes = 0;
+        Map<String, ?> previous = Map.of();
         for (Statement statement : statements) {
-            bytes += of(statement);
+            bytes += of(statement, previous);
+            previous = statement.named();
         }
         return bytes;
     }
 
     public static long of(Statement statement) {
+        return of(statement, Map.of());
+    }
+
+    private static long of(Statement statement, Map<String, ?> previous) {
         long bytes = ofSql(statement.sql());
         for (Object value : statement.positional()) {
             bytes += ofValue(value);
         }
         for (Map.Entry<String, @Nullable Object> named : statement.named().entrySet()) {
-            bytes += ofNamed(named.getKey(), named.getValue());
+            bytes += ofNamed(named.getKey(), named.getValue(), previous);
         }
         return bytes;
     }
@@ -73,8 +84,10 @@ public final class HeapCost {
         return SLOT_BYTES + ofBytes(value == null ? VALUE_HEAD_BYTES : Long.BYTES);
     }
 
-    public static long ofNamed(String name, @Nullable Object value) {
-        return NAME_BYTES + ofBytes(name.length()) + ofValue(value);
+    /** Returns the cost of a named value, given those of the previous statement. */
+    public static long ofNamed(String name, @Nullable Object value, Map<String, ?> previous) {
+        long ofName = ofBytes(name.length()) + (previous.containsKey(name) ? 0 : NAME_BYTES);
+        return MAP_ENTRY_BYTES + ofName + (value instanceof String ? STRING_BYTES : NUMBER_BYTES) + ofValue(value);
     }
 
     /** Returns the cost of byte arrays that are merely kept. */
