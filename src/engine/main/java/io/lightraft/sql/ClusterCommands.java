@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -140,12 +141,10 @@ public final class ClusterCommands {
         boolean isOneEntry = bytes.length <= Command.PART_BYTES;
         boolean hasKey = command instanceof Command.Write write && write.key() != null;
         boolean repeatable = isOneEntry && hasKey;
-        return append(
-                new ByteArrayInputStream(bytes),
-                (entry, last) -> last && !repeatable
-                        ? replicator.propose(entry, deadline.remaining())
-                        : replicator.proposeRepeatable(entry, deadline.remaining()),
-                deadline);
+        LongCommand.Log<List<StatementResult>> log = (entry, last) -> last && !repeatable
+                ? replicator.propose(entry, deadline.remaining())
+                : replicator.proposeRepeatable(entry, deadline.remaining());
+        return await(LongCommand.append(bytes, log, deadline), deadline);
     }
 
     private byte[] encode(Command command) {
@@ -169,10 +168,12 @@ public final class ClusterCommands {
 
     private static List<StatementResult> append(
             InputStream command, LongCommand.Log<List<StatementResult>> log, Deadline deadline) {
+        return await(LongCommand.append(command, log, deadline), deadline);
+    }
+
+    private static List<StatementResult> await(CompletableFuture<List<StatementResult>> applied, Deadline deadline) {
         return deadline.await(
-                LongCommand.append(command, log, deadline),
-                () -> unknown("the request timed out"),
-                () -> unknown("this node is shutting down"));
+                applied, () -> unknown("the request timed out"), () -> unknown("this node is shutting down"));
     }
 
     private static ReplicaException unknown(String why) {

@@ -300,7 +300,9 @@ public final class Raft {
 
     /** Returns the ids of all members but this node, ascending. */
     public List<Long> otherMembers() {
-        return confState().members().stream().filter(member -> member != id()).toList();
+        List<Long> others = new ArrayList<>(state.tracker.progress().keySet());
+        others.remove(Long.valueOf(id()));
+        return others;
     }
 
     /** Sets the voters that this leader hands over to when it steps down or is removed, the best first. */

@@ -87,6 +87,9 @@ final class QueryString {
 
     /** Returns the shorter of {@code timeout} and {@code db_timeout}, as both end the request. */
     private Optional<Duration> requestedTimeout() {
+        if (!has("timeout") && !has("db_timeout")) {
+            return Optional.empty();
+        }
         return Stream.of("timeout", "db_timeout")
                 .map(this::duration)
                 .filter(asked -> asked != null && !asked.isZero() && !asked.isNegative())

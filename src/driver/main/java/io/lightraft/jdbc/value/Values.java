@@ -111,6 +111,9 @@ public final class Values {
      * @throws SQLException if the integer is not between {@code min} and {@code max}
      */
     public static long integer(@Nullable Object value, long min, long max) throws SQLException {
+        if (value instanceof Long number && number >= min && number <= max) {
+            return number;
+        }
         BigInteger whole = whole(value);
         if (whole.compareTo(BigInteger.valueOf(min)) < 0 || whole.compareTo(BigInteger.valueOf(max)) > 0) {
             throw new SQLDataException(

@@ -65,7 +65,7 @@ public final class RemovedNodes {
      * votes.
      */
     public void received(long from) {
-        if (raft.appliedIndex() > 0 && !raft.confState().members().contains(from)) {
+        if (raft.appliedIndex() > 0 && !raft.confState().isMember(from)) {
             effects.send(from, new Frame.NotMember(raft.appliedIndex()));
         }
     }
@@ -113,6 +113,6 @@ public final class RemovedNodes {
 
     /** Whether this node's own configuration does not contain it. */
     private boolean isNotMember() {
-        return !raft.confState().members().contains(raft.id());
+        return !raft.confState().isMember(raft.id());
     }
 }

@@ -320,7 +320,7 @@ public final class PoisonEntry {
      * that has got past the entry may have skipped it.
      */
     private boolean isMember() {
-        return raft.confState().members().contains(raft.id());
+        return raft.confState().isMember(raft.id());
     }
 
     /** Returns the member to ask for a copy of its state, because it has applied the entry; 0 if there is none. */

@@ -35,6 +35,10 @@ public record ConfState(
         return members;
     }
 
+    public boolean isMember(long id) {
+        return voters.contains(id) || votersOutgoing.contains(id) || learners.contains(id);
+    }
+
     public static ConfState ofVoters(List<Long> voters) {
         return new ConfState(voters, List.of(), List.of(), List.of(), false);
     }

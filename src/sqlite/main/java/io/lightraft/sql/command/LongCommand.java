@@ -2,6 +2,7 @@ package io.lightraft.sql.command;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,6 +39,13 @@ public final class LongCommand {
         default boolean isOver() {
             return false;
         }
+    }
+
+    /** Appends a command that is in memory. Reading a short one as a stream would cost 16 KB of buffers. */
+    public static <R> CompletableFuture<R> append(byte[] command, Log<R> log, Deadline deadline) {
+        return command.length <= Command.PART_BYTES
+                ? log.append(command, true)
+                : append(new ByteArrayInputStream(command), log, deadline);
     }
 
     /**
