@@ -15,7 +15,7 @@ import java.util.concurrent.locks.Lock;
  */
 final class DeferredCommit {
 
-    private static final long DELAY_MILLIS = 20;
+    private static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final ScheduledThreadPoolExecutor TIMER = timer();
 
@@ -59,13 +59,15 @@ final class DeferredCommit {
 
     private void scheduleIfPending() {
         if (pending && scheduled.compareAndSet(false, true)) {
-            TIMER.schedule(this::sendUnlessBusy, DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            // All connections use the same instants, so that one wake-up of the timer serves them all.
+            long delayNanos = 2 * DELAY_NANOS - Math.floorMod(System.nanoTime(), DELAY_NANOS);
+            TIMER.schedule(this::sendUnlessBusy, delayNanos, TimeUnit.NANOSECONDS);
         }
     }
 
     private void sendUnlessBusy() {
         // On a busy connection this is a later COMMIT than the one that started the timer.
-        boolean overdue = System.nanoTime() - deferredNanos >= TimeUnit.MILLISECONDS.toNanos(DELAY_MILLIS);
+        boolean overdue = System.nanoTime() - deferredNanos >= DELAY_NANOS;
         if (pending && overdue && lock.tryLock()) {
             try {
                 send();
