@@ -41,9 +41,6 @@ public final class GroupCommit {
 
         TransactionRecord record() throws TransactionEndedException;
 
-        /** Whether others wait for its row locks. */
-        boolean blocksOthers();
-
         /** Claims it for the log. From then on it can't be rolled back. */
         void handOver() throws TransactionEndedException;
     }
@@ -103,7 +100,7 @@ public final class GroupCommit {
         requestLock();
     }
 
-    /** Called when a transaction begins to wait for a row, whose holder may be waiting here. */
+    /** Called when a transaction begins to wait for a row, so that the next group no longer waits for it. */
     public void reconsiderDelay() {
         requestLock();
     }
@@ -144,10 +141,7 @@ public final class GroupCommit {
         if (active || oldest == null) {
             return null;
         }
-        boolean isUrgent = waiting.stream().anyMatch(member -> member.transaction.blocksOthers());
-        if (!isUrgent
-                && !pacing.isDue(
-                        waiting.size(), oldest.sinceNanos, time.nanoTime(), oldest.ranNanos, this::requestLock)) {
+        if (!pacing.isDue(waiting.size(), oldest.sinceNanos, time.nanoTime(), oldest.ranNanos, this::requestLock)) {
             return null;
         }
         active = true;

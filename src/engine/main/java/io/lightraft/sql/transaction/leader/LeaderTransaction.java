@@ -470,7 +470,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         return locker;
     }
 
-    @Override
+    /** Whether others wait for its row locks. */
     public boolean blocksOthers() {
         return locker.blocksOthers();
     }
