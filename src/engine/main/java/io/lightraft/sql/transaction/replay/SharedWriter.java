@@ -7,7 +7,9 @@ import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,6 +82,7 @@ public final class SharedWriter implements AutoCloseable {
     public final class Task implements Runnable {
         private final Work work;
         private final CompletableFuture<Optional<Throwable>> failure = new CompletableFuture<>();
+        private final CompletableFuture<Task> announced = new CompletableFuture<>();
 
         private Task(Work work) {
             this.work = work;
@@ -95,9 +98,13 @@ public final class SharedWriter implements AutoCloseable {
             }
         }
 
-        /** Completes when the work has run, whether it failed or not. */
+        /** Completes soon after the work has run, whether it failed or not. */
         public CompletableFuture<?> done() {
-            return failure;
+            return announced;
+        }
+
+        private void announce() {
+            announced.complete(this);
         }
 
         /** Takes the work out of the queue. Returns false if it has already started. */
@@ -126,6 +133,9 @@ public final class SharedWriter implements AutoCloseable {
     private final Thread thread;
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean closed;
+
+    /** The tasks whose owners have not been woken yet. Confined to the thread. */
+    private final List<Task> finished = new ArrayList<>();
 
     /** Whether the thread waits without a timeout, and so would not notice an idle transaction. */
     private volatile boolean sleeping;
@@ -168,6 +178,7 @@ public final class SharedWriter implements AutoCloseable {
                 return false;
             }
             task.run();
+            task.announce();
             return true;
         } finally {
             usedNanos = System.nanoTime();
@@ -242,6 +253,7 @@ public final class SharedWriter implements AutoCloseable {
                 turn.unlock();
             }
             leaveIfWanted();
+            announceFinished();
             sleeping = System.nanoTime() - usedNanos >= MAX_IDLE_NANOS;
             if (queue.isEmpty() && !closed) {
                 LockSupport.parkNanos(sleeping && !entered ? Long.MAX_VALUE : MAX_IDLE_NANOS);
@@ -252,8 +264,10 @@ public final class SharedWriter implements AutoCloseable {
 
     private void runQueue() {
         long enteredNanos = System.nanoTime();
+        long announcedNanos = enteredNanos;
         while (!queue.isEmpty()) {
             if (!entered && !closed) { // once closed, tasks only learn that their transactions are over
+                announceFinished();
                 entered = gate.enter(GATE_TIMEOUT);
                 enteredNanos = System.nanoTime();
             } else {
@@ -262,14 +276,31 @@ public final class SharedWriter implements AutoCloseable {
                 if (gate.isWanted() && usedNanos - enteredNanos > MIN_TURN_NANOS) {
                     leave();
                 }
+                if (usedNanos - announcedNanos > MIN_TURN_NANOS) {
+                    announceFinished();
+                    announcedNanos = System.nanoTime();
+                }
             }
         }
+    }
+
+    /**
+     * Wakes the owners of finished tasks. A woken thread takes the processor from this one, so waking each at once would
+     * leave the writer locked but idle after every statement.
+     */
+    private void announceFinished() {
+        finished.forEach(Task::announce);
+        finished.clear();
     }
 
     private void runNext() {
         Runnable task = queue.pollFirst();
         try {
-            if (task != null) {
+            if (task instanceof Task statements) {
+                statements.run();
+                finished.add(statements);
+            } else if (task != null) {
+                announceFinished();
                 task.run();
             }
         } catch (RuntimeException | Error e) { // the other transactions still need this thread
