@@ -73,7 +73,11 @@ final class EventLoop implements Runnable {
      * @param otherwise runs instead of {@code action}, on any thread, if the loop has ended
      */
     void post(Object what, Runnable action, Runnable otherwise) {
-        queue.add(new Event(what, action, otherwise));
+        post(new Event(what, action, otherwise));
+    }
+
+    private void post(Event event) {
+        queue.add(event);
         if (ended) {
             refuseQueued();
         } else if (!turn.isLocked()) {
@@ -90,15 +94,21 @@ final class EventLoop implements Runnable {
      * turns do. The turn also completes futures, so the caller must hold no lock that their callbacks may need.
      */
     void runOrPost(Object what, Runnable action) {
+        runOrPost(new Event(what, action, () -> {}));
+    }
+
+    private void runOrPost(Event event) {
         boolean isIdle = thread != null && !turn.isLocked() && !turn.hasQueuedThreads();
         if (!isIdle || !turn.tryLock()) {
-            post(what, action);
+            post(event);
             return;
         }
         boolean leavesWork = true;
         try {
-            if (!stopping) {
-                queue.add(new Event(what, action, () -> {}));
+            if (stopping) {
+                event.otherwise().run();
+            } else {
+                queue.add(event);
                 for (int i = 0; i < MAX_TURNS_OF_CALLER && !stopping && !queue.isEmpty(); i++) {
                     runTurn(System.nanoTime(), false);
                 }
@@ -123,12 +133,23 @@ final class EventLoop implements Runnable {
      */
     <T> CompletableFuture<T> ask(String what, Consumer<CompletableFuture<T>> question) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        post(
+        post(request(what, question, future));
+        return future;
+    }
+
+    /** Like {@link #ask}, but may run the turn on this thread, as {@link #runOrPost} does. */
+    <T> CompletableFuture<T> runOrAsk(String what, Consumer<CompletableFuture<T>> question) {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        runOrPost(request(what, question, future));
+        return future;
+    }
+
+    private <T> Event request(String what, Consumer<CompletableFuture<T>> question, CompletableFuture<T> future) {
+        return new Event(
                 what,
                 () -> question.accept(future),
                 () -> future.completeExceptionally(
                         new ReplicaException.Stopped(stopReason.get() + ". Nothing was done; use another node.")));
-        return future;
     }
 
     /**

@@ -249,7 +249,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public CompletableFuture<ReadPoint> readPoint(Duration timeout) {
-        return loop.ask("readPoint", future -> {
+        return loop.runOrAsk("readPoint", future -> {
             if (!core.refuses(future)) {
                 core.reads.awaitPoint(future, core.deadline(timeout));
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.health.Quarantine;
@@ -70,6 +71,19 @@ class EventLoopTests {
         assertThatThrownBy(loop::run).hasMessage("planted");
         loop.stop(() -> seen.add("stop"));
         assertThat(seen).containsExactly("run before", "refuse failing", "refuse behind", "stop");
+    }
+
+    @Test
+    void aRequestOnTheCallersThreadIsAnsweredUntilTheLoopEndsAndThenRefused() {
+        CompletableFuture<Void> running = start();
+        CompletableFuture<String> before = loop.runOrAsk("before", answer -> answer.complete("answered"));
+        loop.stop(() -> {});
+        running.join();
+
+        CompletableFuture<String> after = loop.runOrAsk("after", answer -> answer.complete("answered"));
+
+        assertThat(before).isCompletedWithValue("answered");
+        assertThatThrownBy(after::join).hasCauseInstanceOf(ReplicaException.Stopped.class);
     }
 
     @Test
