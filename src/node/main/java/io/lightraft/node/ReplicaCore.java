@@ -322,8 +322,9 @@ public final class ReplicaCore<R> {
         noteLeader();
         transfer.completeIfDecided(nowMillis);
         healing.replaceStateIfReady();
+        boolean isBatchDue = tick || proposals.hasBatch();
         // Hold proposals back while a snapshot may still come or nothing is applied: their outcome would not be seen.
-        if (readiness.wasEverProven() && health.standstill() == null) {
+        if (readiness.wasEverProven() && health.standstill() == null && isBatchDue) {
             proposals.flush();
         }
         reads.flush();

@@ -96,7 +96,7 @@ public final class ProposalFlow<R> {
     public void applied(AppliedEntry<R> entry) {
         EntryHeader header = entry.header();
         boolean isOwn = header != null && header.incarnation().equals(incarnation);
-        if (isOwn && !raft.confState().members().contains(raft.id())) {
+        if (isOwn && !raft.confState().isMember(raft.id())) {
             // The members may still skip the entry as one that nobody can apply, and would not ask this node.
             abandonOpen(REMOVED);
         }
@@ -113,6 +113,11 @@ public final class ProposalFlow<R> {
     public void leaderIs(long term, long leader) {
         queue.onLeaderChanged();
         origin.leaderIs(term, leader);
+    }
+
+    /** See {@link ProposalOrigin#hasBatch}. */
+    public boolean hasBatch() {
+        return origin.hasBatch();
     }
 
     public void flush() {

@@ -38,6 +38,10 @@ public final class ProposalOrigin<R> {
     private static final int MAX_STUCK_CALLS = 16;
     private static final int MAX_COMMAND_BYTES = 32 << 20;
 
+    // Beyond these, a batch's fixed cost no longer matters.
+    private static final int FULL_BATCH = 32;
+    private static final int LARGE_BYTES = 256 << 10;
+
     private final UUID incarnation;
     private final int maxPending;
     private final long maxBytes;
@@ -102,6 +106,15 @@ public final class ProposalOrigin<R> {
             leaderId = leader;
             transferring = false;
         }
+    }
+
+    /**
+     * Whether to send the waiting proposals now. A batch costs every node an fsync and several thread wake-ups, however
+     * small it is. So, as in Nagle's algorithm, a few proposals wait while more are in flight. A lone one never waits.
+     */
+    boolean hasBatch() {
+        int inFlight = pendingCount - waiting.size();
+        return waiting.size() >= Math.min(inFlight, FULL_BATCH) || pendingBytes > LARGE_BYTES;
     }
 
     /** Numbers the waiting proposals in the leader's term, and sends them. */

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The origin's side: what it may report as a command's fate, and when. */
 class ProposalOriginTests {
@@ -42,6 +45,45 @@ class ProposalOriginTests {
             assertThat(frame.commands()).hasSize(2);
             assertThat(frame.settled()).isEqualTo(1);
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1, 1", "5, 5", "60, 32"})
+    void proposalsWaitUntilTheyAreAsManyAsThoseInFlightOrFillABatch(int inFlight, int batch) {
+        IntStream.range(0, inFlight).forEach(i -> propose("sent"));
+        leads(5);
+
+        int waiting = 0;
+        do {
+            propose("waiting");
+            waiting++;
+        } while (!origin.hasBatch());
+
+        assertThat(waiting).isEqualTo(batch);
+    }
+
+    @Test
+    void aProposalStopsWaitingWhenThoseInFlightAreDecided() {
+        propose("a");
+        propose("b");
+        leads(5);
+        propose("c");
+        assertThat(origin.hasBatch()).isFalse();
+
+        replies(5, 1, ProposalReply.BUSY);
+
+        assertThat(origin.hasBatch()).isTrue();
+    }
+
+    @Test
+    void aLargeProposalDoesNotWaitForOthers() {
+        propose("a");
+        propose("b");
+        leads(5);
+
+        propose("c".repeat(300_000));
+
+        assertThat(origin.hasBatch()).isTrue();
     }
 
     @Test
