@@ -1,5 +1,6 @@
 package io.lightraft.bench;
 
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -8,13 +9,16 @@ import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Runs workloads against the database at one JDBC URL, and checks that they leave the right data. */
-final class Application {
+final class Application implements AutoCloseable {
 
     private static final int THREADS = 32;
     private static final int PAUSE_MICROS = 500;
 
     final String name;
     private final String url;
+    /** Kept between measurements, as by an application, so that prepared statements stay prepared. */
+    private final List<Connection> pool = new ArrayList<>();
+
     private long commits;
     private long retries;
 
@@ -24,7 +28,7 @@ final class Application {
     }
 
     void createTables() throws SQLException {
-        try (AppSession session = connect(0, 0)) {
+        try (AppSession session = connect()) {
             Shop.create(session);
             Forum.create(session);
             Warehouses.create(session);
@@ -32,7 +36,7 @@ final class Application {
     }
 
     void checkSums() throws SQLException {
-        try (AppSession session = connect(0, 0)) {
+        try (AppSession session = connect()) {
             Shop.check(session);
             Forum.check(session);
             Warehouses.check(session);
@@ -44,7 +48,7 @@ final class Application {
         if (workload.commitCount == null) {
             return run(workload, timing);
         }
-        try (AppSession checker = connect(0, 0)) {
+        try (AppSession checker = connect()) {
             long offset = checker.select(workload.commitCount) - commits;
             double perSecond = run(workload, timing);
             checker.checkEqual(workload.commitCount, "SELECT " + (offset + commits));
@@ -58,32 +62,54 @@ final class Application {
 
     private double run(AppWorkload workload, Load.Timing timing) throws Exception {
         boolean isTpcc = workload == AppWorkload.TPCC;
+        while (pool.size() < THREADS) {
+            pool.add(DriverManager.getConnection(url));
+        }
         List<AppSession> sessions = new ArrayList<>();
         for (int thread = 0; thread < (isTpcc ? Warehouses.TERMINALS : THREADS); thread++) {
-            sessions.add(connect(thread, isTpcc ? 0 : PAUSE_MICROS));
+            sessions.add(new AppSession(pool.get(thread), thread, isTpcc ? 0 : PAUSE_MICROS));
         }
-        double perSecond = Load.perSecond(sessions.size(), timing, thread -> new Load.Client() {
-            @Override
-            public void once(long n) throws SQLException {
-                sessions.get(thread)
-                        .transact(
-                                workload.bodyOf(thread),
-                                ThreadLocalRandom.current().nextLong());
+        try {
+            return Load.perSecond(
+                    sessions.size(), timing, thread -> client(sessions.get(thread), workload.bodyOf(thread)));
+        } catch (Exception e) {
+            close(); // the next measurement gets new connections
+            throw e;
+        } finally {
+            for (AppSession session : sessions) {
+                commits += session.commits;
+                retries += session.retries;
             }
-
-            @Override
-            public void close() throws SQLException {
-                sessions.get(thread).close();
-            }
-        });
-        for (AppSession session : sessions) {
-            commits += session.commits;
-            retries += session.retries;
         }
-        return perSecond;
     }
 
-    private AppSession connect(int number, int pauseMicros) throws SQLException {
-        return new AppSession(DriverManager.getConnection(url), number, pauseMicros);
+    private static Load.Client client(AppSession session, AppSession.Body body) {
+        return new Load.Client() {
+            @Override
+            public void once(long n) throws SQLException {
+                try {
+                    session.transact(body, ThreadLocalRandom.current().nextLong());
+                } catch (SQLException e) {
+                    session.close(); // the others may wait for its locks
+                    throw e;
+                }
+            }
+
+            @Override
+            public void close() {
+                // The connection stays in the pool.
+            }
+        };
+    }
+
+    private AppSession connect() throws SQLException {
+        return new AppSession(DriverManager.getConnection(url), 0, 0);
+    }
+
+    @Override
+    public void close() throws SQLException {
+        while (!pool.isEmpty()) {
+            pool.remove(0).close();
+        }
     }
 }

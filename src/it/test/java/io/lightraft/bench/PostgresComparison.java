@@ -22,18 +22,20 @@ final class PostgresComparison {
                 LightraftCluster lightraft = new LightraftCluster(options.script(), MeasuredCluster.NODES)) {
             postgres.start();
             lightraft.start();
-            Application theirs = new Application("PostgreSQL " + postgres.version(), PostgresCluster.URL);
-            Application ours = new Application("Lightraft", lightraft.url() + "?isolation=read-committed");
-            List<Application> otherModes = List.of(
-                    new Application("`begin=concurrent`", lightraft.url() + "?begin=concurrent"),
-                    new Application("default mode", lightraft.url()));
-            ours.createTables();
-            theirs.createTables();
-            warmUp(ours, theirs, otherModes);
-            List<Table> tables = compare(ours, theirs, otherModes);
-            ours.checkSums();
-            theirs.checkSums();
-            return tables;
+            try (Application theirs = new Application("PostgreSQL " + postgres.version(), PostgresCluster.URL);
+                    Application ours = new Application("Lightraft", lightraft.url() + "?isolation=read-committed");
+                    Application concurrent =
+                            new Application("`begin=concurrent`", lightraft.url() + "?begin=concurrent");
+                    Application byDefault = new Application("default mode", lightraft.url())) {
+                List<Application> otherModes = List.of(concurrent, byDefault);
+                ours.createTables();
+                theirs.createTables();
+                warmUp(ours, theirs, otherModes);
+                List<Table> tables = compare(ours, theirs, otherModes);
+                ours.checkSums();
+                theirs.checkSums();
+                return tables;
+            }
         }
     }
 

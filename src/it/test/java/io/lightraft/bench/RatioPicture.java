@@ -43,7 +43,7 @@ final class RatioPicture {
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" width="760" height="%s" font-family="sans-serif" font-size="12">
                 <rect width="100%%" height="100%%" fill="white"/>
-                %s<text x="380" y="%s" text-anchor="middle">Longer is faster. Bars are medians, lines the range of the rounds.</text>
+                %s<text x="380" y="%s" text-anchor="middle">Longer is faster. Medians and ranges; each group includes our worst result.</text>
                 </svg>
                 """.formatted(y + 2 * LINE_HEIGHT, shapes, y + 20);
     }

@@ -3,7 +3,10 @@ package io.lightraft.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +16,10 @@ final class ResultsPage {
     private static final String PAGE = "performance.md";
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| (?:`[^`]+`: )?([^|]+) \\|.*\\| ([\\d.]+) \\(([\\d.]+) to ([\\d.]+)\\) \\|$");
+
+    /** The picture has these rows, and the one with the lowest ratio in each table. */
+    private static final Pattern HEADLINE =
+            Pattern.compile("\\| (writes,|linearizable reads, 64|`(save|edit|order|queue|tpcc)`)");
 
     private final Path folder;
 
@@ -36,8 +43,12 @@ final class ResultsPage {
     }
 
     private static List<RatioPicture.Bar> bars(String table, String page) {
-        return ROW.matcher(find(table, page).group(1))
-                .results()
+        List<MatchResult> rows =
+                ROW.matcher(find(table, page).group(1)).results().toList();
+        Optional<MatchResult> worst =
+                rows.stream().min(Comparator.comparingDouble(row -> Double.parseDouble(row.group(2))));
+        return rows.stream()
+                .filter(row -> HEADLINE.matcher(row.group()).lookingAt() || worst.equals(Optional.of(row)))
                 .map(row -> new RatioPicture.Bar(
                         row.group(1).replace("`", ""),
                         Double.parseDouble(row.group(2)),
