@@ -16,12 +16,13 @@ final class SqliteComparison {
             + ROWS + ") SELECT i * 7919 % 1000003, 'row ' || i FROM n";
     private static final String STORED = "SELECT number, name FROM source";
 
-    private record Shape(String title, String table, String query) {}
+    private record Shape(String title, String verb, String table, String query) {}
 
     private static final List<Shape> SHAPES = List.of(
-            new Shape("from another table", "plain", STORED),
-            new Shape("from a recursive query", "plain", GENERATED),
-            new Shape("into a table with an index", "sorted", STORED));
+            new Shape("from another table", "INSERT", "plain", STORED),
+            new Shape("from a recursive query", "INSERT", "plain", GENERATED),
+            new Shape("into a table with an index", "INSERT", "sorted", STORED),
+            new Shape("from another table, with `OR REPLACE`", "INSERT OR REPLACE", "plain", STORED));
 
     private final Options options;
 
@@ -69,7 +70,7 @@ final class SqliteComparison {
         long nanos = 0;
         for (int run = 0; run < RUNS_PER_ROUND; run++) {
             long start = System.nanoTime();
-            db.update("INSERT INTO " + shape.table + "(number, name) " + shape.query);
+            db.update(shape.verb + " INTO " + shape.table + "(number, name) " + shape.query);
             nanos += System.nanoTime() - start;
             db.checkEqual("SELECT count(*) FROM " + shape.table, "SELECT " + ROWS);
             db.update("DELETE FROM " + shape.table);

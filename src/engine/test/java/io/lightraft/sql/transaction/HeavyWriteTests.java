@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,6 +41,16 @@ class HeavyWriteTests {
     @AfterEach
     void close() {
         leader.close();
+    }
+
+    @Test
+    void aBulkInsertThatTakesAReservedKeyMakesItsOwnerConflict() {
+        leader.create("CREATE TABLE copy(id INTEGER PRIMARY KEY AUTOINCREMENT, v)");
+        Client owner = leader.client("BEGIN CONCURRENT", "INSERT INTO copy(v) VALUES(0)");
+
+        leader.client("BEGIN IMMEDIATE", "INSERT INTO copy(v) SELECT v FROM t", "DELETE FROM copy", "COMMIT");
+
+        assertThat(owner.ask("COMMIT")).startsWith(Answer.FAILED + SqlErrors.BUSY_SNAPSHOT);
     }
 
     @Test

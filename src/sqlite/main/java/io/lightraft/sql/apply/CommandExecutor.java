@@ -50,6 +50,9 @@ public final class CommandExecutor implements AutoCloseable {
     static final StatementResult.Failed SEQUENCE_EXHAUSTED =
             new StatementResult.Failed(SqlErrors.ERROR, "an AUTOINCREMENT key has no number left");
 
+    private static final StatementResult.Failed LARGEST_ROWID =
+            new StatementResult.Failed(SqlErrors.REFUSED, "the rowid " + Long.MAX_VALUE + " can't be used");
+
     private final WriteConnection writer;
     private final SessionCounts counts;
     private final StatementRunner runner;
@@ -276,7 +279,10 @@ public final class CommandExecutor implements AutoCloseable {
         Statement statement = recorded.statement();
         CachedStatement text = writer.cache().get(statement.sql());
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
-            return run(new Call(statement, text, recorded.moment(), 0, shortcuts));
+            Call call = new Call(statement, text, recorded.moment(), 0, shortcuts);
+            Optional<BulkInsert> insert =
+                    shortcuts == Shortcuts.NONE ? Optional.empty() : runner.asUnreportedInsert(text);
+            return insert.isPresent() ? runUnreported(call, insert.get()) : run(call);
         }
         counts.prepareForStatement();
         try (PreparedStatement prepared = text.prepare()) {
@@ -343,6 +349,35 @@ public final class CommandExecutor implements AutoCloseable {
         }
         savepoint.release(call.number);
         return result;
+    }
+
+    /**
+     * Runs an INSERT without the update hook. Anything but a clean success is undone, and decided by a run with the hook:
+     * a failure may be due to a random rowid, whose row is gone.
+     */
+    private StatementResult runUnreported(Call call, BulkInsert insert) throws TransactionLost, SQLException {
+        Counts before = counts.current();
+        counts.prepareForStatement();
+        savepoint.begin(call.number);
+        StatementResult result;
+        writer.pauseUpdateListeners(/* paused= */ true);
+        try {
+            result = attempt(call, /* undoable= */ true);
+        } finally {
+            writer.pauseUpdateListeners(/* paused= */ false);
+        }
+        if (!(result instanceof StatementResult.Failed) && !insert.isExhausted(writer)) {
+            savepoint.release(call.number);
+            return result;
+        }
+        StatementResult.Failed failure = result instanceof StatementResult.Failed failed ? failed : LARGEST_ROWID;
+        if (call.shortcuts == Shortcuts.ALL) { // the change feed may have recorded the rows
+            throw new Inconclusive(call.number, failure);
+        }
+        savepoint.rollBackAfter(call.number, failure);
+        savepoint.release(call.number);
+        continueFrom(before);
+        return run(call);
     }
 
     private void countFailure(Call call, StatementResult.Failed failure) throws SQLException {

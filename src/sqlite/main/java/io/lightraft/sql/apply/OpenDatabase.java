@@ -35,6 +35,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
@@ -60,6 +61,7 @@ final class OpenDatabase {
     private volatile Map<String, String> registry = Map.of();
     private volatile WriteConnection writer;
     private volatile ObjLongConsumer<String> onRowWritten = (table, rowid) -> {};
+    private volatile Predicate<String> needsRows = table -> false;
     private CommandExecutor executor;
     private IdempotencyStore keys;
     private volatile AppliedState state;
@@ -105,6 +107,7 @@ final class OpenDatabase {
         writer.use(limits);
         executor = new CommandExecutor(writer, true);
         writer.onRowWritten((table, rowid) -> onRowWritten.accept(table, rowid));
+        writer.requireRowsOf(table -> needsRows.test(table));
         keys = new IdempotencyStore(writer);
         state = InternalTables.readState(writer.jdbc());
         skips = new HashSet<>(writer.jdbc().queryForList("SELECT entry_index FROM _lightraft_skips", Long.class));
@@ -257,7 +260,8 @@ final class OpenDatabase {
                         tokens.get(i - 1).isWord("INITIALLY") && tokens.get(i).isWord("DEFERRED"));
     }
 
-    void onRowWritten(ObjLongConsumer<String> listener) {
+    void onRowWritten(Predicate<String> tables, ObjLongConsumer<String> listener) {
+        needsRows = tables;
         onRowWritten = listener;
     }
 

@@ -38,6 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -136,9 +137,9 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return new Rules(database.rulesVersion()).allowsGroupCommit() && !database.hasDeferredKeys();
     }
 
-    /** Sets who is told of each row that an entry writes; see {@code WriteConnection.onRowWritten}. */
-    public void onRowWritten(ObjLongConsumer<String> listener) {
-        database.onRowWritten(listener);
+    /** Sets who is told of each row that an entry writes to these tables; see {@code WriteConnection.onRowWritten}. */
+    public void onRowWritten(Predicate<String> tables, ObjLongConsumer<String> listener) {
+        database.onRowWritten(tables, listener);
     }
 
     /** Sets who is told of each command before it is applied. It must return at once. */

@@ -20,6 +20,7 @@ final class StatementFacts {
     private final boolean mayListTables;
     private boolean hasFailed;
     private @Nullable Boolean plainWrite;
+    private @Nullable Boolean bulkInsert;
     private @Nullable Boolean plainQuery;
     private @Nullable Boolean slowCalls;
     private @Nullable Boolean patches;
@@ -59,6 +60,13 @@ final class StatementFacts {
                     && SchemaTraits.isPlain(statement.sql());
         }
         return plainWrite;
+    }
+
+    boolean mayBeBulkInsert() {
+        if (bulkInsert == null) {
+            bulkInsert = statement.head().inserts() && isPlainWrite() && BulkInsert.mayBe(statement.sql());
+        }
+        return bulkInsert;
     }
 
     /**

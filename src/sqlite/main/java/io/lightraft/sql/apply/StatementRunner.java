@@ -20,10 +20,13 @@ import io.lightraft.sql.guard.LargestRowid;
 import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.guard.OlderRowidCheck;
 import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -83,6 +86,7 @@ final class StatementRunner implements AutoCloseable {
     private final Rules rules;
     private final CurrentSchema current;
     private final SchemaTraits traits;
+    private final CurrentSchema.Fact<Map<SchemaObject, Optional<BulkInsert>>> bulkInserts;
     private CommandState command = new CommandState(false, false);
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
@@ -99,6 +103,7 @@ final class StatementRunner implements AutoCloseable {
         schema = new SchemaChanges(writer, rules);
         current = new CurrentSchema(writer.connection());
         traits = new SchemaTraits(current);
+        bulkInserts = current.fact(HashMap::new);
         errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
@@ -141,6 +146,25 @@ final class StatementRunner implements AutoCloseable {
     /** Whether a statement is a plain write; see {@link SchemaTraits#keepsPlain}. */
     boolean isPlainWrite(CachedStatement text) throws SQLException {
         return !command.changedSchema && StatementFacts.of(text).isPlainWrite() && traits.keepsPlain(text.head());
+    }
+
+    /** Returns empty unless a statement is a {@link BulkInsert} whose rows nobody needs to be told of. */
+    Optional<BulkInsert> asUnreportedInsert(CachedStatement text) throws SQLException {
+        String name = text.head().table();
+        if (name == null || largest == null || !StatementFacts.of(text).mayBeBulkInsert() || !isPlainWrite(text)) {
+            return Optional.empty();
+        }
+        SchemaObject table = current.main().find(name);
+        boolean mayBeHidden = !current.temporary().isEmpty();
+        if (table == null || mayBeHidden || writer.needsRowsOf(table.name())) {
+            return Optional.empty();
+        }
+        Map<SchemaObject, Optional<BulkInsert>> known = bulkInserts.get();
+        if (!known.containsKey(table)) {
+            known.put(table, BulkInsert.into(table, writer));
+        }
+        Optional<BulkInsert> insert = known.get(table);
+        return insert.isPresent() && insert.get().isExhausted(writer) ? Optional.empty() : insert;
     }
 
     /** Whether the command has exceeded its budget by a count that may be too high; see {@link StepBudget}. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.sqlite.SQLiteConnection;
@@ -29,6 +30,7 @@ public final class WriteConnection implements AutoCloseable {
 
     private ClusterLimits limits;
     private BooleanSupplier isSchemaUnchanged = () -> false;
+    private Predicate<String> needsRows = table -> false;
     private boolean writing;
     private boolean markedForReopen;
     private long rollbacks;
@@ -97,6 +99,15 @@ public final class WriteConnection implements AutoCloseable {
         for (SQLiteUpdateListener listener : updateListeners) {
             listener.onUpdate(type, schema, table, rowid);
         }
+    }
+
+    /** Sets the tables of which a listener needs every row now. It may miss those of an INSERT ... SELECT into others. */
+    public void requireRowsOf(Predicate<String> tables) {
+        needsRows = tables;
+    }
+
+    public boolean needsRowsOf(String table) {
+        return needsRows.test(table);
     }
 
     /** Pauses or resumes the listeners that were added here. Without any, SQLite doesn't call Java for each row. */

@@ -46,6 +46,7 @@ class ShortcutTests {
             "INSERT OR IGNORE INTO keyed VALUES(?1)",
             "INSERT INTO child VALUES(?1)",
             "INSERT INTO copy SELECT * FROM t WHERE id = ?1",
+            "INSERT OR FAIL INTO t(v) SELECT ?1 + 70 UNION ALL SELECT ?1",
             "UPDATE t SET v = v + 1 WHERE id > ?1",
             "UPDATE t SET id = id + 10 WHERE id = ?1",
             "UPDATE t SET v = json(iif(id = ?1, '{', v)) + 1000",

@@ -129,6 +129,7 @@ public final class TransactionConnection {
             return workLimit.isExceeded();
         });
 
+        writer.requireRowsOf(table -> onRowWritten != null || onRowChanged != null);
         writer.onRowWritten((table, rowid) -> {
             if (onRowWritten != null) {
                 onRowWritten.accept(table, rowid);

@@ -39,6 +39,7 @@ public final class RowidReservations {
         private final List<Map.Entry<String, Long>> reserved = new ArrayList<>();
         private final Map<String, Room> rooms = new HashMap<>();
         private boolean released;
+        private volatile boolean isCommitting;
         private volatile @Nullable String lostIn;
         private final Set<Map.Entry<String, Long>> lost = new HashSet<>();
 
@@ -107,6 +108,11 @@ public final class RowidReservations {
             }
         }
 
+        /** Notes that the transaction commits with the write lock, so that nobody can take its rowids any more. */
+        void markCommitting() {
+            isCommitting = true;
+        }
+
         /** Ends all reservations, and ignores later ones. */
         void release() {
             synchronized (tables) {
@@ -139,6 +145,14 @@ public final class RowidReservations {
     long roomIn(String table) {
         synchronized (tables) {
             return roomSizes.getOrDefault(table, 0L);
+        }
+    }
+
+    /** Whether {@link #written} has to be told of a table's rows. */
+    public boolean canBeLostIn(String table) {
+        synchronized (tables) {
+            NavigableMap<Long, Owner> rowids = tables.get(table);
+            return rowids != null && rowids.values().stream().anyMatch(owner -> !owner.isCommitting);
         }
     }
 

@@ -89,6 +89,7 @@ public final class TransactionRowids {
 
     /** Keeps others above the rowids that SQLite chose, which they don't see until the transaction is applied. */
     public void reserveUntilApplied(RowidInserts inserts) throws SQLException {
+        owner.markCommitting();
         for (String name : insertedInto) {
             RowidTable table = inserts.table(name);
             if (table != null && table.takesGivenRowid()) {
