@@ -14,7 +14,7 @@ import java.util.function.IntUnaryOperator;
  */
 public final class Pacing {
 
-    private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
+    private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
     /** How many transactions to wait for, given the size of the last round. */
     private final IntUnaryOperator enough;
 
@@ -40,10 +40,10 @@ public final class Pacing {
 
     /**
      * Also counts the members of the last group, whose clients are about to come back. Under steady load a group then has
-     * about two thirds of the clients. Waiting for all would leave the node idle whenever one of them is slow.
+     * about half of the clients. Waiting for all would leave the node idle whenever one of them is slow.
      */
     public static Pacing ofCommits(IntSupplier open, ScheduledExecutorService timer) {
-        return new Pacing(lastSize -> (open.getAsInt() + lastSize) * 5 / 12, timer);
+        return new Pacing(lastSize -> (open.getAsInt() + lastSize) / 3, timer);
     }
 
     /** Notes how many transactions a round has served, and how long it took. */
@@ -89,7 +89,7 @@ public final class Pacing {
      */
     long delayNanos(int waiting, long waitedNanos, long ranNanos) {
         int wanted = Math.min(enough.applyAsInt(lastSize), 2 * lastSize - 1);
-        long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 2), MAX_DELAY_NANOS);
+        long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);
         return waiting >= wanted ? 0 : Math.max(0, affordableNanos - waitedNanos);
     }
 }

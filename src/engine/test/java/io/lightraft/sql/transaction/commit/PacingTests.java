@@ -35,8 +35,8 @@ class PacingTests {
         open = 16;
         commits.completed(20, 2 * MILLISECOND);
 
-        assertThat(commits.delayNanos(14, 0, 0)).isPositive();
-        assertThat(commits.delayNanos(15, 0, 0)).isZero();
+        assertThat(commits.delayNanos(11, 0, 0)).isPositive();
+        assertThat(commits.delayNanos(12, 0, 0)).isZero();
     }
 
     @Test
@@ -55,14 +55,14 @@ class PacingTests {
         assertThat(pacing.delayNanos(1, 7 * MILLISECOND, 0)).isZero();
 
         pacing.completed(8, 5_000 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 0)).isEqualTo(30 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 0)).isEqualTo(60 * MILLISECOND);
     }
 
     @Test
-    void aLongTransactionMayWaitForHalfOfItsOwnTime() {
+    void aLongTransactionMayWaitForAQuarterOfItsOwnTime() {
         pacing.completed(8, 2 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isEqualTo(20 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 5_000 * MILLISECOND)).isEqualTo(30 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isEqualTo(10 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 5_000 * MILLISECOND)).isEqualTo(60 * MILLISECOND);
 
         pacing.completed(1, 2 * MILLISECOND);
         assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isZero();
