@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The parameters of a statement, as {@link Parameters#names} lists them. */
+/** The parameters of a statement, as {@code Parameters.names} lists them. */
 public record ParameterNames(List<String> names) {
 
-    /** Returns a value for each, as {@link Parameters#bind} chooses them. Empty if that would fail. */
+    /** Returns a value for each, as {@code Parameters.bind} chooses them. Empty if that would fail. */
     public Optional<List<@Nullable Object>> valuesOf(Statement statement) {
         List<@Nullable Object> values = new ArrayList<>(names.size());
         Iterator<@Nullable Object> positional = statement.positional().iterator();
