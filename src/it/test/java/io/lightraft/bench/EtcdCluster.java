@@ -100,6 +100,11 @@ final class EtcdCluster extends MeasuredCluster {
     }
 
     @Override
+    String healthPath() {
+        return "/health";
+    }
+
+    @Override
     void setUp(HttpConnection leader) throws IOException {
         for (long n = 0; n < KEYS / 100; n++) {
             await(putHundred(store(0), 0, n));

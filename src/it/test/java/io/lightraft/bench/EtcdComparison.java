@@ -19,7 +19,9 @@ final class EtcdComparison {
         HTTP_READS("linearizable reads by HTTP, 64 clients", Work.HTTP_READS, 64),
         ONE_READER("linearizable reads, 1 client", Work.READS, 1),
         /** Needs a new cluster in each round, which then serves for the failover. */
-        START("writes in the first 10 s, 64 clients", Work.WRITES, 64);
+        START("writes in the 10 s after the first answer, 64 clients", Work.WRITES, 64),
+        /** Needs a new cluster too. A node of ours answers SQL before the rest of it has started. */
+        HEALTHY("writes in the 10 s after the health check passes, 64 clients", Work.WRITES, 64);
 
         private final String title;
         private final Work work;
@@ -52,18 +54,25 @@ final class EtcdComparison {
 
     List<Table> measure() throws Exception {
         List<Row> rows = options.rowsOf(Row.class);
-        measureWarm(rows.stream().filter(row -> row != Row.START).toList());
+        measureWarm(rows.stream()
+                .filter(row -> row != Row.START && row != Row.HEALTHY)
+                .toList());
         if (rows.contains(Row.START)) {
             measureNewClusters();
         }
-        if (rows.containsAll(List.of(Row.START, Row.WRITES))) {
-            Sample share = requests.row(Row.START.title)
-                    .ours()
-                    .relativeTo(requests.row(Row.WRITES.title).ours());
-            requests.addNote(
-                    "In its first 10 s, Lightraft reaches " + share.medianAndRange("%.2f") + " of its own warm rate.");
+        if (rows.contains(Row.HEALTHY)) {
+            measureHealthyClusters();
+        }
+        if (rows.containsAll(List.of(Row.START, Row.HEALTHY, Row.WRITES))) {
+            requests.addNote("In the last two rows, Lightraft reaches %s and %s of its own warm rate."
+                    .formatted(shareOfWarmRate(Row.START), shareOfWarmRate(Row.HEALTHY)));
         }
         return List.of(requests, costs);
+    }
+
+    private String shareOfWarmRate(Row row) {
+        Sample warm = requests.row(Row.WRITES.title).ours();
+        return requests.row(row.title).ours().relativeTo(warm).medianAndRange("%.2f");
     }
 
     private void measureWarm(List<Row> rows) throws Exception {
@@ -85,6 +94,22 @@ final class EtcdComparison {
                 memory.ours().measure(() -> ours.residentMegabytes(ours.awaitLeader()));
                 memory.theirs().measure(() -> etcd.residentMegabytes(etcd.awaitLeader()));
             }
+        }
+    }
+
+    private void measureHealthyClusters() throws Exception {
+        Table.Pair rates = requests.row(Row.HEALTHY.title);
+        for (int round = 0; round < options.rounds(); round++) {
+            measureHealthy(new LightraftCluster(options.script(), MeasuredCluster.NODES), rates.ours());
+            measureHealthy(new EtcdCluster(), rates.theirs());
+        }
+    }
+
+    private static void measureHealthy(MeasuredCluster cluster, Sample rate) throws Exception {
+        try (cluster) {
+            cluster.start();
+            cluster.checkHealth();
+            rate.measure(() -> Row.HEALTHY.perSecond(cluster, FIRST_SECONDS));
         }
     }
 

@@ -68,6 +68,11 @@ final class LightraftCluster extends MeasuredCluster {
     }
 
     @Override
+    String healthPath() {
+        return "/actuator/health";
+    }
+
+    @Override
     void setUp(HttpConnection leader) throws IOException {
         leader.post("/db/execute", "[\"CREATE TABLE written(id INTEGER PRIMARY KEY, value TEXT)\"]");
         leader.post("/db/execute", "[\"CREATE TABLE read(id INTEGER PRIMARY KEY, value TEXT)\"]");

@@ -34,6 +34,8 @@ abstract class MeasuredCluster implements AutoCloseable {
     /** Returns the leader that this node knows, or -1. Fails while the node isn't ready. */
     abstract int leader(int node) throws IOException;
 
+    abstract String healthPath();
+
     abstract void setUp(HttpConnection leader) throws IOException;
 
     abstract Workload workload(Work work, int node);
@@ -99,6 +101,15 @@ abstract class MeasuredCluster implements AutoCloseable {
             leader = await(node);
         }
         return leader;
+    }
+
+    /** A node that is still starting answers once it has started. */
+    void checkHealth() throws IOException {
+        for (int node = 0; node < size; node++) {
+            try (HttpConnection connection = new HttpConnection(address(node))) {
+                connection.get(healthPath());
+            }
+        }
     }
 
     static int follower(int leader) {
