@@ -66,6 +66,9 @@ public final class ChangesCommand extends RemoteCommand {
             description = "Sign each POST with the secret in FILE, as Standard Webhooks specifies.")
     private @Nullable String secretFile;
 
+    @Option(names = "--retry-all", description = "Repeat a POST after HTTP 410 and 413 too, like after other errors.")
+    private boolean retriesAll;
+
     @Option(names = "--batch", paramLabel = "N", description = "At most N changes in a POST. Default: 100.")
     private int batch = DEFAULT_BATCH;
 
@@ -73,7 +76,7 @@ public final class ChangesCommand extends RemoteCommand {
     protected int run() throws IOException, InterruptedException {
         checkOptions();
         WebhookSigner signer = secretFile == null ? null : new WebhookSigner(path(secretFile));
-        Sink sink = post == null ? this::print : new Webhook(post, headers, signer);
+        Sink sink = post == null ? this::print : new Webhook(post, headers, signer, retriesAll);
         FeedNodes nodes = new FeedNodes(connect(url), tables);
         Follower follower = new Follower(
                 nodes, after, consumer == null ? null : new Consumer(nodes, consumer), batch, sink, errors);
@@ -98,6 +101,8 @@ public final class ChangesCommand extends RemoteCommand {
             throw usageError("--header needs --post URL.");
         } else if (post == null && secretFile != null) {
             throw usageError("--secret-file needs --post URL.");
+        } else if (post == null && retriesAll) {
+            throw usageError("--retry-all needs --post URL.");
         } else if (batch < 1) {
             throw usageError("--batch must be at least 1.");
         }

@@ -36,8 +36,11 @@ final class Webhook implements Sink {
     private final HttpUrl url;
     private final Headers headers;
     private final @Nullable WebhookSigner signer;
+    private final boolean retriesAll;
 
-    Webhook(String address, List<String> headerLines, @Nullable WebhookSigner signer) throws IOException {
+    Webhook(String address, List<String> headerLines, @Nullable WebhookSigner signer, boolean retriesAll)
+            throws IOException {
+        this.retriesAll = retriesAll;
         this.signer = signer;
         HttpUrl parsed = HttpUrl.parse(address);
         if (parsed == null) {
@@ -70,11 +73,15 @@ final class Webhook implements Sink {
             return new Accepted();
         }
         String message = this + " returned HTTP " + response.code();
+        Failed failed = new Failed(message, retryAfter(response.headers(), Instant.now()));
+        if (retriesAll) {
+            return failed;
+        }
         return switch (response.code()) {
             case HTTP_GONE ->
                 throw new Refusal(message + ", so it wants no more changes. Start again to continue where it stopped");
             case HTTP_ENTITY_TOO_LARGE -> new TooLarge(message);
-            default -> new Failed(message, retryAfter(response.headers(), Instant.now()));
+            default -> failed;
         };
     }
 

@@ -60,21 +60,36 @@ class WebhookTests {
     @ParameterizedTest
     @CsvSource({"503, 2147483648", "503, 99999999999999999999999", "408, 1800000000000", "429, 1800000000000"})
     void aHugeRetryAfterPausesForADay(int status, String seconds) throws IOException {
+        assertThat(post(status, seconds, /* retriesAll= */ false))
+                .isInstanceOfSatisfying(
+                        Sink.Failed.class, failed -> assertThat(failed.pause()).hasDays(1));
+    }
+
+    @Test
+    void goneEndsTheDeliveryAndTooLargeShrinksTheBatch() throws IOException {
+        assertThatThrownBy(() -> post(410, "3", /* retriesAll= */ false)).isInstanceOf(Refusal.class);
+        assertThat(post(413, "3", /* retriesAll= */ false)).isInstanceOf(Sink.TooLarge.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {410, 413, 500})
+    void withRetryAllEveryErrorIsRetried(int status) throws IOException {
+        assertThat(post(status, "3", /* retriesAll= */ true))
+                .isInstanceOfSatisfying(
+                        Sink.Failed.class, failed -> assertThat(failed.pause()).hasSeconds(3));
+    }
+
+    private static Sink.Outcome post(int status, String retryAfter, boolean retriesAll) throws IOException {
         HttpServer receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         receiver.createContext("/", exchange -> {
-            exchange.getResponseHeaders().set("Retry-After", seconds);
+            exchange.getResponseHeaders().set("Retry-After", retryAfter);
             exchange.sendResponseHeaders(status, -1);
             exchange.close();
         });
         receiver.start();
         try {
-            Webhook webhook =
-                    new Webhook("http://127.0.0.1:" + receiver.getAddress().getPort(), List.of(), null);
-
-            assertThat(webhook.offer("series", List.of("{}")))
-                    .isInstanceOfSatisfying(
-                            Sink.Failed.class,
-                            failed -> assertThat(failed.pause()).hasDays(1));
+            String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
+            return new Webhook(url, List.of(), null, retriesAll).offer("series", List.of("{}"));
         } finally {
             receiver.stop(0);
         }
