@@ -29,10 +29,10 @@ public final class HttpListener implements AutoCloseable {
     private static final int READ_TIMEOUT_MILLIS = 20_000;
 
     /**
-     * The most threads for requests. Each write that waits for a leader holds one, and a node without a majority still
-     * has to answer other requests.
+     * The most threads for requests. All that {@link ClientWatch} admits may be waiting, and so may a request of each open
+     * transaction, which it never refuses. Threads must be left for the COMMIT that they wait for, and for operators.
      */
-    private static final int MAX_THREADS = 1_000;
+    private static final int MAX_THREADS = 2_000;
 
     private static final int MAX_DRAIN_POLLS = 10;
     private static final int POLL_MILLIS = 100;
