@@ -133,6 +133,12 @@ class SmallHeapIT {
                         pipeline(storedText + "," + batch(list("{\"stmt\":{\"sql_id\":1}}", 2000))),
                         TOO_LARGE),
                 new Request(
+                        "uses of a stored text that fit, as it is received only once",
+                        PIPELINE,
+                        pipeline(storedText.replace("SELECT", "DELETE FROM t WHERE x =") + ","
+                                + batch(list("{\"stmt\":{\"sql_id\":1}}", 160))),
+                        "\"step_errors\":[" + list("null", 160) + "]"),
+                new Request(
                         "a sequence",
                         PIPELINE,
                         pipeline("{\"type\":\"sequence\",\"sql\":\"" + "a;".repeat(1_000_000) + "\"}"),

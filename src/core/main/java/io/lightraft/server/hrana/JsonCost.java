@@ -98,7 +98,7 @@ final class JsonCost {
         } else if (request instanceof StreamRequest.Describe describe) {
             return of(describe.sql(), describe.sqlId());
         } else if (request instanceof StreamRequest.StoreSql store) {
-            storedTexts.put(store.sqlId(), HeapCost.ofSql(store.sql()));
+            storedTexts.put(store.sqlId(), HeapCost.ofStoredSql(store.sql()));
             return 0;
         } else if (request instanceof StreamRequest.CloseSql
                 || request instanceof StreamRequest.GetAutocommit
@@ -119,7 +119,7 @@ final class JsonCost {
     private long of(@Nullable String sql, @Nullable Integer id) {
         if (sql == null && id != null) {
             return storedTexts.computeIfAbsent(
-                    id, stored -> HeapCost.ofSql(stream.stored(stored).orElse("")));
+                    id, stored -> HeapCost.ofStoredSql(stream.stored(stored).orElse("")));
         }
         String text = sql == null ? "" : sql;
         return HeapCost.ofSql(text) - HeapCost.ofBytes(text.length()); // its bytes are counted with the body

@@ -75,6 +75,11 @@ public final class HeapCost {
         return (long) STATEMENT_BYTES * StatementScanner.count(sql) + ofBytes(sql.length());
     }
 
+    /** Returns the cost of each use of a stored text, which is received only once. */
+    public static long ofStoredSql(String sql) {
+        return ofSql(sql) - sql.length();
+    }
+
     public static long ofValue(@Nullable Object value) {
         if (value instanceof String text) {
             return SLOT_BYTES + ofBytes((long) VALUE_HEAD_BYTES + text.length());
