@@ -11,7 +11,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -198,6 +200,27 @@ class SmallHeapIT {
                 .singleElement()
                 .asString()
                 .contains("10000000");
+    }
+
+    @Test
+    void aPortThatRunsOutOfConnectionsKeepsThoseThatHoldLocks() throws Exception {
+        String url = "jdbc:lightraft://127.0.0.1:" + cluster.files.http(follower()) + "/?isolation=read-committed";
+        List<Connection> others = new ArrayList<>();
+        try (Connection holder = DriverManager.getConnection(url)) {
+            holder.setAutoCommit(false);
+            holder.createStatement().execute("INSERT INTO t VALUES(1)");
+            for (int i = 0; i < 1_000; i++) {
+                others.add(DriverManager.getConnection(url));
+                others.get(i).createStatement().execute("BEGIN");
+            }
+            assertThat(cluster.said()).contains("closing the longest idle ones");
+
+            holder.commit();
+        } finally {
+            for (Connection other : others) {
+                other.close();
+            }
+        }
     }
 
     private static void insertMegabytes(Connection connection, int megabytes) throws SQLException {

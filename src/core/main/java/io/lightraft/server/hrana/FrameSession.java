@@ -254,6 +254,12 @@ final class FrameSession implements UpgradedConnection.Handler {
     }
 
     @Override
+    public boolean mayBlockOthers() {
+        ClientStream opened = stream;
+        return opened != null && opened.mayBlockOthers();
+    }
+
+    @Override
     public void abandon() {
         ClientStream opened = stream;
         if (opened != null) {

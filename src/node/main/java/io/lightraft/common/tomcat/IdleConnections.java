@@ -5,6 +5,7 @@ import java.nio.channels.SelectionKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
@@ -32,9 +33,11 @@ final class IdleConnections implements Runnable {
     private record Waiting(NioSocketWrapper connection, long kind, long sinceMillis) {}
 
     private final NioEndpoint endpoint;
+    private final UpgradedConnections upgraded;
     private long warnedMillis;
 
-    IdleConnections(NioEndpoint endpoint) {
+    IdleConnections(NioEndpoint endpoint, UpgradedConnections upgraded) {
+        this.upgraded = upgraded;
         this.endpoint = endpoint;
     }
 
@@ -53,8 +56,12 @@ final class IdleConnections implements Runnable {
     }
 
     private Map<Long, List<Waiting>> waitingByKind() {
+        // When waiters have filled the port, the only silent client may be the one whose COMMIT they need.
+        Set<?> blockers = upgraded.blockers();
+        long aliveSinceMillis = System.currentTimeMillis() - endpoint.getConnectionTimeout();
         return endpoint.getConnections().stream()
                 .map(NioSocketWrapper.class::cast)
+                .filter(connection -> !blockers.contains(connection) || connection.getLastRead() < aliveSinceMillis)
                 .filter(connection -> connection.interestOpsHas(SelectionKey.OP_READ))
                 .map(connection -> new Waiting(connection, kind(connection), connection.getLastRead()))
                 .collect(Collectors.groupingBy(Waiting::kind));

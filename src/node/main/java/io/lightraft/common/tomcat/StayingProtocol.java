@@ -83,7 +83,7 @@ public final class StayingProtocol extends Http11NioProtocol {
             super.startInternal();
             // The tasks end with Tomcat's executor.
             int pause = IdleConnections.POLL_MILLIS;
-            RepeatedTask.start(getUtilityExecutor(), new IdleConnections(this), pause, pause);
+            RepeatedTask.start(getUtilityExecutor(), new IdleConnections(this, upgraded), pause, pause);
             int sweep = UpgradedConnections.SWEEP_MILLIS;
             RepeatedTask.start(getUtilityExecutor(), upgraded::sweep, sweep, sweep);
         }

@@ -42,6 +42,9 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         /** How long the client may stay silent before its next request. */
         long idleTimeoutMillis();
 
+        /** Whether other clients may be waiting for this one's next request. Called by the thread that has answered. */
+        boolean mayBlockOthers();
+
         /** Stops the request that is being answered, since the connection is closed. Called by another thread. */
         void abandon();
 
@@ -61,6 +64,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
     private @Nullable SocketWrapperBase<?> socket;
 
     private volatile boolean answering;
+    private volatile boolean mayBlockOthers;
     private boolean hasThread;
     private boolean closed;
 
@@ -89,7 +93,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         return Objects.requireNonNull(handler);
     }
 
-    private SocketWrapperBase<?> socket() {
+    SocketWrapperBase<?> socket() {
         return Objects.requireNonNull(socket);
     }
 
@@ -141,6 +145,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
                 answering = false;
             }
         }
+        mayBlockOthers = handler().mayBlockOthers();
         wrapper.setReadTimeout(handler().idleTimeoutMillis());
         return count == 0; // otherwise the client has hung up
     }
@@ -238,6 +243,10 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
 
     boolean isAnswering() {
         return answering;
+    }
+
+    boolean mayBlockOthers() {
+        return mayBlockOthers;
     }
 
     boolean isSocketClosed() {

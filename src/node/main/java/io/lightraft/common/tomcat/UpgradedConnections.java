@@ -3,7 +3,9 @@ package io.lightraft.common.tomcat;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import org.apache.tomcat.util.net.NioEndpoint;
+import org.apache.tomcat.util.net.SocketWrapperBase;
 
 /** The upgraded connections of a port. Tomcat's graceful shutdown knows only HTTP requests. Thread-safe. */
 public final class UpgradedConnections {
@@ -59,6 +61,14 @@ public final class UpgradedConnections {
 
     boolean isAnswering() {
         return open.stream().anyMatch(UpgradedConnection::isAnswering);
+    }
+
+    /** Returns the sockets of the clients that others may be waiting for. */
+    Set<SocketWrapperBase<?>> blockers() {
+        return open.stream()
+                .filter(UpgradedConnection::mayBlockOthers)
+                .map(UpgradedConnection::socket)
+                .collect(Collectors.toSet());
     }
 
     /** Ends the connections whose sockets are closed. Tomcat doesn't report all of them, for example when it stops. */
