@@ -74,6 +74,7 @@ final class LockingWrites {
         if (!commands.rules().hasRowLocks()) {
             return new WriteOutcome.Answered(List.of(NEEDS_UPGRADE));
         }
+        call.session().countLockingWrite();
         Command.Write write = withLockingClauses(entry, step);
         boolean needsOneState = call.session().isolation() == Isolation.SERIALIZABLE
                 && write.statements().size() > 1;

@@ -54,6 +54,8 @@ public final class Session {
     /** How long the session has waited for changes, which doesn't count as the duration of its requests. */
     private long waitedNanos;
 
+    private long lockingWrites;
+
     private @Nullable FeedClient feedClient;
 
     /** Lets other threads cancel the running statement; null if none runs. */
@@ -317,6 +319,15 @@ public final class Session {
     /** Whether a transaction is open that runs on the leader, as all but the read-only ones do. */
     public boolean isInLeaderTransaction() {
         return transaction != null && !transaction.readOnly;
+    }
+
+    /** How many of its auto-commit writes have run as transactions on the leader, in order to lock rows. */
+    public long lockingWrites() {
+        return lockingWrites;
+    }
+
+    void countLockingWrite() {
+        lockingWrites++;
     }
 
     /** Whether a transaction is open for which COMMIT and ROLLBACK are the same: it has only read, and not failed. */

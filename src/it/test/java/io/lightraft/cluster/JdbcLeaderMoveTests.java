@@ -95,6 +95,21 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
+    void autoCommitWritesWithRowLocksMoveTheConnectionButReadsDoNot() throws Exception {
+        Connection connection = DriverManager.getConnection(url(follower, leader) + "&isolation=read-committed");
+        opened.add(connection);
+        connect(follower, leader); // now the driver knows the leader
+        execute(connection, "SELECT count(*) FROM t");
+        assertThat(isAt(follower, connection)).isTrue();
+
+        execute(connection, "INSERT INTO t(v) VALUES('moved')");
+
+        assertThat(isAt(leader, connection)).isTrue();
+        assertThat(value(connection, "SELECT v FROM t WHERE id = last_insert_rowid()"))
+                .isEqualTo("moved");
+    }
+
+    @Test
     void keepsLastRowidAndChanges() throws Exception {
         Connection connection = connect(follower, leader);
         execute(connection, "REPLACE INTO t(id) VALUES(-8), (-7)");

@@ -8,17 +8,20 @@ final class DriverHints {
 
     private final ClientStream stream;
     private final CachedReadiness node;
-    private final boolean usedLeader;
+    private final boolean wasInLeaderTransaction;
+    private final long earlierLockingWrites;
 
     DriverHints(ClientStream stream, CachedReadiness node) {
         this.stream = stream;
         this.node = node;
-        usedLeader = stream.session.isInLeaderTransaction();
+        wasInLeaderTransaction = stream.session.isInLeaderTransaction();
+        earlierLockingWrites = stream.session.lockingWrites();
     }
 
     /** Returns the baton for a move to the leader, if the request has ended a transaction that ran there, or this node lags. */
     @Nullable
     String portableBaton() {
+        boolean usedLeader = wasInLeaderTransaction || stream.session.lockingWrites() > earlierLockingWrites;
         boolean moves =
                 (usedLeader || node.lags()) && !stream.isExpired() && !stream.isInTransaction() && !node.leads();
         return moves ? PortableBaton.of(stream.session.state()) : null;
