@@ -21,7 +21,9 @@ public final class WriteAheadLog {
     /** Less than this is not worth giving back: the log needs that space again soon. */
     private static final long MIN_DISCARDED_BYTES = 16L << 20;
 
-    private static final int FRAMES_PER_CHECKPOINT = 1_000;
+    /** Half of a long log. Each checkpoint stops all writes for two syncs, and copies the busiest pages once more. */
+    private static final int FRAMES_PER_CHECKPOINT = 4_000;
+
     private static final int HEADER_BYTES = 32;
     private static final int FRAME_HEADER_BYTES = 24;
 
