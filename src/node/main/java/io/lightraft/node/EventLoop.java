@@ -1,6 +1,7 @@
 package io.lightraft.node;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.proposal.QueuedWriteLock;
 import io.lightraft.raft.log.InvariantViolation;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -142,6 +143,20 @@ final class EventLoop implements Runnable {
         CompletableFuture<T> future = new CompletableFuture<>();
         runOrPost(request(what, question, future));
         return future;
+    }
+
+    <T> QueuedWriteLock.Loop<T> forWriteLocks() {
+        return new QueuedWriteLock.Loop<>() {
+            @Override
+            public CompletableFuture<T> ask(String what, Consumer<CompletableFuture<T>> question) {
+                return EventLoop.this.ask(what, question);
+            }
+
+            @Override
+            public CompletableFuture<T> runOrAsk(String what, Consumer<CompletableFuture<T>> question) {
+                return EventLoop.this.runOrAsk(what, question);
+            }
+        };
     }
 
     private <T> Event request(String what, Consumer<CompletableFuture<T>> question, CompletableFuture<T> future) {

@@ -205,7 +205,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public CompletableFuture<WriteLock<R>> lockWrites(Duration timeout) {
-        return loop.ask("lock writes", granted -> core.proposals.lockWrites(granted, timeout.toMillis(), loop::ask));
+        return loop.runOrAsk(
+                "lock writes", granted -> core.proposals.lockWrites(granted, timeout.toMillis(), loop.forWriteLocks()));
     }
 
     /**
@@ -244,7 +245,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public CompletableFuture<Long> readIndex(Duration timeout) {
-        return loop.ask("readIndex", future -> core.readIndex(future, core.deadline(timeout)));
+        return loop.runOrAsk("readIndex", future -> core.readIndex(future, core.deadline(timeout)));
     }
 
     @Override

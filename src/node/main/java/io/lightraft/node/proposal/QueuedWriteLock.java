@@ -16,6 +16,11 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
     /** Runs a request on the raft loop, like {@code EventLoop.ask}. */
     public interface Loop<R> {
         CompletableFuture<R> ask(String what, Consumer<CompletableFuture<R>> question);
+
+        /** May run the loop's turn on this thread, so the caller must hold no lock that a callback needs. */
+        default CompletableFuture<R> runOrAsk(String what, Consumer<CompletableFuture<R>> question) {
+            return ask(what, question);
+        }
     }
 
     /** Carries out the lock's operations. Called on the raft loop. */
@@ -94,7 +99,7 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
     private List<CompletableFuture<R>> append(List<LongFunction<byte[]>> commands, boolean last) {
         List<CompletableFuture<R>> results =
                 commands.stream().map(command -> new CompletableFuture<R>()).toList();
-        loop.ask("append under the write lock", ignored -> owner.append(this, commands, last, results))
+        loop.runOrAsk("append under the write lock", ignored -> owner.append(this, commands, last, results))
                 .exceptionally(stopped -> {
                     results.forEach(result -> result.completeExceptionally(stopped));
                     return null;

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -93,11 +94,12 @@ public final class GroupCommit {
         this.stats = stats;
     }
 
+    /** Queues a COMMIT. If its group can begin at once, this thread checks it, which saves waking another. */
     public void add(Member member) {
         synchronized (this) {
             waiting.add(member);
         }
-        requestLock();
+        requestLock(writer::runHereOrFirst);
     }
 
     /** Called when a transaction begins to wait for a row, so that the next group no longer waits for it. */
@@ -123,11 +125,18 @@ public final class GroupCommit {
     }
 
     private void requestLock() {
+        requestLock(writer::runFirst);
+    }
+
+    /** @param ifFree runs the check if the lock is granted at once. A later grant comes on the raft loop, which runs no SQL */
+    private void requestLock(Executor ifFree) {
         RequestDeadline deadline = startGroup();
         if (deadline != null) {
-            replicator.lockWrites(deadline.remaining()).whenComplete((lock, failure) -> {
+            CompletableFuture<WriteLock<List<StatementResult>>> granted = replicator.lockWrites(deadline.remaining());
+            Executor checker = granted.isDone() ? ifFree : writer::runFirst;
+            granted.whenComplete((lock, failure) -> {
                 if (failure == null) {
-                    writer.runFirst(() -> commit(lock));
+                    checker.execute(() -> commit(lock));
                 } else {
                     refused(failure instanceof CompletionException ? failure.getCause() : failure);
                 }
@@ -162,7 +171,7 @@ public final class GroupCommit {
         requestLock();
     }
 
-    /** Runs on the writer's thread. */
+    /** Runs with the writer's turn. */
     private void commit(WriteLock<List<StatementResult>> lock) {
         Deque<Member> candidates;
         synchronized (this) {

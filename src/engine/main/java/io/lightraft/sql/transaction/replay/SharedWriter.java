@@ -161,14 +161,16 @@ public final class SharedWriter implements AutoCloseable {
     /** Resumes a transaction and runs its statements: at once if the writer is free, and otherwise in their turn. */
     public Task submit(Work work) {
         Task task = new Task(work);
-        if (!tryRunHere(task)) {
+        if (tryRunHere(task)) {
+            task.announce();
+        } else {
             queue.addLast(task);
             wake();
         }
         return task;
     }
 
-    private boolean tryRunHere(Task task) {
+    private boolean tryRunHere(Runnable task) {
         if (!queue.isEmpty() || gate.isWanted() || !turn.tryLock()) {
             return false;
         }
@@ -178,7 +180,6 @@ public final class SharedWriter implements AutoCloseable {
                 return false;
             }
             task.run();
-            task.announce();
             return true;
         } finally {
             usedNanos = System.nanoTime();
@@ -218,11 +219,22 @@ public final class SharedWriter implements AutoCloseable {
      * #leave}. Doesn't wait for it.
      */
     public void runFirst(Runnable task) {
-        queue.addFirst(() -> {
+        queue.addFirst(afterParking(task));
+        wake();
+    }
+
+    /** Like {@link #runFirst}, but runs the task on this thread if the writer is free. */
+    public void runHereOrFirst(Runnable task) {
+        if (!tryRunHere(afterParking(task))) {
+            runFirst(task);
+        }
+    }
+
+    private Runnable afterParking(Runnable task) {
+        return () -> {
             park();
             task.run();
-        });
-        wake();
+        };
     }
 
     private void wake() {
