@@ -77,6 +77,7 @@ class ReadCommittedStatementsTests {
             UPDATE team SET score = (SELECT count(*) FROM player WHERE team = team.id) + # WHERE id = #
             INSERT INTO badge VALUES('b#', NULL, #), ('b#', 'c#', #), ('b#', NULL, #) ON CONFLICT DO NOTHING
             DELETE FROM badge WHERE n < #
+            UPDATE team SET score = score + # FROM player p WHERE p.team = team.id AND p.id > #
             SELECT count(*), max(code) FROM team
             SELECT id FROM team WHERE score > # ORDER BY id
             SELECT * FROM team WHERE id = #
@@ -129,6 +130,10 @@ class ReadCommittedStatementsTests {
                 "UPDATE team SET (id, score) = (7, 7) WHERE id = 3; DELETE FROM team WHERE score = 0 RETURNING id",
                 "DELETE FROM team WHERE id NOT IN (SELECT team FROM player); DELETE FROM badge",
                 "UPDATE team SET score = 0 WHERE (id, code) IN (SELECT id, code FROM team ORDER BY id FOR UPDATE SKIP LOCKED LIMIT 2)",
+                "UPDATE team SET score = score + true FROM player WHERE player.team = team.id RETURNING *",
+                "WITH c AS (SELECT id FROM team ORDER BY id LIMIT 2 FOR UPDATE SKIP LOCKED) UPDATE team SET score = 0 FROM c WHERE team.id = c.id RETURNING team.id",
+                "UPDATE main.team AS t SET score = t.id FROM (SELECT id FROM team WHERE score > 10 FOR UPDATE) c WHERE c.id = t.id",
+                "UPDATE team SET score = 1 FROM json_each('[1, 3, 3]') j WHERE j.value = team.id; UPDATE team SET score = 2 FROM audit",
                 "WITH next AS (SELECT id FROM team ORDER BY id DESC LIMIT 1 FOR UPDATE) DELETE FROM team WHERE id IN next",
                 "SELECT t.code, p.* FROM team t LEFT JOIN player p ON p.team = t.id ORDER BY 1, 2 FOR UPDATE OF p SKIP LOCKED",
                 "SELECT * FROM (SELECT score  +  1 FROM team ORDER BY id LIMIT 1 OFFSET 1 FOR UPDATE)",
@@ -154,7 +159,12 @@ class ReadCommittedStatementsTests {
                 "UPDATE team SET (code, score) = (SELECT 'a', 1) WHERE id = 1",
                 "UPDATE team SET code = (SELECT CAST(x'ff' AS TEXT)) WHERE id = 3 RETURNING hex(code)",
                 "INSERT OR IGNORE INTO team VALUES(7, 'c1', 0), (7, 'b', 0), (NULL, 'c', 0)",
-                "UPDATE team SET score = 0 FROM player WHERE player.team = team.id",
+                "UPDATE team SET score = player.id FROM player WHERE player.coach = team.id",
+                "UPDATE team SET code = \"coach\" FROM player WHERE player.id = 2 AND team.id = 3",
+                "UPDATE team SET score = \"coach\" IS NULL FROM player WHERE player.id = team.id",
+                "UPDATE team SET score = oid FROM (SELECT 7 AS oid)",
+                "UPDATE team SET score = 0 FROM player RIGHT JOIN note USING(id) WHERE team.id = 3",
+                "UPDATE note SET body = edits FROM team WHERE team.id = note.id",
                 "REPLACE INTO team VALUES(5, 'c3', 0)",
                 "INSERT INTO team VALUES(5, 'c3', 0) ON CONFLICT DO UPDATE SET score = 1",
                 "INSERT OR IGNORE INTO team VALUES(3, 'a', 0), (4, 'b', 0)",

@@ -70,8 +70,9 @@ final class WritePlanner {
     private Method updateOrDelete() throws SQLException {
         int set = write.set();
         int where = write.where();
-        if (tokens.find(set, where, "FROM") < where) {
-            return new Unrepeatable();
+        int from = tokens.find(set, where, "FROM");
+        if (from < where) {
+            return joined(from);
         }
         SqlFragment rows =
                 SqlFragment.of("FROM").then(source.cut(write.target, set)).then(source.cut(where, write.returning));
@@ -85,7 +86,49 @@ final class WritePlanner {
             return new Unrepeatable();
         }
         String rowid = table.orElseThrow().rowid();
-        SqlFragment query = SqlFragment.of("SELECT " + rowid).then(rows).then(source.cut(write.order(), tokens.size()));
+        return searched(
+                SqlFragment.of("SELECT " + rowid).then(rows).then(source.cut(write.order(), tokens.size())), where);
+    }
+
+    /** Plans an UPDATE … FROM. It is a search if the other table only chooses the rows, as when a worker claims jobs. */
+    private Method joined(int from) throws SQLException {
+        int where = write.where();
+        boolean hasOneTable = tokens.findComma(from, where) == where && tokens.find(from, where, "JOIN") == where;
+        // With FROM, SQLite computes all new values before the first trigger runs.
+        if (!hasOneTable || !hasRowLocks() || effects.passesOn() || write.order() < tokens.size()) {
+            return new Unrepeatable();
+        }
+        SqlFragment own = SqlFragment.of("FROM").then(source.cut(write.target, write.set()));
+        SqlFragment both = own.then(",").then(source.cut(from + 1, where));
+        if (!setsOwnValues(from, own, both)) {
+            return new Unrepeatable();
+        }
+        String rowid = Token.quoted(tokens.name(write.afterTarget - 1)) + "." + rowid();
+        return searched(
+                SqlFragment.of("SELECT DISTINCT " + rowid).then(both).then(source.cut(where, write.returning)), from);
+    }
+
+    /** Whether the SET clause, which ends at that position, means the same without the other table. */
+    private boolean setsOwnValues(int end, SqlFragment own, SqlFragment both) throws SQLException {
+        Set<String> names = tokens.names(write.set(), end);
+        if (tokens.hasSubquery(write.set(), end)
+                || !Collections.disjoint(names, TableDefinition.ROWID_ALIASES)
+                || !schema.accepts(source.cut(write.start, end).sql())) {
+            return false;
+        }
+        // Where no column has its name, "x" is a text and TRUE is 1. A name in backticks is always a column.
+        for (String name : names) {
+            SqlFragment column = SqlFragment.of("SELECT `" + name.replace("`", "``") + "`");
+            if (schema.accepts(limited(column.then(both), 0).sql())
+                    && !schema.accepts(column.then(own).sql())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** @param query selects the rowids */
+    private Method searched(SqlFragment query, int afterSet) throws SQLException {
         SqlFragment search = limited(query, RowLocks.MAX_PER_TRANSACTION);
         if (!schema.accepts(search.sql())) {
             return new Unrepeatable();
@@ -94,8 +137,8 @@ final class WritePlanner {
                 search,
                 ColumnUse.of(source.cut(0, write.start).then(query).sql(), schema.catalog()),
                 source.cut(write.start, write.afterTarget)
-                        .then(source.cut(set, where))
-                        .then("WHERE " + rowid + " IN"),
+                        .then(source.cut(write.set(), afterSet))
+                        .then("WHERE " + rowid() + " IN"),
                 source.cut(write.returning, write.order()));
     }
 
