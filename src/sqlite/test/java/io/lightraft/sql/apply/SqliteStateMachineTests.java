@@ -775,13 +775,13 @@ class SqliteStateMachineTests {
         machine.apply(List.of(log.entry("CREATE TABLE t(a)")));
         machine.afterResults();
         for (int i = 0; i < 10; i++) {
-            machine.apply(List.of(log.entry("INSERT INTO t VALUES(zeroblob(500000))")));
+            machine.apply(List.of(log.entry("INSERT INTO t VALUES(zeroblob(2000000))")));
         }
         assertThat(file).hasSize(emptyBytes);
 
         machine.afterResults();
 
-        assertThat(Files.size(file)).isGreaterThan(5_000_000);
+        assertThat(Files.size(file)).isGreaterThan(20_000_000);
     }
 
     @Test
