@@ -49,6 +49,8 @@ final class ClusterJoin {
     private final @Nullable String password;
     private final Thread thread;
     private final Set<String> refusals = new HashSet<>();
+    /** Asking again would undo a removal that came soon after. Confined to the thread. */
+    private boolean hasJoined;
 
     /**
      * @param password the first user's password; null if no login is required
@@ -85,6 +87,9 @@ final class ClusterJoin {
                 if (OUTSIDE.contains(status.get().role())) {
                     askAnyMember();
                 }
+                if (hasJoined) {
+                    return;
+                }
             } while (status.get().leaderId() == null
                     || OUTSIDE.contains(status.get().role()));
         } catch (InterruptedException stopped) {
@@ -120,6 +125,7 @@ final class ClusterJoin {
                 request.remove("staysLearner"); // older releases refuse the field
             }
             send(other, "POST", "/admin/members", JsonMapper.shared().writeValueAsBytes(request));
+            hasJoined = true;
             log.info("this node has joined the cluster");
             return true;
         } catch (IOException | RuntimeException noAnswer) {
