@@ -6,6 +6,7 @@ import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.schema.TableText;
 import io.lightraft.sql.schema.UniqueIndex;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;

@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.rewrite;
 import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.schema.TableText;
 import io.lightraft.sql.schema.UniqueIndex;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
@@ -22,6 +23,7 @@ public final class TableShape {
     private final TableDefinition definition;
     private final String name;
     private final List<String> rowidNames;
+    private final List<String> collations;
     private final List<ForeignKey> foreignKeys;
     private final Set<String> uniqueColumns = new HashSet<>();
     private final Set<String> referringColumns = new HashSet<>();
@@ -37,6 +39,7 @@ public final class TableShape {
         this.foreignKeys = foreignKeys;
         name = AsciiCase.lower(definition.name());
         rowidNames = definition.rowidNames().stream().map(AsciiCase::lower).toList();
+        collations = TableText.of(definition.sql()).collations();
         Optional<String> alias = rowidNames.stream()
                 .filter(TableDefinition.ROWID_ALIASES::contains)
                 .findFirst();
@@ -166,9 +169,16 @@ public final class TableShape {
         return !Collections.disjoint(columns, rowidNames)
                 || definition.uniqueIndexes().stream()
                         .anyMatch(index -> index.where() == null
-                                && index.terms().stream()
-                                        .map(UniqueIndex.Term::column)
-                                        .allMatch(column ->
-                                                column != null && columns.contains(AsciiCase.lower(column.name()))));
+                                && index.terms().stream().allMatch(term -> isFixedBy(columns, term)));
+    }
+
+    /** A comparison has the column's collation, under which several values of the index may be equal. */
+    private boolean isFixedBy(Set<String> columns, UniqueIndex.Term term) {
+        TableColumn column = term.column();
+        if (column == null || !columns.contains(AsciiCase.lower(column.name()))) {
+            return false;
+        }
+        String collation = collations.get(definition.columns().indexOf(column));
+        return collation.equalsIgnoreCase("BINARY") || collation.equalsIgnoreCase(term.collation());
     }
 }

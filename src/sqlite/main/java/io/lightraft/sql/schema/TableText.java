@@ -1,4 +1,4 @@
-package io.lightraft.backup.undo;
+package io.lightraft.sql.schema;
 
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -9,17 +9,19 @@ import java.util.List;
  * The parts of a CREATE TABLE that SQLite's pragmas don't report.
  *
  * @param clauses for each column in order, its COLLATE and AS clauses, which decide what it holds and how it compares
+ * @param collations for each column in order
  * @param checks the conditions of all CHECK constraints, in parentheses
  * @param hasConflictClause whether a constraint has ON CONFLICT
  */
-record TableText(List<String> clauses, List<String> checks, boolean hasConflictClause) {
+public record TableText(List<String> clauses, List<String> collations, List<String> checks, boolean hasConflictClause) {
 
     /** For a virtual table. */
-    static final TableText NONE = new TableText(List.of(), List.of(), false);
+    public static final TableText NONE = new TableText(List.of(), List.of(), List.of(), false);
 
-    static TableText of(String sql) {
+    public static TableText of(String sql) {
         List<Token> tokens = SqlLexer.tokens(sql);
         List<String> clauses = new ArrayList<>();
+        List<String> collations = new ArrayList<>(List.of("BINARY"));
         List<String> checks = new ArrayList<>();
         StringBuilder clause = new StringBuilder();
         boolean hasConflictClause = false;
@@ -41,14 +43,16 @@ record TableText(List<String> clauses, List<String> checks, boolean hasConflictC
             } else if (token.isOther(',')) {
                 clauses.add(clause.toString());
                 clause.setLength(0);
+                collations.add("BINARY");
             } else if (previous.isWord("COLLATE")) {
                 clause.append(" COLLATE ").append(Token.quoted(token.text()));
+                collations.set(clauses.size(), token.text());
             } else if (previous.isWord("ON") && token.isWord("CONFLICT")) {
                 hasConflictClause = true;
             }
         }
         clauses.add(clause.toString());
-        return new TableText(clauses, checks, hasConflictClause);
+        return new TableText(clauses, collations, checks, hasConflictClause);
     }
 
     private static int closingParenthesis(List<Token> tokens, int opening) {
@@ -62,7 +66,7 @@ record TableText(List<String> clauses, List<String> checks, boolean hasConflictC
         }
     }
 
-    String clausesOf(int column) {
+    public String clausesOf(int column) {
         return column < clauses.size() ? clauses.get(column) : "";
     }
 }
