@@ -18,6 +18,7 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.BackgroundSync;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
@@ -54,6 +55,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final WriteGate gate = new WriteGate();
     private final RunningEntry running = new RunningEntry();
     private final BatchApplier applier;
+    private final BackgroundSync backgroundSync;
     private final StatementAnalyzer analyzer;
     private volatile Runnable onApplied = () -> {};
 
@@ -68,6 +70,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(hashes);
         database.addUser(hashes.damage());
         applier = new BatchApplier(database, hashes, gate, running);
+        backgroundSync = new BackgroundSync(database.file());
     }
 
     /**
@@ -296,8 +299,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Checkpoints without the write gate, so that transactions go on meanwhile. */
     @Override
     public void afterResults() {
-        if (WriteAheadLog.isCheckpointDue(database.writer())) {
+        long frames = WriteAheadLog.pendingFrames(database.writer());
+        if (frames >= WriteAheadLog.FRAMES_PER_CHECKPOINT || backgroundSync.hasFailed()) {
             makeDurable();
+        } else {
+            backgroundSync.startIfDue(frames);
         }
     }
 
@@ -400,8 +406,9 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public boolean makeDurable() {
         try {
+            backgroundSync.finish();
             return WriteAheadLog.checkpoint(database.writer());
-        } catch (DataAccessException e) {
+        } catch (DataAccessException | IOException e) {
             if (e.getCause() instanceof SQLException sql && SqlErrors.isDiskFull(sql)) {
                 return false; // the data stays in the write-ahead log, so the Raft log must keep its entries
             }
@@ -413,6 +420,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public void close() {
         try {
+            backgroundSync.close();
             analyzer.close();
             damage().suspend();
             hashes.suspend();

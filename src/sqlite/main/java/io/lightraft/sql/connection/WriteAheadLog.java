@@ -22,7 +22,7 @@ public final class WriteAheadLog {
     private static final long MIN_DISCARDED_BYTES = 16L << 20;
 
     /** Half of a long log. Each checkpoint stops all writes for two syncs, and copies the busiest pages once more. */
-    private static final int FRAMES_PER_CHECKPOINT = 4_000;
+    public static final int FRAMES_PER_CHECKPOINT = 4_000;
 
     private static final int HEADER_BYTES = 32;
     private static final int FRAME_HEADER_BYTES = 24;
@@ -55,13 +55,13 @@ public final class WriteAheadLog {
         log = new File(database + "-wal");
     }
 
-    /** Whether enough has been committed since the last checkpoint for another one. */
-    public static boolean isCheckpointDue(WriteConnection writer) {
+    /** Returns how many frames have been committed since the last checkpoint. */
+    public static long pendingFrames(WriteConnection writer) {
         try {
             Frames frames = frames(writer);
-            return frames.committed - frames.checkpointed >= FRAMES_PER_CHECKPOINT;
+            return frames.committed - frames.checkpointed;
         } catch (SQLException e) {
-            return false; // the next batch reports what is wrong with the file
+            return 0; // the next batch reports what is wrong with the file
         }
     }
 
