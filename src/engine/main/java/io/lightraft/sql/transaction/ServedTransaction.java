@@ -19,7 +19,6 @@ import io.lightraft.sql.transaction.report.TransactionReport.State;
 import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.lang.ref.SoftReference;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -133,10 +132,7 @@ final class ServedTransaction {
             if (refusal.isPresent()) {
                 return refusal.get();
             }
-            commit = new TransactionCommit(
-                    transaction,
-                    leader,
-                    Objects.requireNonNull(request.command().key()));
+            commit = new TransactionCommit(transaction, leader, request);
             commit.start(deadline, request.work(), usedNanos - startNanos);
         }
         return commit.await(deadline);

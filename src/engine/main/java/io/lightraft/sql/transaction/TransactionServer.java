@@ -15,6 +15,7 @@ import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.transaction.commit.GroupCheck;
 import io.lightraft.sql.transaction.commit.GroupCommit;
+import io.lightraft.sql.transaction.commit.LockCoverage;
 import io.lightraft.sql.transaction.commit.Pacing;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
@@ -158,13 +159,19 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 connections,
                 machine.writeGate(),
                 "shared-writer-" + machine.file().getFileName());
-        Supplier<GroupCheck> checks =
-                () -> new GroupCheck(connections, reservations, stats, !machine.allowsGroupCommit());
+        Supplier<GroupCheck> checks = () -> new GroupCheck(connections, reservations, stats, machine);
         services = new LeaderServices(
                 replicator,
                 connections,
                 writer,
-                new GroupCommit(replicator, writer, checks, stats, Pacing.ofCommits(this::unblocked, clock), time),
+                new GroupCommit(
+                        replicator,
+                        writer,
+                        checks,
+                        new LockCoverage(machine),
+                        stats,
+                        Pacing.ofCommits(this::unblocked, clock),
+                        time),
                 new ReadPoints(replicator, Pacing.ofReadPoints(this::unblocked, clock), time),
                 new ReadCommittedServices(rowLocks, new SharedPlans(), connections, changes),
                 stats,

@@ -230,7 +230,7 @@ final class ScriptedLeader implements AutoCloseable {
         return new Request(thread.join(), answer);
     }
 
-    private void awaitUntil(BooleanSupplier condition) {
+    void awaitUntil(BooleanSupplier condition) {
         try {
             while (!condition.getAsBoolean()) {
                 if (!changes.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {

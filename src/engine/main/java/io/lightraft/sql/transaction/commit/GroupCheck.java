@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.commit;
 
+import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks one group of concurrent transactions: replays each on top of those before it, and rolls everything back. The
- * caller holds the write lock and has entered the gate.
+ * caller holds the write lock.
  */
 public final class GroupCheck {
 
@@ -53,30 +54,31 @@ public final class GroupCheck {
     private final TransactionConnections connections;
     private final RowidReservations reservations;
     private final TransactionStats stats;
+    private final long base;
+
+    /** Under older rules, or if the schema has keys that only the apply worker's COMMIT checks. */
     private final boolean oneByOne;
+
     private final WorkLimit limit = WorkLimit.ofCpu(MAX_STEPS);
     private final List<Passed> passed = new ArrayList<>();
     private @Nullable TransactionConnection connection;
-    private long base;
     private long bytes;
 
-    /**
-     * @param oneByOne whether a group has only one member: under older rules, or if the schema has keys that only the
-     *     apply worker's COMMIT checks
-     */
     public GroupCheck(
             TransactionConnections connections,
             RowidReservations reservations,
             TransactionStats stats,
-            boolean oneByOne) {
+            SqliteStateMachine machine) {
         this.connections = connections;
         this.reservations = reservations;
         this.stats = stats;
-        this.oneByOne = oneByOne;
+        base = machine.lastSqlIndex();
+        oneByOne = !machine.allowsGroupCommit();
     }
 
     /**
-     * Returns the members to append, in order, and completes the outcomes of those that fail.
+     * Returns the members to append, in order, and completes the outcomes of those that fail. The caller must have
+     * entered the gate.
      *
      * @param candidates afterwards has those that are left for the next group
      */
@@ -96,6 +98,19 @@ public final class GroupCheck {
         } finally {
             rollback();
         }
+    }
+
+    /** Like {@link #check}, for candidates that can have no conflict. Runs no SQL. */
+    List<Passed> passWithoutReplay(Deque<GroupCommit.Member> candidates) {
+        while (!candidates.isEmpty() && bytes < Command.PART_BYTES) {
+            GroupCommit.Member member = candidates.removeFirst();
+            try {
+                pass(member, member.transaction().record());
+            } catch (TransactionEndedException e) {
+                member.outcome().completeExceptionally(e);
+            }
+        }
+        return handOver(candidates);
     }
 
     /** Checks one member. If that has undone those that had passed, they become candidates again. */
@@ -144,7 +159,6 @@ public final class GroupCheck {
         if (shared == null) {
             shared = connections.beginWriting(record.session());
             connection = shared;
-            base = shared.lastSqlIndex();
         } else {
             shared.start(record.session());
         }
@@ -174,9 +188,13 @@ public final class GroupCheck {
             }
             shared.execute(RELEASE);
         }
+        pass(member, record);
+        return true;
+    }
+
+    private void pass(GroupCommit.Member member, TransactionRecord record) {
         passed.add(new Passed(member, record, base));
         bytes += record.loggedBytes();
-        return true;
     }
 
     private static boolean undo(TransactionConnection shared) {

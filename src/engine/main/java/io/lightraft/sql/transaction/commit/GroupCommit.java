@@ -16,10 +16,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Commits concurrent transactions in groups. It takes the write lock, which waits until all earlier entries are applied.
  * The {@link SharedWriter} then checks the waiting transactions ({@link GroupCheck}), and those that pass are appended
- * together. Later arrivals form the next group. Thread-safe.
+ * together. Row locks can make that check unnecessary ({@link LockCoverage}). Later arrivals form the next group. Thread-safe.
  */
 public final class GroupCommit {
 
@@ -40,6 +42,9 @@ public final class GroupCommit {
         /** The only term in which it may be committed. */
         long term();
 
+        /** The index of the last entry that was applied when it began. */
+        long beginIndex();
+
         TransactionRecord record() throws TransactionEndedException;
 
         /** Claims it for the log. From then on it can't be rolled back. */
@@ -49,6 +54,7 @@ public final class GroupCommit {
     /**
      * A transaction that wants to commit.
      *
+     * @param hasGeneratedKey whether a node or the driver has made the key for this COMMIT, so that no other has it
      * @param outcome completed with the results of its entry, or with a conflict as its only result. It fails with a
      *     {@link TransactionEndedException}, or as {@link WriteLock#append} does
      * @param sinceNanos when its COMMIT arrived
@@ -57,6 +63,7 @@ public final class GroupCommit {
     public record Member(
             Candidate transaction,
             IdempotencyKey key,
+            boolean hasGeneratedKey,
             RequestDeadline deadline,
             CompletableFuture<List<StatementResult>> outcome,
             long sinceNanos,
@@ -70,6 +77,7 @@ public final class GroupCommit {
     private final Replicator<List<StatementResult>> replicator;
     private final SharedWriter writer;
     private final Supplier<GroupCheck> checks;
+    private final LockCoverage coverage;
     private final TransactionStats stats;
     private final Deque<Member> waiting = new ArrayDeque<>();
     /** Whether the write lock is requested, or a group is being checked. */
@@ -83,6 +91,7 @@ public final class GroupCommit {
             Replicator<List<StatementResult>> replicator,
             SharedWriter writer,
             Supplier<GroupCheck> checks,
+            LockCoverage coverage,
             TransactionStats stats,
             Pacing pacing,
             TransactionTime time) {
@@ -91,6 +100,7 @@ public final class GroupCommit {
         this.replicator = replicator;
         this.writer = writer;
         this.checks = checks;
+        this.coverage = coverage;
         this.stats = stats;
     }
 
@@ -136,7 +146,7 @@ public final class GroupCommit {
             Executor checker = granted.isDone() ? ifFree : writer::runFirst;
             granted.whenComplete((lock, failure) -> {
                 if (failure == null) {
-                    checker.execute(() -> commit(lock));
+                    commit(lock, checker);
                 } else {
                     refused(failure instanceof CompletionException ? failure.getCause() : failure);
                 }
@@ -171,18 +181,40 @@ public final class GroupCommit {
         requestLock();
     }
 
+    private void commit(WriteLock<List<StatementResult>> lock, Executor checker) {
+        takeIfNoneNeedsCheck(lock.term())
+                .ifPresentOrElse(
+                        covered -> commit(lock, covered, checks.get()::passWithoutReplay),
+                        () -> checker.execute(() -> commit(lock, takeWaiting(), all -> replay(all, lock.term()))));
+    }
+
+    private synchronized Optional<Deque<Member>> takeIfNoneNeedsCheck(long term) {
+        boolean noneNeedsCheck = waiting.stream().allMatch(member -> coverage.needsNoCheck(member, term));
+        return noneNeedsCheck ? Optional.of(takeWaiting()) : Optional.empty();
+    }
+
+    private synchronized Deque<Member> takeWaiting() {
+        Deque<Member> taken = new ArrayDeque<>(waiting);
+        waiting.clear();
+        return taken;
+    }
+
     /** Runs with the writer's turn. */
-    private void commit(WriteLock<List<StatementResult>> lock) {
-        Deque<Member> candidates;
-        synchronized (this) {
-            candidates = new ArrayDeque<>(waiting);
-            waiting.clear();
-        }
+    private List<GroupCheck.Passed> replay(Deque<Member> candidates, long term) {
+        List<GroupCheck.Passed> group = checks.get().check(candidates, term);
+        writer.leave(); // the apply worker needs the file next
+        return group;
+    }
+
+    /** @param check removes the group's members from the candidates */
+    private void commit(
+            WriteLock<List<StatementResult>> lock,
+            Deque<Member> candidates,
+            Function<Deque<Member>, List<GroupCheck.Passed>> check) {
         List<Member> all = List.copyOf(candidates);
         boolean appended = false;
         try {
-            List<GroupCheck.Passed> group = checks.get().check(candidates, lock.term());
-            writer.leave(); // the apply worker needs the file next
+            List<GroupCheck.Passed> group = check.apply(candidates);
             if (!group.isEmpty()) {
                 appended = true;
                 append(lock, group);
@@ -221,7 +253,12 @@ public final class GroupCommit {
         }
         stats.committedGroup(group.size());
         long appendedNanos = time.nanoTime();
+        LockCoverage.Range covered = coverage.current();
         List<CompletableFuture<List<StatementResult>>> results = lock.appendAll(commands);
+        if (group.stream().allMatch(passed -> passed.record().isCoveredByLocks())) {
+            // Not after an unknown outcome, which frees the rows before their entry is applied.
+            results.get(group.size() - 1).thenRun(() -> coverage.extend(covered, group.size()));
+        }
 
         for (int i = 0; i < group.size(); i++) {
             CompletableFuture<List<StatementResult>> outcome = group.get(i).member().outcome;

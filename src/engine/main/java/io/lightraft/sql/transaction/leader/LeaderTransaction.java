@@ -71,6 +71,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private final TransactionRowids rowids;
     private final RowLocks.Locker locker;
     private final Slot slot;
+    private final long beginIndex;
     private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
 
     /** Changed only by {@link #tryMove}. */
@@ -105,6 +106,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         mode = record instanceof WriteRecord ? Mode.READ_COMMITTED : Mode.DEFAULT;
         this.leader = leader;
         this.slot = slot;
+        beginIndex = leader.machine().appliedIndex();
         rowids = record.rowids();
         waitEndNanos = leader.time().nanoTime();
     }
@@ -443,6 +445,11 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     public TransactionState state() {
         return state;
+    }
+
+    @Override
+    public long beginIndex() {
+        return beginIndex;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.LongCommand;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.outcome.Conflict;
@@ -19,6 +20,7 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rowid.RowidInserts;
 import java.io.ByteArrayInputStream;
@@ -28,6 +30,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -45,16 +48,19 @@ public final class TransactionCommit {
     private final LeaderTransaction transaction;
     private final LeaderServices leader;
     private final IdempotencyKey key;
+    private final boolean hasGeneratedKey;
 
     /** The results of its entry, completed by the thread that learns them. */
     private final CompletableFuture<List<StatementResult>> outcome = new CompletableFuture<>();
 
     private final CompletableFuture<TransactionReply> reply;
 
-    public TransactionCommit(LeaderTransaction transaction, LeaderServices leader, IdempotencyKey key) {
+    public TransactionCommit(LeaderTransaction transaction, LeaderServices leader, TransactionRequest request) {
         this.transaction = transaction;
         this.leader = leader;
-        this.key = key;
+        key = Objects.requireNonNull(request.command().key());
+        hasGeneratedKey = (key.isOfTransaction() && key.text().startsWith(IdempotencyStore.OF_DRIVERS))
+                || key.equals(IdempotencyKey.ofTransaction(request.transaction()));
         reply = outcome.handle((results, failure) -> failure == null ? applied(results) : failed(failure));
     }
 
@@ -74,6 +80,7 @@ public final class TransactionCommit {
                         .add(new GroupCommit.Member(
                                 transaction,
                                 key,
+                                hasGeneratedKey,
                                 deadline,
                                 outcome,
                                 leader.time().nanoTime(),

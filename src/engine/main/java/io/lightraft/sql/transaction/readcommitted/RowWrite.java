@@ -69,10 +69,11 @@ final class RowWrite {
                     && form.rows.getAsInt() == run.after().rowsAffected();
         }
 
-        /** Whether its locks cover all that it has read and written. */
+        /** Whether its locks cover all that it has read and written. Of a row that it wrote twice, they have only the last keys. */
         boolean isSelfContained() {
             return isRepeatable()
                     && !plan.effects().passesOn()
+                    && touched.rows().size() >= run.after().rowsAffected()
                     && !found.locks().hasTable();
         }
     }

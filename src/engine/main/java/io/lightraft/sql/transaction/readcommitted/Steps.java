@@ -29,6 +29,17 @@ final class Steps {
         steps.subList(size, steps.size()).clear();
     }
 
+    boolean areCoveredByLocks() {
+        for (Step step : steps) {
+            boolean isCovered = step.role() instanceof Step.Savepoint
+                    || (step.role() instanceof Step.Write write && write.locks().isPresent());
+            if (!isCovered) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns the positions of the steps without which these tables may have other rows. */
     BitSet neededFor(TableSet reads) {
         return withDependencies(new BitSet(), reads);

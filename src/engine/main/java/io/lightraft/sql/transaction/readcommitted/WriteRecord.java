@@ -7,6 +7,7 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.memory.HeapCost;
@@ -145,6 +146,16 @@ public final class WriteRecord implements TransactionRecord {
     @Override
     public RecordCheck checkOn(TransactionConnection connection) {
         return new StepReplay(this, connection);
+    }
+
+    /** Without foreign keys a row doesn't lock its parent, and deferred ones are checked only when it is applied. */
+    @Override
+    public boolean isCoveredByLocks() {
+        Settings own = services.connections().settings(session);
+        return !pinned
+                && steps.areCoveredByLocks()
+                && own.has(Setting.FOREIGN_KEYS)
+                && !own.has(Setting.DEFER_FOREIGN_KEYS);
     }
 
     /** Whether COMMIT and ROLLBACK would be the same. */

@@ -25,5 +25,10 @@ public interface TransactionRecord {
     /** Returns the encoded command for the log in pieces, for the state with that {@code last_sql_index}. */
     List<byte[]> command(IdempotencyKey key, long base);
 
+    /** Whether all that its writes depend on is locked, so that only writers who ignore row locks can change it. */
+    default boolean isCoveredByLocks() {
+        return false;
+    }
+
     RecordCheck checkOn(TransactionConnection connection);
 }
