@@ -93,7 +93,12 @@ final class ExecutionPolicy {
             return Run.ON_OWN_CONNECTION;
         } else if (mode == Mode.DEFAULT || isStale(state)) {
             return escalate(state, LockReason.FIRST_WRITE);
-        } else if (writes(text) && !changesOnlyRows(text)) {
+        }
+        return withoutLock(statement, text, finding, budget);
+    }
+
+    private static Decision withoutLock(Statement statement, SqlText text, Finding finding, ReplayBudget budget) {
+        if (writes(text) && !changesOnlyRows(text)) {
             return new Escalate(LockReason.SCHEMA_CHANGE);
         } else if (!budget.affords(statement)) {
             return new Escalate(LockReason.REPLAY_BUDGET);
@@ -103,7 +108,7 @@ final class ExecutionPolicy {
 
     private static Decision after(Finding finding) {
         return switch (finding) {
-            case NONE, INPUTS_CHANGED -> Run.ON_SHARED_WRITER;
+            case NONE, INPUTS_CHANGED, NEEDS_WRITER -> Run.ON_SHARED_WRITER;
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
             case TOO_SLOW -> new Escalate(LockReason.SLOW_STATEMENT);
             case UNREPEATABLE_WRITE -> new Escalate(LockReason.UNREPEATABLE_WRITE);
@@ -121,10 +126,8 @@ final class ExecutionPolicy {
             return Run.ON_OWN_CONNECTION;
         } else if (isPlainRead && finding == Finding.NONE) {
             return Run.ON_COMMITTED_STATE;
-        } else if (writes(text) && !changesOnlyRows(text)) {
-            return new Escalate(LockReason.SCHEMA_CHANGE);
         }
-        return budget.affords(statement) ? after(finding) : new Escalate(LockReason.REPLAY_BUDGET);
+        return withoutLock(statement, text, finding, budget);
     }
 
     /** Decides whether a READ COMMITTED transaction has needed the write lock only for the request that ends. */

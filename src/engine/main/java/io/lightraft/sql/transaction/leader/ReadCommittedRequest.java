@@ -15,6 +15,7 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.readcommitted.Attempt;
 import io.lightraft.sql.transaction.readcommitted.CommittedRead;
+import io.lightraft.sql.transaction.readcommitted.KeyedLockingRead;
 import io.lightraft.sql.transaction.readcommitted.Outcome;
 import io.lightraft.sql.transaction.readcommitted.Workspace;
 import io.lightraft.sql.transaction.readcommitted.WriteRecord;
@@ -25,6 +26,7 @@ import io.lightraft.sql.transaction.replay.WorkLimit;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one request of a READ COMMITTED transaction. It attempts each statement until that has got its locks. */
@@ -66,7 +68,7 @@ final class ReadCommittedRequest {
     /** The COMMIT of a transaction that holds locks proves that this node led. For any other, each request has to. */
     void run() throws SQLException, TransactionLost, TransactionEndedException {
         boolean isLaterRequest = writer.freshness().hasWaited();
-        boolean onlyReads = record.isEmpty() && statements.decide() == Run.ON_COMMITTED_STATE;
+        boolean onlyReads = record.isEmpty() && statements.decide() == Run.ON_COMMITTED_STATE && !locksRows();
         if (onlyReads) {
             writer.freshness().reset();
         } else if (isLaterRequest) {
@@ -155,14 +157,8 @@ final class ReadCommittedRequest {
             answer(StatementResult.NOTHING);
         } else if (decision == Run.ON_OWN_CONNECTION) {
             accept(transaction.onOwnConnection(connection -> attempt(Workspace.own(connection))));
-        } else if (decision == Run.ON_COMMITTED_STATE && logging == Attempt.Logging.EFFECTIVE_WRITES) {
-            writer.freshness().await(deadline);
-            transaction
-                    .onCommittedState(
-                            reader -> CommittedRead.run(record, reader, statements.next(), statements.nextText()))
-                    .ifPresentOrElse(this::answer, () -> statements.found(Finding.INPUTS_CHANGED));
         } else if (decision == Run.ON_COMMITTED_STATE) {
-            statements.found(Finding.INPUTS_CHANGED);
+            runOnReader(until);
         } else {
             if (ExecutionPolicy.writes(statements.nextText())) {
                 writer.freshness().awaitForWrite(deadline);
@@ -170,6 +166,31 @@ final class ReadCommittedRequest {
                 writer.freshness().awaitConfirmed(deadline);
             }
             writer.runShared(this::takeTurn, until);
+        }
+    }
+
+    private boolean locksRows() {
+        return statements.nextText().lock() != LockingClause.Lock.NONE;
+    }
+
+    private void runOnReader(RequestDeadline until) throws SQLException, TransactionLost, TransactionEndedException {
+        if (logging == Attempt.Logging.EVERY_STATEMENT) {
+            statements.found(Finding.INPUTS_CHANGED);
+        } else if (locksRows()) {
+            writer.freshness().awaitConfirmed(deadline);
+            writer.becomeOptimistic(until);
+            long index = leader.machine().appliedIndex();
+            // The holder of the write lock may have changed rows without locking them.
+            BooleanSupplier isCurrent =
+                    () -> !leader.stats().isLocked() && leader.machine().appliedIndex() == index;
+            accept(transaction.onCommittedState(
+                    reader -> new KeyedLockingRead(record, nextRequest()).run(reader, isCurrent)));
+        } else {
+            writer.freshness().await(deadline);
+            transaction
+                    .onCommittedState(
+                            reader -> CommittedRead.run(record, reader, statements.next(), statements.nextText()))
+                    .ifPresentOrElse(this::answer, () -> statements.found(Finding.INPUTS_CHANGED));
         }
     }
 
@@ -185,11 +206,14 @@ final class ReadCommittedRequest {
     }
 
     private Outcome attempt(Workspace workspace) throws SQLException, TransactionLost, TransactionEndedException {
+        return new Attempt(record, workspace, nextRequest()).run();
+    }
+
+    private Attempt.Request nextRequest() {
         SqlText text = statements.nextText();
         LockTable.IfTaken ifTaken =
                 text.lock() == LockingClause.Lock.NOWAIT ? LockTable.IfTaken.REFUSE : LockTable.IfTaken.WAIT;
-        return new Attempt(record, workspace, new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark))
-                .run();
+        return new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark);
     }
 
     private void accept(Outcome outcome) throws TransactionEndedException {

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 /** The two ways in which a transaction gets to write: a turn on the shared writer, and the write lock. */
 record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshness freshness) {
 
-    void runShared(SharedWriter.Work work, RequestDeadline deadline)
-            throws SQLException, TransactionLost, TransactionEndedException {
+    /** Ties the transaction to the current term, as its first write or lock does. */
+    void becomeOptimistic(RequestDeadline deadline) throws TransactionEndedException {
         if (!(transaction.state() instanceof Optimistic)) {
             freshness.awaitForWrite(deadline);
             Leadership leadership = leader.replicator().leadership();
@@ -32,6 +32,11 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             }
             transaction.becomeOptimistic(leadership.term());
         }
+    }
+
+    void runShared(SharedWriter.Work work, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        becomeOptimistic(deadline);
         Runnable endTiming = leader.stats().timeSharedRequest();
         SharedWriter.Task task = leader.writer().submit(work);
         try {

@@ -277,6 +277,16 @@ public final class Attempt {
         return answer instanceof LockTable.Granted ? Optional.empty() : Optional.of(new Outcome.Blocked(answer));
     }
 
+    /** Like {@link #acquire}, but never queues. Returns the wait that it has avoided. */
+    Optional<LockTable.Wait<RowLocks.Locker>> tryAcquire(LockSet wanted) {
+        acquired += wanted.size();
+        LockTable.Answer<RowLocks.Locker> answer =
+                record.locker().acquire(wanted, LockTable.IfTaken.REFUSE, request.text.withLocks());
+        return answer instanceof LockTable.Refused<RowLocks.Locker> refused
+                ? Optional.of(refused.avoided())
+                : Optional.empty();
+    }
+
     /** Keeps acquired locks beyond the attempt, if the statement has an effect. */
     void hold(LockSet kept, List<RowHashes.Row> rows) {
         locks.addAll(kept);

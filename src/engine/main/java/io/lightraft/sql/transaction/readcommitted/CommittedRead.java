@@ -58,7 +58,7 @@ public final class CommittedRead {
         return steps.commute(leftOut, new LockSet().add(row, LockMode.SHARE));
     }
 
-    private static StatementResult read(WriteRecord record, TransactionConnection reader, Statement query)
+    static StatementResult read(WriteRecord record, TransactionConnection reader, Statement query)
             throws SQLException, TransactionLost {
         return Execution.read(reader, Recorder.now(query), record.sessionCounts())
                 .result();

@@ -17,9 +17,7 @@ import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
 import io.lightraft.sql.transaction.rewrite.QueryPlan;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
-import io.lightraft.sql.transaction.rewrite.TableShape;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -45,18 +43,27 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
                 .locker()
                 .hasRoomFor(rows.rows().size() * plan.sources().size())) {
             return escalate();
+        } else if (plan.skipsLocked() && hasMissedALock(plan, rows)) {
+            return run();
         }
         LockSet locks = plan.locks(rows);
         Optional<Outcome> blocked = attempt.acquire(locks);
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        attempt.hold(locks, hash(plan, rows, run.connection()));
+        attempt.hold(locks, attempt.record.hashes().missingFor(plan, rows, run.connection()));
         if (plan.outer().isEmpty()) {
             return attempt.answer(plan.withoutRowids(rows));
         }
         Statement rest = plan.restrictedTo(rows, values.get());
         return attempt.run(rest, SqlTexts.one(rest.sql()));
+    }
+
+    /** Whether a {@link KeyedLockingRead} has taken a row since SKIP LOCKED found it free. */
+    private boolean hasMissedALock(QueryPlan plan, StatementResult.Rows rows) {
+        return attempt.tryAcquire(plan.locks(rows))
+                .filter(taken -> plan.locksOfSkippable(rows).includes(taken.key(), taken.mode()))
+                .isPresent();
     }
 
     private Execution find(QueryPlan plan, Statement query)
@@ -80,22 +87,6 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
             return !locker.isTaken(LockKey.ofRow(source.table().name(), rowid), source.mode());
         });
         return attempt.read(connection, query);
-    }
-
-    /** A row that has no hash yet is as it was committed, or the transaction would have locked it before. */
-    private List<RowHashes.Row> hash(QueryPlan plan, StatementResult.Rows rows, TransactionConnection connection)
-            throws SQLException {
-        List<RowHashes.Row> hashes = new ArrayList<>();
-        for (int i = 0; i < plan.sources().size(); i++) {
-            TableShape table = plan.sources().get(i).table();
-            boolean mayBeUpdated = plan.sources().get(i).mode() == LockMode.KEY_SHARE;
-            for (long rowid : plan.rowids(rows, i)) {
-                if (!mayBeUpdated && !attempt.record.hashes().contains(LockKey.ofRow(table.name(), rowid))) {
-                    hashes.add(RowHashes.Row.of(table, rowid, connection.row(table.rowQuery(), rowid)));
-                }
-            }
-        }
-        return hashes;
     }
 
     private Outcome escalate() throws SQLException, TransactionLost, TransactionEndedException {

@@ -1,9 +1,12 @@
 package io.lightraft.sql.transaction.readcommitted;
 
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.lock.LockKey;
+import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.rewrite.QueryPlan;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -42,6 +45,22 @@ final class RowHashes {
         if (rows.putIfAbsent(row.key, row) == null) {
             inOrder.add(row);
         }
+    }
+
+    /** Hashes the rows of a query that have no hash yet. The transaction has not locked them, and so not changed them. */
+    List<Row> missingFor(QueryPlan plan, StatementResult.Rows found, TransactionConnection connection)
+            throws SQLException {
+        List<Row> hashes = new ArrayList<>();
+        for (int i = 0; i < plan.sources().size(); i++) {
+            TableShape table = plan.sources().get(i).table();
+            boolean mayBeUpdated = plan.sources().get(i).mode() == LockMode.KEY_SHARE;
+            for (long rowid : plan.rowids(found, i)) {
+                if (!mayBeUpdated && !contains(LockKey.ofRow(table.name(), rowid))) {
+                    hashes.add(Row.of(table, rowid, connection.rowIfDefined(table.rowQuery(), rowid)));
+                }
+            }
+        }
+        return hashes;
     }
 
     int size() {

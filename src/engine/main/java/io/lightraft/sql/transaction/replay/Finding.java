@@ -5,6 +5,8 @@ public enum Finding {
     NONE,
     /** It reads tables that the transaction or others have written since the last replay. */
     INPUTS_CHANGED,
+    /** It has a locking clause that a reader can't carry out. */
+    NEEDS_WRITER,
     /** SQLite would choose rowids for it that a replay could not get again. */
     UNRESERVABLE_ROWIDS,
     /** It was stopped, because it took a whole budget by itself. */

@@ -8,6 +8,7 @@ import io.lightraft.sql.transaction.lock.LockSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +41,24 @@ public record QueryPlan(
 
     /** Returns the locks on the rows of the query's result, in their order. */
     public LockSet locks(StatementResult.Rows result) {
+        return locks(result, source -> true);
+    }
+
+    public boolean skipsLocked() {
+        return sources.stream().anyMatch(Source::skipsLocked);
+    }
+
+    /** Returns only the locks of the sources with SKIP LOCKED. */
+    public LockSet locksOfSkippable(StatementResult.Rows result) {
+        return locks(result, Source::skipsLocked);
+    }
+
+    private LockSet locks(StatementResult.Rows result, Predicate<Source> isWanted) {
         LockSet locks = new LockSet();
         for (List<@Nullable Object> row : result.rows()) {
             int column = row.size() - sources.size();
             for (Source source : sources) {
-                if (row.get(column++) instanceof Long rowid) {
+                if (row.get(column++) instanceof Long rowid && isWanted.test(source)) {
                     locks.add(LockKey.ofRow(source.table.name(), rowid), source.mode);
                 }
             }
