@@ -183,6 +183,21 @@ enum PlantedTransactionBug {
             "record.hashes().verify(connection);",
             "",
             "transaction.RowLockTests#lockedRowsAreComparedAfterTheEarlierMembersOfTheGroup"),
+    A_COMMIT_IGNORES_WRITES_WITHOUT_LOCKS(
+            "transaction/commit/LockCoverage.java",
+            "transaction.beginIndex() >= current().start",
+            "true",
+            "transaction.CommitWithoutReplayTests#randomSchedulesEndAsWithReplays"),
+    A_ROW_IS_LOCKED_AFTER_A_STALE_READ(
+            "transaction/leader/ReadCommittedRequest.java",
+            "appliedIndex() == index",
+            "appliedIndex() >= index",
+            "transaction.LockByKeyTests#aCommitBetweenTheReadAndTheLockIsNotLost"),
+    SKIP_LOCKED_WAITS_FOR_A_ROW_THAT_WAS_JUST_LOCKED(
+            "transaction/readcommitted/LockingQuery.java",
+            "plan.skipsLocked()",
+            "false",
+            "transaction.LockByKeyTests#skipLockedNeverWaitsForARowThatWasLockedDuringItsQuery"),
     A_SERIALIZABLE_FOR_UPDATE_IGNORES_ROW_LOCKS(
             "transaction/leader/LockWaits.java",
             "acquire(tables,",
