@@ -35,7 +35,7 @@ public final class ClientWatch extends ValveBase implements AutoCloseable {
      * How many requests may be watched at once. It is less than the port has threads, so that a node that waits for a
      * leader can still report its status.
      */
-    private static final int MAX_REQUESTS = 900;
+    public static final int MAX_REQUESTS = 900;
 
     /**
      * What Tomcat reports as available when the connection has ended after a complete request. More bytes would be the

@@ -4,15 +4,12 @@ import static io.lightraft.cluster.LocalCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.jdbc.OneNode;
+import io.lightraft.server.ClientWatch;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -24,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.json.JsonMapper;
 
 /** However many clients wait for a row, its holder can commit. */
 @Tag("thorough")
@@ -32,17 +28,18 @@ import tools.jackson.databind.json.JsonMapper;
 class ManyWaitersTests {
 
     private static final String INCREMENT = "UPDATE t SET n = n + 1 WHERE id = 1";
-    private static final int ADMITTED_WRITES = 900;
+    private static final int ADMITTED_WRITES = ClientWatch.MAX_REQUESTS;
     private static final int WRITES_WITH_A_SLOT = 256 + 512;
     private static final int TRANSACTIONS = 200;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final HttpClient http = HttpClient.newHttpClient();
+    private HttpSql http;
     private OneNode node;
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
         node = new OneNode(directory);
+        http = new HttpSql(URI.create(node.url.substring("jdbc:".length())).getPort());
     }
 
     @AfterEach
@@ -78,7 +75,7 @@ class ManyWaitersTests {
         for (Future<?> waiter : waiters) {
             waiter.get();
         }
-        assertThat(get("db/query?q=SELECT+sum(n)+FROM+t")).contains("[[" + (waiters.size() + 1) + "]]");
+        assertThat(http.get("/db/query?q=SELECT+sum(n)+FROM+t").text()).contains("[[" + (waiters.size() + 1) + "]]");
     }
 
     private Future<?> incrementAndClose(Connection connection) {
@@ -92,17 +89,7 @@ class ManyWaitersTests {
     }
 
     private int waitingForRows() throws Exception {
-        return JsonMapper.shared()
-                .readTree(get("admin/transactions"))
-                .at("/rowLocks/waiting")
-                .asInt();
-    }
-
-    private String get(String path) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(node.url.replace("jdbc:lightraft", "http") + path))
-                .timeout(Duration.ofSeconds(30))
-                .build();
-        return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        return http.get("/admin/transactions").json().at("/rowLocks/waiting").asInt();
     }
 
     private Connection connect() throws SQLException {

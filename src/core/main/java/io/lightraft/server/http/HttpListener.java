@@ -9,6 +9,7 @@ import io.lightraft.common.tomcat.TomcatPort;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
+import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,11 +29,13 @@ public final class HttpListener implements AutoCloseable {
     /** How long a client may be silent in the middle of a request, or before its first one. */
     private static final int READ_TIMEOUT_MILLIS = 20_000;
 
+    private static final int SPARE_THREADS = 300;
+
     /**
      * The most threads for requests. All that {@link ClientWatch} admits may be waiting, and so may a request of each open
      * transaction, which it never refuses. Threads must be left for the COMMIT that they wait for, and for operators.
      */
-    private static final int MAX_THREADS = 2_000;
+    private static final int MAX_THREADS = ClientWatch.MAX_REQUESTS + TransactionServer.MAX_OPEN + SPARE_THREADS;
 
     private static final int MAX_DRAIN_POLLS = 10;
     private static final int POLL_MILLIS = 100;

@@ -74,6 +74,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class TransactionServer implements FileUser, AutoCloseable {
 
+    /** The most interactive transactions that can be open at once. */
+    public static final int MAX_OPEN = TransactionSlots.MAX_OPEN;
+
     private static final Logger log = LoggerFactory.getLogger(TransactionServer.class);
 
     private static final long POLL_MILLIS = 50;

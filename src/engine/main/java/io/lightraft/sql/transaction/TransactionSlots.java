@@ -21,6 +21,9 @@ final class TransactionSlots {
     /** Further waiters keep their slots, which bounds the threads and the memory of them all. */
     private static final int MAX_LENT = 512;
 
+    /** The most interactive transactions, including those that have lent their slots. */
+    static final int MAX_OPEN = MAX_INTERACTIVE + MAX_LENT;
+
     private final Pool interactive = new Pool(MAX_INTERACTIVE);
     private final Pool heavyWrites = new Pool(MAX_HEAVY_WRITES);
     private final Pool autoCommits = new Pool(MAX_AUTO_COMMITS);
