@@ -41,6 +41,13 @@ final class ClusterJoin {
     /** The roles of a node that may have to be added: it is no member, or has no data yet. */
     private static final Set<NodeRole> OUTSIDE = Set.of(NodeRole.BLANK, NodeRole.REMOVED);
 
+    private enum Outcome {
+        JOINED,
+        /** The node that was asked counts this one as a member, but may not have heard of a removal yet. */
+        ALREADY_LISTED,
+        FAILED
+    }
+
     private final ClusterConfig cluster;
     private final Member self;
     private final boolean readReplica;
@@ -49,9 +56,6 @@ final class ClusterJoin {
     private final @Nullable String password;
     private final Thread thread;
     private final Set<String> refusals = new HashSet<>();
-    /** Asking again would undo a removal that came soon after. Confined to the thread. */
-    private boolean hasJoined;
-
     /**
      * @param password the first user's password; null if no login is required
      */
@@ -84,11 +88,8 @@ final class ClusterJoin {
         try {
             do {
                 Thread.sleep(PAUSE_MILLIS);
-                if (OUTSIDE.contains(status.get().role())) {
-                    askAnyMember();
-                }
-                if (hasJoined) {
-                    return;
+                if (OUTSIDE.contains(status.get().role()) && askAnyMember() == Outcome.JOINED) {
+                    return; // asking again would undo a removal that came soon after
                 }
             } while (status.get().leaderId() == null
                     || OUTSIDE.contains(status.get().role()));
@@ -97,26 +98,27 @@ final class ClusterJoin {
         }
     }
 
-    private void askAnyMember() {
-        for (Member other : cluster.members()) {
-            if (!other.nodeId().equals(self.nodeId()) && ask(other)) {
-                return;
-            }
-        }
+    private Outcome askAnyMember() {
+        return cluster.members().stream()
+                .filter(other -> !other.nodeId().equals(self.nodeId()))
+                .map(this::ask)
+                .filter(outcome -> outcome != Outcome.FAILED)
+                .findFirst()
+                .orElse(Outcome.FAILED);
     }
 
-    /** Asks another node to add this one if needed. Returns whether this node is a member now, in that node's view. */
-    private boolean ask(Member other) {
+    /** Asks another node to add this one if needed. */
+    private Outcome ask(Member other) {
         try {
             JsonNode members =
                     send(other, "GET", "/nodes?nonvoters&ver=2", new byte[0]).path("nodes");
             if (members.valueStream().noneMatch(member -> member.path("leader").asBoolean())) {
-                return false;
+                return Outcome.FAILED;
             }
             String id = self.nodeId().toString();
             if (members.valueStream()
                     .anyMatch(member -> member.path("id").asString().equals(id))) {
-                return true;
+                return Outcome.ALREADY_LISTED;
             }
             ObjectNode request = JsonMapper.shared().valueToTree(NodeAddresses.of(self));
             if (readReplica) {
@@ -125,12 +127,11 @@ final class ClusterJoin {
                 request.remove("staysLearner"); // older releases refuse the field
             }
             send(other, "POST", "/admin/members", JsonMapper.shared().writeValueAsBytes(request));
-            hasJoined = true;
             log.info("this node has joined the cluster");
-            return true;
+            return Outcome.JOINED;
         } catch (IOException | RuntimeException noAnswer) {
             log.debug("cannot send a join request to node {}: {}", other.nodeId(), noAnswer.toString());
-            return false;
+            return Outcome.FAILED;
         }
     }
 
