@@ -77,8 +77,7 @@ final class StatementRouter {
         }
         String readOnly = statement.locks() ? whyReadOnly(call.session()) : null;
         if (readOnly != null) {
-            answers.failed(
-                    readOnlyCode(call.session()), READ_ONLY + readOnly + ", and FOR UPDATE takes the write lock");
+            answers.failed(readOnlyCode(call.session()), READ_ONLY + readOnly + ", and FOR UPDATE counts as a write");
         } else {
             transactions.within(call, Step.of(statement), answers);
         }

@@ -174,7 +174,7 @@ class ConcurrentTransactionTests {
     void forUpdateIsAPlainReadOutsideATransactionAndRefusedInAReadOnlyOne() throws IOException {
         assertThat(a.ask("SELECT v FROM t WHERE id = 1 FOR UPDATE")).contains("10");
         a.ask("BEGIN READONLY");
-        assertThat(a.ask("SELECT v FROM t FOR SHARE")).contains("readonly database", "FOR UPDATE takes the write lock");
+        assertThat(a.ask("SELECT v FROM t FOR SHARE")).contains("readonly database", "FOR UPDATE counts as a write");
     }
 
     @ParameterizedTest
