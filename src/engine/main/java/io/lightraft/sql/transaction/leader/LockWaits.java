@@ -93,7 +93,7 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
             transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());
             return Optional.empty();
         } catch (ReplicaException.Busy e) {
-            return Optional.of(notAvailable(wait, "lock timeout"));
+            return Optional.of(timedOut(wait));
         } finally {
             transaction.slot().reclaim();
             leader.readCommitted().locks().waitTimes().add(leader.time().nanoTime() - startNanos);
@@ -103,6 +103,10 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
     private TransactionEndedException deadlock(String details) {
         leader.readCommitted().locks().countDeadlock();
         return EndReason.DEADLOCK.exception(details);
+    }
+
+    static Failed timedOut(LockTable.Wait<Locker> wait) {
+        return notAvailable(wait, "lock timeout");
     }
 
     private static Failed notAvailable(LockTable.Wait<Locker> wait, String why) {

@@ -216,7 +216,7 @@ final class ReadCommittedRequest {
         return new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark);
     }
 
-    private void accept(Outcome outcome) throws TransactionEndedException {
+    private void accept(Outcome outcome) throws TransactionLost, TransactionEndedException {
         transaction.checkSize();
         if (outcome instanceof Outcome.Done done) {
             answer(done.result());
@@ -224,6 +224,10 @@ final class ReadCommittedRequest {
             statements.found(unfit.finding());
         } else if (outcome instanceof Outcome.Blocked blocked) {
             obstacle = blocked;
+        } else if (outcome instanceof Outcome.LostRace race) {
+            if (deadline.hasPassed()) {
+                giveUp(LockWaits.timedOut(race.avoided()));
+            }
         } else {
             throw new IllegalStateException("unexpected outcome of an attempt: " + outcome);
         }

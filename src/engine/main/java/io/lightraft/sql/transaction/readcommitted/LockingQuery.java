@@ -43,11 +43,9 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
                 .locker()
                 .hasRoomFor(rows.rows().size() * plan.sources().size())) {
             return escalate();
-        } else if (plan.skipsLocked() && hasMissedALock(plan, rows)) {
-            return run();
         }
         LockSet locks = plan.locks(rows);
-        Optional<Outcome> blocked = attempt.acquire(locks);
+        Optional<Outcome> blocked = plan.skipsLocked() ? acquireFreeRows(locks, plan, rows) : attempt.acquire(locks);
         if (blocked.isPresent()) {
             return blocked.get();
         }
@@ -59,11 +57,12 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
         return attempt.run(rest, SqlTexts.one(rest.sql()));
     }
 
-    /** Whether a {@link KeyedLockingRead} has taken a row since SKIP LOCKED found it free. */
-    private boolean hasMissedALock(QueryPlan plan, StatementResult.Rows rows) {
-        return attempt.tryAcquire(plan.locks(rows))
-                .filter(taken -> plan.locksOfSkippable(rows).includes(taken.key(), taken.mode()))
-                .isPresent();
+    /** Never waits for a row that SKIP LOCKED has found free, and that another transaction has locked since. */
+    private Optional<Outcome> acquireFreeRows(LockSet locks, QueryPlan plan, StatementResult.Rows rows) {
+        return attempt.tryAcquire(locks)
+                .flatMap(taken -> plan.locksOfSkippable(rows).includes(taken.key(), taken.mode())
+                        ? Optional.of(new Outcome.LostRace(taken))
+                        : attempt.acquire(locks));
     }
 
     private Execution find(QueryPlan plan, Statement query)

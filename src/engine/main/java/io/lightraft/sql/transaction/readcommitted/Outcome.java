@@ -13,6 +13,9 @@ public sealed interface Outcome {
     /** One of its locks is taken. */
     record Blocked(LockTable.Answer<RowLocks.Locker> answer) implements Outcome {}
 
+    /** SKIP LOCKED has chosen a row that another transaction then locked first. The next attempt will skip it. */
+    record LostRace(LockTable.Wait<RowLocks.Locker> avoided) implements Outcome {}
+
     /** It can't run on the shared writer. */
     record Unfit(Finding finding) implements Outcome {}
 }
