@@ -2,10 +2,12 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,17 @@ class LockByKeyTests {
         assertThat(locked).isNotDone();
         holder.run("ROLLBACK");
         assertThat(locked.join()).isEqualTo("0");
+    }
+
+    @Test
+    void randomSchedulesEndAsOnTheWriter(@TempDir Path directory) {
+        UnaryOperator<String> hideKey = sql -> sql.startsWith("SELECT") ? sql.replace("WHERE ", "WHERE 0 + ") : sql;
+        for (long seed : Seeds.upTo(10)) {
+            RandomSchedule schedule = new RandomSchedule(directory, seed);
+            assertThat(schedule.play(sql -> sql, client -> client.ask("COMMIT")))
+                    .as("seed %d", seed)
+                    .isEqualTo(schedule.play(hideKey, client -> client.ask("COMMIT")));
+        }
     }
 
     @Test
