@@ -50,6 +50,8 @@ import org.springframework.dao.DataAccessException;
  */
 public final class SqliteStateMachine implements StateMachine<List<StatementResult>>, StateFile, AutoCloseable {
 
+    private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(1);
+
     private final OpenDatabase database;
     private final SqliteHashes hashes;
     private final WriteGate gate = new WriteGate();
@@ -406,8 +408,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public boolean makeDurable() {
         try {
-            backgroundSync.finish();
-            return WriteAheadLog.checkpoint(database.writer());
+            return backgroundSync.finish(SYNC_TIMEOUT) && WriteAheadLog.checkpoint(database.writer());
         } catch (DataAccessException | IOException e) {
             if (e.getCause() instanceof SQLException sql && SqlErrors.isDiskFull(sql)) {
                 return false; // the data stays in the write-ahead log, so the Raft log must keep its entries

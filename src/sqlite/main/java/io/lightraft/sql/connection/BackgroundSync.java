@@ -6,9 +6,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,15 +67,24 @@ public final class BackgroundSync implements AutoCloseable {
     /**
      * Waits for a running sync, which takes no longer than the checkpoint's own would.
      *
+     * @return false if it is still running
      * @throws IOException if any sync has failed. Some systems report a lost write only once, so SQLite may not learn of it
      */
-    public void finish() throws IOException {
-        idle.acquireUninterruptibly();
+    public boolean finish(Duration timeout) throws IOException {
+        try {
+            if (!idle.tryAcquire() && !idle.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                return false;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
         idle.release();
         IOException failed = failure;
         if (failed != null) {
             throw failed;
         }
+        return true;
     }
 
     @Override

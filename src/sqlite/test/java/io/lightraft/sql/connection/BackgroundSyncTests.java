@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackgroundSyncTests {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path directory;
@@ -22,15 +25,31 @@ class BackgroundSyncTests {
         Path log = Files.createSymbolicLink(directory.resolve("db-wal"), Path.of("/dev/null")); // refuses fsync
         try (BackgroundSync sync = new BackgroundSync(directory.resolve("db"))) {
             sync.startIfDue(1);
-            sync.finish();
+            assertThat(sync.finish(TIMEOUT)).isTrue();
 
             sync.startIfDue(1_000);
-            assertThatIOException().isThrownBy(sync::finish);
+            assertThatIOException().isThrownBy(() -> sync.finish(TIMEOUT));
 
             Files.delete(log);
             Files.createFile(log);
             sync.startIfDue(2_000);
-            assertThatIOException().isThrownBy(sync::finish);
+            assertThatIOException().isThrownBy(() -> sync.finish(TIMEOUT));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theWaitForAStalledSyncEnds() throws Exception {
+        Path log = directory.resolve("db-wal");
+        assertThat(new ProcessBuilder("mkfifo", log.toString()).start().waitFor())
+                .isZero();
+        try (BackgroundSync sync = new BackgroundSync(directory.resolve("db"))) {
+            sync.startIfDue(1_000); // blocks until the pipe has a reader
+
+            assertThat(sync.finish(Duration.ofMillis(10))).isFalse();
+
+            Files.newInputStream(log).close();
+            assertThatIOException().isThrownBy(() -> sync.finish(TIMEOUT));
         }
     }
 
@@ -38,7 +57,7 @@ class BackgroundSyncTests {
     void aMissingLogIsNoFailureAndIsNotCreated() throws IOException {
         try (BackgroundSync sync = new BackgroundSync(directory.resolve("db"))) {
             sync.startIfDue(1_000);
-            sync.finish();
+            assertThat(sync.finish(TIMEOUT)).isTrue();
         }
         assertThat(directory).isEmptyDirectory();
     }

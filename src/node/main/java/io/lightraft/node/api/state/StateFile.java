@@ -46,7 +46,7 @@ public interface StateFile {
      * Tries to sync all applied entries to disk, so that the log can drop them. Called on the apply worker's thread,
      * between batches.
      *
-     * @return false when an open read transaction prevented it; try again later
+     * @return false when an open read transaction, or a full or stalled disk, prevented it; try again later
      */
     boolean makeDurable();
 }
