@@ -162,6 +162,11 @@ final class ServedTransaction {
         return usedNanos;
     }
 
+    /** Whether it is open, and has had no request since that time. */
+    boolean isIdleSince(long nanos) {
+        return running == null && usedNanos - nanos < 0 && !hasEnded();
+    }
+
     State activity() {
         if (transaction.state().isCommitting()) {
             return State.COMMITTING;

@@ -173,9 +173,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         checks,
                         new LockCoverage(machine),
                         stats,
-                        Pacing.ofCommits(this::unblocked, clock),
+                        Pacing.ofCommits(this::countActive, clock),
                         time),
-                new ReadPoints(replicator, Pacing.ofReadPoints(this::unblocked, clock), time),
+                new ReadPoints(replicator, Pacing.ofReadPoints(this::countActive, clock), time),
                 new ReadCommittedServices(rowLocks, new SharedPlans(), connections, changes),
                 stats,
                 time,
@@ -185,9 +185,16 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         overdue = new OverdueTransactions(services, limits, minFreeBytes);
     }
 
-    /** How many open transactions are not waiting for a row. Only those can join a round that waits for more. */
-    private int unblocked() {
-        return slots.taken() - rowLocks.waiterCount();
+    /** See {@link Pacing.Active#count}. */
+    private int countActive(long maxIdleNanos) {
+        long sinceNanos = time.nanoTime() - maxIdleNanos;
+        int active = slots.taken() - rowLocks.waiterCount();
+        for (ServedTransaction served : open.values()) {
+            if (served.isIdleSince(sinceNanos)) {
+                active--;
+            }
+        }
+        return active;
     }
 
     private Thread thread(Runnable task, String name) {

@@ -4,8 +4,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntBinaryOperator;
 
 /**
  * Decides how long a round of messages between the nodes waits for more transactions: a group commit, or the heartbeats
@@ -15,8 +14,15 @@ import java.util.function.IntUnaryOperator;
 public final class Pacing {
 
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
-    /** How many transactions to wait for, given the size of the last round. */
-    private final IntUnaryOperator enough;
+    /** The open transactions that may join a round soon. */
+    public interface Active {
+        /** Counts those that neither wait for a row, nor have been idle for longer than this. */
+        int count(long maxIdleNanos);
+    }
+
+    private final Active active;
+    /** How many transactions to wait for, given the active ones and the size of the last round. */
+    private final IntBinaryOperator enough;
 
     private final ScheduledExecutorService timer;
     /** Whether the timer will ask again. */
@@ -28,22 +34,23 @@ public final class Pacing {
     private int lastSize;
     private long lastNanos;
 
-    private Pacing(IntUnaryOperator enough, ScheduledExecutorService timer) {
+    private Pacing(Active active, IntBinaryOperator enough, ScheduledExecutorService timer) {
+        this.active = active;
         this.enough = enough;
         this.timer = timer;
     }
 
-    /** Waits for a quarter of the open transactions, so that the others keep the node busy. */
-    public static Pacing ofReadPoints(IntSupplier open, ScheduledExecutorService timer) {
-        return new Pacing(lastSize -> open.getAsInt() / 4, timer);
+    /** Waits for a quarter of the active transactions, so that the others keep the node busy. */
+    public static Pacing ofReadPoints(Active active, ScheduledExecutorService timer) {
+        return new Pacing(active, (count, lastSize) -> count / 4, timer);
     }
 
     /**
      * Also counts the members of the last group, whose clients are about to come back. Under steady load a group then has
      * about half of the clients. Waiting for all would leave the node idle whenever one of them is slow.
      */
-    public static Pacing ofCommits(IntSupplier open, ScheduledExecutorService timer) {
-        return new Pacing(lastSize -> (open.getAsInt() + lastSize) / 3, timer);
+    public static Pacing ofCommits(Active active, ScheduledExecutorService timer) {
+        return new Pacing(active, (count, lastSize) -> (count + lastSize) * 2 / 5, timer);
     }
 
     /** Notes how many transactions a round has served, and how long it took. */
@@ -88,8 +95,10 @@ public final class Pacing {
      * served one transaction, nobody waits.
      */
     long delayNanos(int waiting, long waitedNanos, long ranNanos) {
-        int wanted = Math.min(enough.applyAsInt(lastSize), 2 * lastSize - 1);
+        if (waiting >= 2 * lastSize - 1 || waiting >= enough.applyAsInt(active.count(lastNanos), lastSize)) {
+            return 0;
+        }
         long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);
-        return waiting >= wanted ? 0 : Math.max(0, affordableNanos - waitedNanos);
+        return Math.max(0, affordableNanos - waitedNanos);
     }
 }

@@ -9,7 +9,7 @@ class PacingTests {
     private static final long MILLISECOND = 1_000_000;
 
     private int open = 30;
-    private final Pacing pacing = Pacing.ofReadPoints(() -> open, null);
+    private final Pacing pacing = Pacing.ofReadPoints(maxIdle -> open, null);
 
     @Test
     void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
@@ -31,17 +31,29 @@ class PacingTests {
 
     @Test
     void aGroupAlsoWaitsForTheClientsOfTheLastOne() {
-        Pacing commits = Pacing.ofCommits(() -> open, null);
+        Pacing commits = Pacing.ofCommits(maxIdle -> open, null);
         open = 16;
         commits.completed(20, 2 * MILLISECOND);
 
-        assertThat(commits.delayNanos(11, 0, 0)).isPositive();
-        assertThat(commits.delayNanos(12, 0, 0)).isZero();
+        assertThat(commits.delayNanos(13, 0, 0)).isPositive();
+        assertThat(commits.delayNanos(14, 0, 0)).isZero();
+    }
+
+    @Test
+    void aGroupDoesNotWaitForTransactionsThatHaveBeenIdleForLongerThanACommitTakes() {
+        long idleNanos = 10 * MILLISECOND;
+        Pacing commits = Pacing.ofCommits(maxIdle -> maxIdle < idleNanos ? 4 : 30, null);
+
+        commits.completed(8, 2 * MILLISECOND);
+        assertThat(commits.delayNanos(4, 0, 0)).isZero();
+
+        commits.completed(8, 20 * MILLISECOND);
+        assertThat(commits.delayNanos(4, 0, 0)).isPositive();
     }
 
     @Test
     void twoClientsNeverWaitForEachOther() {
-        Pacing commits = Pacing.ofCommits(() -> open, null);
+        Pacing commits = Pacing.ofCommits(maxIdle -> open, null);
         open = 2;
         commits.completed(2, 2 * MILLISECOND);
 
