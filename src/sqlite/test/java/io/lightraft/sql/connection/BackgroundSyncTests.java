@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,15 +42,18 @@ class BackgroundSyncTests {
     @EnabledOnOs(OS.LINUX)
     void theWaitForAStalledSyncEnds() throws Exception {
         Path log = directory.resolve("db-wal");
-        assertThat(new ProcessBuilder("mkfifo", log.toString()).start().waitFor())
-                .isZero();
+        assertThat(new ProcessBuilder("mkfifo", log.toString()).start().onExit().thenApply(Process::exitValue))
+                .succeedsWithin(TIMEOUT)
+                .isEqualTo(0);
         try (BackgroundSync sync = new BackgroundSync(directory.resolve("db"))) {
             sync.startIfDue(1_000); // blocks until the pipe has a reader
 
             assertThat(sync.finish(Duration.ofMillis(10))).isFalse();
 
-            Files.newInputStream(log).close();
-            assertThatIOException().isThrownBy(() -> sync.finish(TIMEOUT));
+            RandomAccessFile reader = new RandomAccessFile(log.toFile(), "rw"); // "r" would wait for a writer
+            try (reader) {
+                assertThatIOException().isThrownBy(() -> sync.finish(TIMEOUT));
+            }
         }
     }
 
