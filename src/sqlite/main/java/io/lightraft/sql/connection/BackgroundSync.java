@@ -72,6 +72,7 @@ public final class BackgroundSync implements AutoCloseable {
      */
     public boolean finish(Duration timeout) throws IOException {
         try {
+            // The timed call throws on an interrupted thread, even if no sync is running.
             if (!idle.tryAcquire() && !idle.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return false;
             }
