@@ -1488,3 +1488,4 @@ components:
         foreignKeys: { type: [integer, boolean] }
         changeKeepMs: { type: integer, format: int64 }
         changeBytes: { type: integer, format: int64 }
+        readLeases: { type: string, enum: [none, leader, all], description: "Which nodes may hold a read lease." }

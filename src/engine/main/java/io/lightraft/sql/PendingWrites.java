@@ -14,6 +14,7 @@ import io.lightraft.sql.table.CommandParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Decides whether a read has to wait for committed entries that this node is still applying. If they can't affect its
+ * Decides whether a read has to wait for entries that this node has not applied yet. If they can't affect its
  * answer, that is the same before and after them, so the read is linearizable without waiting. Thread-safe.
  */
 final class PendingWrites {
@@ -38,8 +39,12 @@ final class PendingWrites {
     private final ReaderPool readers;
     private final StatementAnalyzer analyzer;
 
-    /** What each entry writes, by index, in the schema of {@link #knownGeneration}. Both are guarded by this. */
-    private final NavigableMap<Long, CommandWrites> writesByEntry = new TreeMap<>();
+    /** An entry that is not committed can be replaced by one of another term. */
+    private record EntryId(long index, long term) {}
+
+    /** What each entry writes in the schema of {@link #knownGeneration}. Both are guarded by this. */
+    private final NavigableMap<EntryId, CommandWrites> writesByEntry =
+            new TreeMap<>(Comparator.comparingLong(EntryId::index).thenComparingLong(EntryId::term));
 
     private int knownGeneration;
 
@@ -75,10 +80,11 @@ final class PendingWrites {
             writesByEntry.clear();
             knownGeneration = generation;
         }
-        writesByEntry.headMap(pending.get(0).index()).clear();
+        writesByEntry.headMap(new EntryId(pending.get(0).index(), 0)).clear();
         CommandWrites all = new CommandWrites(analyzer, generation);
         for (Pending entry : pending) {
-            all.add(writesByEntry.computeIfAbsent(entry.index(), index -> writes(entry.command(), reader, generation)));
+            all.add(writesByEntry.computeIfAbsent(
+                    new EntryId(entry.index(), entry.term()), id -> writes(entry.command(), reader, generation)));
             if (all.tables().isAll()) {
                 break;
             }

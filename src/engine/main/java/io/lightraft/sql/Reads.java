@@ -1,10 +1,8 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
-import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
@@ -130,20 +128,16 @@ final class Reads {
             checkFreshness(options.freshness());
             return;
         }
-        if (level != ReadLevel.LINEARIZABLE) {
-            ReplicaStatus status = replicator.status();
-            if (level == ReadLevel.AUTO && status.role() == NodeRole.LEARNER) {
-                checkFreshness(options.freshness());
-                return;
-            }
-            // A leader that is not ready may have been deposed without knowing it, for example during a pause.
-            if (status.role() == NodeRole.LEADER && status.ready()) {
-                return;
-            }
+        if (level == ReadLevel.AUTO && replicator.isLearner()) {
+            checkFreshness(options.freshness());
+            return;
+        }
+        if (level != ReadLevel.LINEARIZABLE && replicator.isReadyLeader()) {
+            return;
         }
         ReadPoint point = await(replicator.readPoint(deadline.remaining()), deadline);
         if (pending.mayAffect(call, point, step.statements())) {
-            await(replicator.awaitApplied(point.index(), deadline.remaining()), deadline);
+            await(replicator.awaitReadPoint(point, deadline.remaining()), deadline);
         }
     }
 

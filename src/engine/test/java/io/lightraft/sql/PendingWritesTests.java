@@ -45,7 +45,7 @@ class PendingWritesTests {
 
     private boolean waits(String query) throws IOException {
         List<ReadPoint.Pending> entries = node.unapplied.stream()
-                .map(entry -> new ReadPoint.Pending(entry.index(), entry.command()))
+                .map(entry -> new ReadPoint.Pending(entry.index(), entry.term(), entry.command()))
                 .toList();
         return pending.mayAffect(
                 RequestContext.ofNode(TIMEOUT, TIMEOUT),

@@ -105,6 +105,10 @@ class ClusterTests {
             }
         }
 
+        LocalCluster.soon()
+                .alias("its read lease has run out")
+                .until(() -> cluster.http(last).query("SELECT 1", TIMEOUT).status() != 200);
+
         long startNanos = System.nanoTime();
         HttpSql.Reply read = cluster.http(last).query("SELECT id FROM " + t, TIMEOUT);
         HttpSql.Reply write = cluster.http(last).execute("2s", "INSERT INTO " + t + " VALUES(2)");

@@ -111,7 +111,7 @@ final class EventLoop implements Runnable {
             } else {
                 queue.add(event);
                 for (int i = 0; i < MAX_TURNS_OF_CALLER && !stopping && !queue.isEmpty(); i++) {
-                    runTurn(System.nanoTime(), false);
+                    runTurn(false);
                 }
                 leavesWork = stopping || driven().raft.hasReady();
             }
@@ -223,7 +223,7 @@ final class EventLoop implements Runnable {
                 if (tick) {
                     nextTick = now + tickNanos;
                 }
-                runTurn(now, tick);
+                runTurn(tick);
                 if (!stopping && !driven().raft.hasReady()) {
                     awaitEvent(nextTick);
                 }
@@ -258,11 +258,12 @@ final class EventLoop implements Runnable {
         }
     }
 
-    private void runTurn(long nowNanos, boolean tick) {
+    private void runTurn(boolean tick) {
         ReplicaCore<?> driven = driven();
-        long nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
         try {
             takeQueued();
+            // Only now: after a pause, an earlier time would let an expired lease answer reads that came meanwhile.
+            long nowMillis = monotonicMillis();
             driven.now(nowMillis);
             runTaken();
             if (!stopping) {
@@ -275,6 +276,11 @@ final class EventLoop implements Runnable {
                     driven.raft);
             throw violation;
         }
+    }
+
+    /** Returns the time as the loop gives it to the core. */
+    static long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private void takeQueued() {

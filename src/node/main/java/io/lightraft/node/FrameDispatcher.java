@@ -31,7 +31,10 @@ final class FrameDispatcher<R> {
         }
         core.contacts.heard(from, frame);
         if (frame instanceof Frame.Raft carried) {
+            core.leases.received(carried);
             received(from, carried.message());
+        } else if (frame instanceof Frame.OfLease ofLease) {
+            core.leases.received(from, ofLease).ifPresent(read -> core.reads.confirmed(read.context(), read.index()));
         } else if (frame instanceof Frame.Proposals given) {
             core.health.received(from, given);
             core.proposals.received(from, given);

@@ -7,21 +7,30 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.Role;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Starts a leadership transfer (thesis §3.10), and tells the caller how it ended. Owned by the raft loop. */
+/**
+ * Starts a leadership transfer (thesis §3.10), and tells the caller how it ended. It first lets all read leases run out,
+ * while writes go on, or the successor would have to wait for them. Owned by the raft loop.
+ */
 final class LeadershipTransfer {
 
     private final Raft raft;
     private final HowTo howTo;
     private final LongPredicate connected;
+    private final BooleanSupplier letLeasesRunOut;
 
     private long target;
+    private boolean takesAnyVoter;
+    private boolean waitsForLeases;
     private @Nullable CompletableFuture<Void> future;
     private LoopDeadline deadline = LoopDeadline.NEVER;
 
-    LeadershipTransfer(Raft raft, LongPredicate connected, HowTo howTo) {
+    /** @param letLeasesRunOut stops renewing leases for now, and returns whether all have run out */
+    LeadershipTransfer(Raft raft, LongPredicate connected, BooleanSupplier letLeasesRunOut, HowTo howTo) {
+        this.letLeasesRunOut = letLeasesRunOut;
         this.howTo = howTo;
         this.raft = raft;
         this.connected = connected;
@@ -55,6 +64,24 @@ final class LeadershipTransfer {
             target = successor;
             future = answer;
             deadline = newDeadline;
+            takesAnyVoter = to == 0;
+            waitsForLeases = true;
+            startIfLeasesRanOut();
+        }
+    }
+
+    private void startIfLeasesRanOut() {
+        if (!waitsForLeases || !letLeasesRunOut.getAsBoolean()) {
+            return;
+        }
+        waitsForLeases = false;
+        if (raft.role() != Role.LEADER) {
+            return;
+        }
+        // The best successor may have stopped meanwhile, as when all nodes are stopped together.
+        long successor = takesAnyVoter ? bestSuccessor() : target;
+        if (successor != 0) {
+            target = successor;
             raft.transferLeadership(successor);
         }
     }
@@ -65,19 +92,20 @@ final class LeadershipTransfer {
                 .toList());
     }
 
-    /** Answers the caller once the transfer has succeeded or failed. Called in each turn of the loop. */
-    void completeIfDecided(long nowMillis) {
+    /** Starts a transfer that is due, and answers the caller once it has succeeded or failed. Called in each turn. */
+    void proceed(long nowMillis) {
         CompletableFuture<Void> waiting = future;
         if (waiting == null) {
             return;
         }
+        startIfLeasesRanOut();
         long leader = raft.leaderId();
         if (leader == target) {
             waiting.complete(null);
         } else if (leader != 0 && leader != raft.id()) {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(leader)
                     + " was elected instead of node " + NodeId.ofRaftId(target) + ". Retry the transfer."));
-        } else if (raft.role() == Role.LEADER && !raft.leadTransferPending()) {
+        } else if (raft.role() == Role.LEADER && !waitsForLeases && !raft.leadTransferPending()) {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(target)
                     + " did not take over within an election timeout; check the field impediment in its GET"
                     + " /actuator/raft. Node " + NodeId.ofRaftId(raft.id()) + " is still the leader."));

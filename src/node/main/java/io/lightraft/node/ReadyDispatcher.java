@@ -1,10 +1,10 @@
 package io.lightraft.node;
 
 import io.lightraft.node.health.NodeHealth;
+import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.read.LinearizableReads;
 import io.lightraft.node.read.ReadHeartbeats;
 import io.lightraft.node.snapshot.FollowerCatchUp;
-import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.ReadState;
 import io.lightraft.raft.api.Ready;
@@ -14,18 +14,22 @@ final class ReadyDispatcher {
 
     final ReadHeartbeats heartbeats = new ReadHeartbeats(this::send);
     private final LinearizableReads reads;
+    private final ReadLeases leases;
     private final NodeHealth health;
     private final FollowerCatchUp catchUp;
     private final Effects effects;
 
-    ReadyDispatcher(LinearizableReads reads, NodeHealth health, FollowerCatchUp catchUp, Effects effects) {
+    ReadyDispatcher(
+            LinearizableReads reads, ReadLeases leases, NodeHealth health, FollowerCatchUp catchUp, Effects effects) {
         this.reads = reads;
+        this.leases = leases;
         this.health = health;
         this.catchUp = catchUp;
         this.effects = effects;
     }
 
     void handOut(Ready output) {
+        leases.publish(output.messages());
         for (ReadState state : output.readStates()) {
             heartbeats.confirmed();
             reads.confirmed(state.context(), state.index());
@@ -48,6 +52,6 @@ final class ReadyDispatcher {
     }
 
     private void send(Message message) {
-        effects.send(message.to(), new Frame.Raft(message));
+        effects.send(message.to(), leases.frameOf(message));
     }
 }

@@ -4,6 +4,7 @@ import io.lightraft.common.DurationStats;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.Leadership;
+import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaConfig;
@@ -16,12 +17,14 @@ import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.DiskSpace;
 import io.lightraft.node.health.DivergenceDetector;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.lease.ClockReading;
 import io.lightraft.node.membership.MembershipChanges;
 import io.lightraft.node.poison.AttemptFiles;
 import io.lightraft.node.poison.EntryAttempts;
 import io.lightraft.node.poison.PoisonEntry;
 import io.lightraft.node.poison.StuckEntry;
 import io.lightraft.node.proposal.AppliedEntry;
+import io.lightraft.node.read.LeasedReads;
 import io.lightraft.node.snapshot.LogCompaction;
 import io.lightraft.node.snapshot.LogRetention;
 import io.lightraft.node.snapshot.SnapshotInstaller;
@@ -29,7 +32,6 @@ import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.snapshot.StateLogMismatchException;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.Transport;
-import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameHandler;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
@@ -38,6 +40,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +66,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     private final DurableLog durableLog;
     private final EventLoop loop;
     private final ReplicaCore<R> core;
+    private final LeasedReads leased;
     private final StorageWorker storage;
     private final StateMachine<R> stateMachine;
     private final ApplyWorker<R> apply;
@@ -118,6 +122,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 durableLog,
                 applied,
                 stateMachine.rules(),
+                stateMachine.readLeases(),
                 stateMachine.hashes(),
                 quarantine,
                 snapshots.files().leastIndexToVote(),
@@ -125,6 +130,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 this::logRole,
                 System::currentTimeMillis);
         loop.drive(core);
+        this.leased = new LeasedReads(core.leases, Replica::readClocks, this::appliedIndex);
         LogCompaction compaction = new LogCompaction(
                 LogRetention.ofEntries(config.logEntries()),
                 snapshots.state(),
@@ -147,6 +153,10 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 .onContent((index, hash) -> loop.post(
                         new ReplicaEvents.Report("content", index), () -> core.divergence.content(index, hash)));
         snapshots.start(events);
+    }
+
+    private static ClockReading readClocks() {
+        return new ClockReading(EventLoop.monotonicMillis(), System.currentTimeMillis());
     }
 
     public void start() {
@@ -228,15 +238,20 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     /**
-     * If this node leads, transfers the leadership to the most up-to-date voter. Waits for one election timeout at
-     * most.
+     * Prepares a stop that delays no write. A leader transfers the leadership to the most up-to-date voter, and a
+     * follower lets its read lease run out. Waits for one election timeout and one lease at most.
      */
     public void handOver() {
-        long timeoutMillis = (long) config.electionTimeoutTicks() * config.tickMillis();
+        long timeoutMillis = (long) config.electionTimeoutTicks() * config.tickMillis()
+                + stateMachine.readLeases().waitMillis();
+        long leaseMillis = loop.answer("retire", core.leases::retire, 0L);
+        CompletableFuture<Boolean> leaseRanOut =
+                new CompletableFuture<Boolean>().completeOnTimeout(true, leaseMillis, TimeUnit.MILLISECONDS);
         transfer(BEST_VOTER, Duration.ofMillis(timeoutMillis))
                 .handle((done, refusal) -> null)
                 .completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS)
                 .join();
+        leaseRanOut.join();
     }
 
     private CompletableFuture<Void> transfer(long to, Duration timeout) {
@@ -245,16 +260,59 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public CompletableFuture<Long> readIndex(Duration timeout) {
+        OptionalLong index = isRunning() ? leased.readIndex() : OptionalLong.empty();
+        return index.isPresent() ? CompletableFuture.completedFuture(index.getAsLong()) : askForReadIndex(timeout);
+    }
+
+    private CompletableFuture<Long> askForReadIndex(Duration timeout) {
         return loop.runOrAsk("readIndex", future -> core.readIndex(future, core.deadline(timeout)));
+    }
+
+    private boolean isRunning() {
+        return failure == null && !drained && !closed;
     }
 
     @Override
     public CompletableFuture<ReadPoint> readPoint(Duration timeout) {
+        Optional<ReadPoint> point = isRunning() ? leased.readPoint() : Optional.empty();
+        return point.map(CompletableFuture::completedFuture).orElseGet(() -> askForReadPoint(timeout));
+    }
+
+    private CompletableFuture<ReadPoint> askForReadPoint(Duration timeout) {
         return loop.runOrAsk("readPoint", future -> {
             if (!core.refuses(future)) {
                 core.reads.awaitPoint(future, core.deadline(timeout));
             }
         });
+    }
+
+    @Override
+    public CompletableFuture<Long> awaitReadPoint(ReadPoint point, Duration timeout) {
+        if (point.index() <= appliedIndex) {
+            return CompletableFuture.completedFuture(point.index());
+        }
+        // An entry that is not committed may never be, so the read must not wait for it.
+        return point.index() <= core.commitIndex ? awaitApplied(point.index(), timeout) : askForReadIndex(timeout);
+    }
+
+    @Override
+    public LeaseReport readLease() {
+        long remoteReads = core.reads.remoteReads(); // first, so that they are among the reads
+        return new LeaseReport(holdsLease(), leased.count(), remoteReads);
+    }
+
+    private boolean holdsLease() {
+        return isRunning() && leased.holdsLease();
+    }
+
+    @Override
+    public boolean isReadyLeader() {
+        return leadership().isLeader() && (holdsLease() || Replicator.super.isReadyLeader());
+    }
+
+    @Override
+    public boolean isLearner() {
+        return holdsLease() ? core.isLearner : Replicator.super.isLearner();
     }
 
     @Override
@@ -285,6 +343,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public @Nullable Duration leaderContactAge() {
+        if (holdsLease()) {
+            return leadership().isLeader()
+                    ? Duration.ZERO
+                    : core.contacts.leaderContactAge(EventLoop.monotonicMillis());
+        }
         return loop.answer(
                         "leader contact",
                         () -> Optional.ofNullable(core.leaderContactAge()),
@@ -413,7 +476,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         if (response.to() == config.raftId()) {
             loop.runOrPost(response, () -> core.stored(response));
         } else {
-            transport.send(response.to(), new Frame.Raft(response));
+            transport.send(response.to(), core.leases.frameOf(response));
         }
     }
 

@@ -7,6 +7,7 @@ import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
+import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
@@ -17,6 +18,8 @@ import io.lightraft.node.health.Healing;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.lease.ClockReading;
+import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.membership.BlankNodeAdmission;
 import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.node.membership.FileComparison;
@@ -70,6 +73,7 @@ public final class ReplicaCore<R> {
     final Raft raft;
     final ProposalFlow<R> proposals;
     final LinearizableReads reads;
+    final ReadLeases leases;
     final PeerContacts contacts = new PeerContacts();
     final Members members;
     private final PeerStreams streams;
@@ -103,6 +107,8 @@ public final class ReplicaCore<R> {
     volatile Leadership leadership = Leadership.UNKNOWN;
     /** Read by any thread. It is set before any other node hears of it. */
     volatile long commitIndex;
+    /** Read by any thread. */
+    volatile boolean isLearner;
 
     private long knownTerm;
     private long knownLeader;
@@ -116,6 +122,7 @@ public final class ReplicaCore<R> {
             LogStorage log,
             StateMachine.AppliedPosition state,
             RulesVersions rules,
+            LeaseSettings leaseSettings,
             StateHashes hashes,
             Quarantine quarantine,
             long leastIndexToVote,
@@ -139,8 +146,11 @@ public final class ReplicaCore<R> {
         this.clocks = new ClockSkewDetector(raft, contacts, effects);
         this.health = new NodeHealth(raft, config, quarantine::reason, contacts, clocks, effects);
         this.view = new StatusView(config, raft, members, removed, contacts, bootstrap::situation, health::standstill);
-        this.membership = new MembershipChanges(raft, members, contacts::isConnected, this::isReady);
-        this.transfer = new LeadershipTransfer(raft, contacts::isConnected, config.howTo());
+        this.leases = new ReadLeases(
+                raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), this::sendIfKnown);
+        this.membership = new MembershipChanges(raft, members, contacts::isConnected, this::isReady, leases::letRunOut);
+        this.transfer =
+                new LeadershipTransfer(raft, contacts::isConnected, () -> leases.letRunOut(raft.id()), config.howTo());
         this.divergence = new DivergenceDetector(
                 config.raftId(), raft::confState, hashes, quarantine, this::sendToOthers, config.howTo());
         this.poison = new PoisonEntry(
@@ -172,11 +182,16 @@ public final class ReplicaCore<R> {
         this.comparisons = new ComparisonSchedule(
                 config.verifyIntervalMillis(), divergence::lastContentIndex, () -> proposeOwn(hashes.contentCommand()));
         this.reads = new LinearizableReads(
-                incarnation, 2 * config.heartbeatTicks(), applied.index(), raft::readIndex, view::whyNoAnswer);
+                incarnation,
+                2 * config.heartbeatTicks(),
+                applied.index(),
+                raft::readIndex,
+                leases::readIndex,
+                view::whyNoAnswer);
         this.readiness = new Readiness(
                 (long) config.electionTimeoutTicks() * config.tickMillis(),
-                proof -> reads.await(proof, LoopDeadline.NEVER));
-        this.output = new ReadyDispatcher(reads, health, catchUp, effects);
+                proof -> reads.awaitWithoutLease(proof, LoopDeadline.NEVER));
+        this.output = new ReadyDispatcher(reads, leases, health, catchUp, effects);
 
         this.failover = new LeaderFailover(raft, contacts, config.heartbeatTicks());
         int addressTicks = ADDRESS_ELECTION_TIMEOUTS * config.electionTimeoutTicks();
@@ -184,6 +199,18 @@ public final class ReplicaCore<R> {
                 members, effects, this::unreachable, id -> id == raft.id() || contacts.isConnected(id), addressTicks);
         this.fileComparison = new FileComparison(members, config.raftId(), addressTicks);
         raft.holdBack(!bootstrap.mayVote());
+    }
+
+    /** A node that is alone now may have had other members a moment ago, unless it has no data or no port for them. */
+    private static boolean hasAlwaysBeenAlone(ReplicaConfig config, StateMachine.AppliedPosition applied) {
+        boolean isBlank = applied.index() == 0;
+        return config.members().size() == 1 && (isBlank || config.isStandalone());
+    }
+
+    private void sendIfKnown(long peer, Frame ofLease) {
+        if (contacts.newestRules(peer) >= ReadLeases.KNOWN_SINCE) {
+            effects.send(peer, ofLease);
+        }
     }
 
     private CompletableFuture<R> proposeOwn(byte[] command) {
@@ -320,7 +347,7 @@ public final class ReplicaCore<R> {
         }
         arrivals.deliverIfIdle();
         noteLeader();
-        transfer.completeIfDecided(nowMillis);
+        transfer.proceed(nowMillis);
         healing.replaceStateIfReady();
         boolean isBatchDue = tick || proposals.hasBatch();
         // Hold proposals back while a snapshot may still come or nothing is applied: their outcome would not be seen.
@@ -328,10 +355,14 @@ public final class ReplicaCore<R> {
             proposals.flush();
         }
         reads.flush();
+        leases.turn();
+        isLearner = raft.isLearner();
         if (raft.hasReady()) {
             commitIndex = raft.commitIndex();
             output.handOut(raft.ready());
             noteLeader();
+        } else {
+            leases.publish(List.of());
         }
         if (idleCallback != null && proposals.isIdle() && reads.isIdle()) {
             idleCallback.run();
@@ -351,6 +382,7 @@ public final class ReplicaCore<R> {
         nowMillis = millis;
         proposals.now(millis);
         clocks.now(millis, wallMillis);
+        leases.now(new ClockReading(millis, wallMillis));
     }
 
     /** Runs the callback once no request waits for an answer from this replica. */

@@ -7,6 +7,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.health.Quarantine;
@@ -40,6 +41,7 @@ class EventLoopTests {
                 SimulatedLog.begun(),
                 Begun.voters(1),
                 RulesVersions.FIRST,
+                LeaseSettings.NEVER,
                 StateHashes.NONE,
                 new Quarantine(null, reason -> {}),
                 0,

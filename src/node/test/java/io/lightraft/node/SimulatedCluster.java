@@ -7,6 +7,7 @@ import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.state.EntryHeader;
+import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
@@ -184,6 +185,7 @@ public final class SimulatedCluster {
                     log,
                     applied,
                     RulesVersions.FIRST,
+                    LeaseSettings.NEVER,
                     StateHashes.NONE,
                     new Quarantine(quarantine, reason -> {}),
                     leastIndexToVote,

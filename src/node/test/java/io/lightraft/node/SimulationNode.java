@@ -3,6 +3,7 @@ package io.lightraft.node;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.WriteLock;
+import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
@@ -132,6 +133,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 opened,
                 applied,
                 RulesVersions.FIRST,
+                LeaseSettings.NEVER,
                 StateHashes.NONE,
                 new Quarantine(null, reason -> {}),
                 shelf.leastIndexToVote(),

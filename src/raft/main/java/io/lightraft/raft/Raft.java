@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The consensus core of one node. Messages and ticks go in through its methods, and {@link #ready} returns what the node
@@ -175,6 +176,14 @@ public final class Raft {
         state.behaviour().forgetProgress(id);
     }
 
+    /**
+     * Keeps this leader from committing the entries after an index, although a majority has stored them, until the limit
+     * is raised or the term ends. Does nothing in other roles.
+     */
+    public void limitCommit(long index) {
+        state.behaviour().limitCommit(index);
+    }
+
     /** Whether this node leads, and a membership change can be appended now. */
     public boolean isFreeForConfChange() {
         return role() == Role.LEADER
@@ -313,6 +322,27 @@ public final class Raft {
     /** On a leader: returns the highest index that a majority has stored, committed or not. */
     public long replicatedIndex() {
         return state.tracker.committedIndex();
+    }
+
+    /** On a leader: returns the last entry that a node is known to have stored; 0 if it is not a member. */
+    public long matchIndex(long id) {
+        Progress peer = state.tracker.progress(id);
+        return peer == null ? 0 : peer.matchIndex();
+    }
+
+    /** Returns the highest value that a majority of the voters has reached, in both halves of a joint configuration. */
+    public long reachedByMajority(LongUnaryOperator valueOfVoter) {
+        return state.tracker.voters().committedIndex(valueOfVoter);
+    }
+
+    /** Whether an entry of the current term is committed. */
+    public boolean hasCommittedInTerm() {
+        return state.log.matches(commitIndex(), term());
+    }
+
+    /** Returns all unapplied entries up to an index, or none if some are not in memory or they exceed the size. */
+    public List<Entry> unappliedUpTo(long index, long maxBytes) {
+        return state.log.unappliedUpTo(index, maxBytes);
     }
 
     /** On a leader: returns the preferred candidate, or the active one with most of the log; 0 if none is active. */

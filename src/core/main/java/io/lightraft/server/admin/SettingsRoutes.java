@@ -1,5 +1,6 @@
 package io.lightraft.server.admin;
 
+import io.lightraft.node.api.LeaseMode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -19,20 +20,34 @@ record SettingsRoutes(Supplier<Map<String, Long>> settings, BiConsumer<Map<Strin
 
     List<AdminRoute> all() {
         return List.of(
-                new AdminRoute(HttpMethod.GET, "settings", false, request -> settings.get()),
+                new AdminRoute(HttpMethod.GET, "settings", false, request -> shown()),
                 new AdminRoute(HttpMethod.POST, "settings", false, this::change));
     }
 
     private Object change(AdminRequest request) throws IOException {
         change.accept(changes(request.json()), request.timeout());
-        return settings.get();
+        return shown();
+    }
+
+    private Map<String, Object> shown() {
+        Map<String, Object> shown = new LinkedHashMap<>();
+        settings.get()
+                .forEach((name, value) -> shown.put(
+                        name,
+                        name.equals(LeaseMode.SETTING) ? LeaseMode.of(value).label() : value));
+        return shown;
     }
 
     static Map<String, Long> changes(JsonNode json) {
         Map<String, Long> changes = new LinkedHashMap<>();
         for (String name : json.propertyNames()) {
             JsonNode value = json.get(name);
-            if (value.isBoolean()) {
+            if (name.equals(LeaseMode.SETTING)) {
+                changes.put(
+                        name,
+                        LeaseMode.ofLabel(value.isString() ? value.asString() : value.toString())
+                                .number());
+            } else if (value.isBoolean()) {
                 changes.put(name, value.asBoolean() ? 1L : 0L);
             } else if (value.isIntegralNumber() && value.canConvertToLong()) {
                 changes.put(name, value.asLong());

@@ -32,15 +32,39 @@ public interface Replicator<R> {
 
     /**
      * Makes the next local read linearizable (Raft thesis §6.4): completes when this node has applied all entries that were
-     * committed when this was called.
+     * committed when this was called. A node with a read lease that has applied them returns a completed future, without
+     * waiting for another thread.
      *
      * @return an index up to which these entries are applied here
      */
     CompletableFuture<Long> readIndex(Duration timeout);
 
-    /** Like {@link #readIndex}, but doesn't wait for entries that are slow to apply. It returns those instead. */
+    /**
+     * Like {@link #readIndex}, but may return the entries that are not applied yet instead of waiting for them: those that
+     * are slow to apply, and under a read lease all that are at hand.
+     */
     default CompletableFuture<ReadPoint> readPoint(Duration timeout) {
         return readIndex(timeout).thenApply(ReadPoint::applied);
+    }
+
+    /** Makes the next local read linearizable after all, if the pending entries of its read point can affect it. */
+    default CompletableFuture<Long> awaitReadPoint(ReadPoint point, Duration timeout) {
+        return awaitApplied(point.index(), timeout);
+    }
+
+    /** Thread-safe, and never blocks. */
+    default LeaseReport readLease() {
+        return LeaseReport.NONE;
+    }
+
+    /** Whether this node leads and has no reason to doubt it. One that was paused may have been deposed meanwhile. */
+    default boolean isReadyLeader() {
+        ReplicaStatus status = status();
+        return status.role() == NodeRole.LEADER && status.ready();
+    }
+
+    default boolean isLearner() {
+        return status().role() == NodeRole.LEARNER;
     }
 
     /**

@@ -15,7 +15,7 @@ public final class PeerContacts {
     private final Set<Long> dead = new HashSet<>();
     private final Set<Long> blank = new HashSet<>();
     private final Map<Long, Integer> newestRules = new HashMap<>();
-    private @Nullable Long leaderHeardMillis;
+    private volatile @Nullable Long leaderHeardMillis;
 
     public void connected(long peer) {
         connected.add(peer);
@@ -74,9 +74,10 @@ public final class PeerContacts {
         leaderHeardMillis = nowMillis;
     }
 
-    /** Returns how long ago this node last heard from a leader, or null if it never has. */
+    /** Returns how long ago this node last heard from a leader, or null if it never has. Thread-safe. */
     @Nullable
     public Duration leaderContactAge(long nowMillis) {
-        return leaderHeardMillis == null ? null : Duration.ofMillis(nowMillis - leaderHeardMillis);
+        Long heard = leaderHeardMillis;
+        return heard == null ? null : Duration.ofMillis(Math.max(0, nowMillis - heard));
     }
 }

@@ -37,6 +37,7 @@ public final class MembershipChanges {
     private final MembershipRules rules;
     private final HowTo howTo;
     private final BooleanSupplier ownTermCommitted;
+    private final LongPredicate letLeaseRunOut;
     private @Nullable PendingRequest pending;
 
     /** The request that is being carried out. */
@@ -69,8 +70,15 @@ public final class MembershipChanges {
      *
      * @param isConnected whether the member with this raft id is connected
      * @param ownTermCommitted whether this leader has committed an entry of its own term
+     * @param letLeaseRunOut stops renewing a member's read lease for now, and returns whether it has run out
      */
-    public MembershipChanges(Raft raft, Members members, LongPredicate isConnected, BooleanSupplier ownTermCommitted) {
+    public MembershipChanges(
+            Raft raft,
+            Members members,
+            LongPredicate isConnected,
+            BooleanSupplier ownTermCommitted,
+            LongPredicate letLeaseRunOut) {
+        this.letLeaseRunOut = letLeaseRunOut;
         this.raft = raft;
         this.howTo = members.howTo();
         this.rules = new MembershipRules(raft, members, isConnected);
@@ -143,6 +151,14 @@ public final class MembershipChanges {
     }
 
     private void complete(PendingRequest request, MembershipRules.Step last) {
+        // A removed node gets no more entries, so writes would have to wait for its lease.
+        boolean leasesRanOut = true;
+        for (Change change : last.changes()) {
+            leasesRanOut &= change.kind() != Kind.REMOVE || letLeaseRunOut.test(change.nodeId());
+        }
+        if (!leasesRanOut) {
+            return;
+        }
         ProposeResult result = append(last);
         if (result.outcome() == Outcome.APPENDED) {
             request.index = result.firstIndex();

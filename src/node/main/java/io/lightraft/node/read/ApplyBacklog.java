@@ -1,10 +1,7 @@
 package io.lightraft.node.read;
 
 import io.lightraft.node.api.ReadPoint;
-import io.lightraft.node.api.state.CommittedEntry;
-import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.raft.api.Entry;
-import io.lightraft.raft.api.EntryType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -51,21 +48,6 @@ final class ApplyBacklog {
         if (entries.getLast().index() < index) {
             return null;
         }
-        return new ReadPoint(
-                index,
-                entries.stream()
-                        .takeWhile(entry -> entry.index() <= index)
-                        .filter(entry -> entry.type() == EntryType.NORMAL && entry.data().length > 0)
-                        .map(ApplyBacklog::pending)
-                        .toList());
-    }
-
-    private static ReadPoint.Pending pending(Entry entry) {
-        try {
-            return new ReadPoint.Pending(
-                    entry.index(), CommittedEntry.of(entry, false).command());
-        } catch (UnappliableEntryException e) {
-            return new ReadPoint.Pending(entry.index(), null);
-        }
+        return PendingEntries.between(0, index, entries);
     }
 }

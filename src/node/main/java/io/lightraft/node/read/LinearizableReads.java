@@ -4,6 +4,7 @@ import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.api.Entry;
+import io.lightraft.raft.api.ReadState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,11 +14,14 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,6 +42,7 @@ public final class LinearizableReads {
     private final UUID incarnation;
     private final int firstRetryTicks;
     private final Consumer<String> askLeader;
+    private final Function<String, Optional<ReadState>> askWithLease;
     private final Supplier<String> whyNoAnswer;
 
     private final List<Waiter> waiting = new ArrayList<>();
@@ -51,12 +56,13 @@ public final class LinearizableReads {
     private long questionCount;
     private int ticks;
     private long appliedIndex;
+    private final AtomicLong remoteReads = new AtomicLong();
 
     private static final class Waiter {
         final CompletableFuture<Long> future;
         final LoopDeadline deadline;
         long index;
-
+        boolean mayUseLease = true;
         /** Completed before {@link #future} if applying is slow; null if the reader always waits. */
         @Nullable
         CompletableFuture<ReadPoint> early;
@@ -82,22 +88,33 @@ public final class LinearizableReads {
      *
      * @param firstRetryTicks the ticks without an answer before the leader is first asked again
      * @param askLeader passes a ReadIndex request with this context to the core
+     * @param askWithLease returns the answer if this node's lease gives one, and else asks the leader, which may answer
+     *     from its own
      */
     public LinearizableReads(
             UUID incarnation,
             int firstRetryTicks,
             long appliedIndex,
             Consumer<String> askLeader,
+            Function<String, Optional<ReadState>> askWithLease,
             Supplier<String> whyNoAnswer) {
         this.incarnation = incarnation;
         this.firstRetryTicks = firstRetryTicks;
         this.appliedIndex = appliedIndex;
         this.askLeader = askLeader;
+        this.askWithLease = askWithLease;
         this.whyNoAnswer = whyNoAnswer;
     }
 
     public void await(CompletableFuture<Long> future, LoopDeadline deadline) {
         waiting.add(new Waiter(future, deadline));
+    }
+
+    /** Like {@link #await}, but a majority confirms the read even if a lease could. */
+    public void awaitWithoutLease(CompletableFuture<Long> future, LoopDeadline deadline) {
+        Waiter waiter = new Waiter(future, deadline);
+        waiter.mayUseLease = false;
+        waiting.add(waiter);
     }
 
     /** Like {@link #await}, but completes with the pending entries while those are slow to apply. */
@@ -151,7 +168,18 @@ public final class LinearizableReads {
             round = new Round(new ArrayList<>(waiting));
             waiting.clear();
             ask(round);
+            if (round != null) {
+                long clients = round.readers.stream()
+                        .filter(waiter -> waiter.mayUseLease)
+                        .count();
+                remoteReads.addAndGet(clients);
+            }
         }
+    }
+
+    /** Returns how many reads had to ask another node, although they might have used a lease. Thread-safe. */
+    public long remoteReads() {
+        return remoteReads.get();
     }
 
     /**
@@ -248,7 +276,11 @@ public final class LinearizableReads {
         // Each retry waits twice as long, so that a slow network is not flooded.
         asked.retryAfterTicks = firstRetryTicks << Math.min(asked.contexts.size() - 1, MAX_DOUBLINGS);
         ticks = 0;
-        askLeader.accept(context);
+        if (asked.readers.stream().allMatch(waiter -> waiter.mayUseLease)) {
+            askWithLease.apply(context).ifPresent(answer -> confirmed(answer.context(), answer.index()));
+        } else {
+            askLeader.accept(context);
+        }
     }
 
     private static void refuse(Iterator<Waiter> waiters, Predicate<LoopDeadline> which, Supplier<String> why) {

@@ -3,8 +3,10 @@ package io.lightraft.node.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.LoopDeadline;
+import io.lightraft.raft.api.ReadState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,12 @@ class LinearizableReadsTests {
 
     private final List<String> asked = new ArrayList<>();
     private final LinearizableReads rounds =
-            new LinearizableReads(new UUID(0, 1), 10, 0, asked::add, () -> "no quorum");
+            new LinearizableReads(new UUID(0, 1), 10, 0, asked::add, this::askWithoutHoldingALease, () -> "no quorum");
+
+    private Optional<ReadState> askWithoutHoldingALease(String context) {
+        asked.add(context);
+        return Optional.empty();
+    }
 
     @Test
     void aReadDoesNotWaitForARoundThatEverybodyHasGivenUp() {

@@ -51,6 +51,13 @@ public final class RandomFrames {
             () -> new Frame.Join(uuid()),
             () -> new Frame.Admission(uuid(), bool(), n(), n()),
             () -> new Frame.Clock(n()),
+            () -> new Frame.Raft(new Message.AppendEntries(n(), n(), n(), n(), n(), list(this::entry), n()), n()),
+            () -> new Frame.Raft(new Message.RequestVoteResponse(n(), n(), n(), bool()), n()),
+            () -> new Frame.Stamp(n(), n()),
+            () -> new Frame.StampAnswer(n(), n()),
+            () -> new Frame.LeaseRequest(n(), text()),
+            () -> new Frame.LeaseAnswer(n(), text(), n(), n(), n()),
+            () -> new Frame.Receipt(n(), n()),
             () -> new Frame.Progress(n(), n(), n(), bool(), bool(), text()),
             () -> new Frame.EntryFate(n(), fate(), bool(), list(this::n)));
 

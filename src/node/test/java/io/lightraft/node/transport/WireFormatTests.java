@@ -67,6 +67,11 @@ class WireFormatTests {
             new Frame.Join(RUN),
             new Frame.Admission(RUN, true, 5, 9),
             new Frame.Clock(1_700_000_000_000L),
+            new Frame.Stamp(5, 7),
+            new Frame.StampAnswer(5, 7),
+            new Frame.LeaseRequest(5, "x"),
+            new Frame.LeaseAnswer(5, "x", 8, 9, 350),
+            new Frame.Receipt(5, 9),
             new Frame.Progress(9, 8, 7, false, true, "log_slow"),
             new Frame.EntryFate(9, Frame.Fate.GIVEN_UP, true, List.of(3L)));
 
@@ -99,6 +104,16 @@ class WireFormatTests {
                     .withEqualsForType(Arrays::equals, byte[].class)
                     .isEqualTo(frame);
         }
+    }
+
+    /** Older releases ignore a field that they don't know. */
+    @Test
+    void theWaitForReadLeasesIsOneMoreFieldOfAMessage() throws Exception {
+        Frame vote = new Frame.Raft(new Message.RequestVoteResponse(2, 1, 5, false), 350);
+
+        assertThat(line(vote))
+                .isEqualTo("{\"w\":350," + golden.text("line-voter").substring(1));
+        assertThat(codec.decode(line(vote).getBytes(StandardCharsets.US_ASCII))).isEqualTo(vote);
     }
 
     @Test

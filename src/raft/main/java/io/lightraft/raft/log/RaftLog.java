@@ -250,6 +250,20 @@ public final class RaftLog {
         return from > lastIndex() ? List.of() : slice(from, lastIndex() + 1, maxBytes);
     }
 
+    /** Returns all unapplied entries up to an index, or none if some are not in memory or they exceed the size. */
+    public List<Entry> unappliedUpTo(long index, long maxBytes) {
+        if (index <= applied || index > lastIndex()) {
+            return List.of();
+        }
+        try {
+            List<Entry> entries = slice(applied + 1, index + 1, maxBytes);
+            boolean areAll = entries.size() == index - applied && EntrySizes.payloadBytes(entries) <= maxBytes;
+            return areAll ? List.copyOf(entries) : List.of();
+        } catch (LogStorage.CompactedException | LogStorage.TemporarilyUnavailableException e) {
+            return List.of();
+        }
+    }
+
     /** Like {@link #entries}, but only up to {@code high} (exclusive). */
     List<Entry> slice(long low, long high, long maxBytes) {
         Invariant.check(low <= high && high <= lastIndex() + 1, "log range [", low, ", ", high, ") is out of bounds");

@@ -25,6 +25,7 @@ final class Leader extends RoleBehaviour {
     private final LeaderProposals proposals;
     private final ReadIndexRounds reads;
 
+    private long commitLimit = Long.MAX_VALUE;
     private long transferee;
     private int heartbeatElapsedTicks;
 
@@ -172,11 +173,20 @@ final class Leader extends RoleBehaviour {
     }
 
     private boolean maybeCommit() {
-        if (!state.log.maybeCommit(state.tracker.committedIndex(), state.term())) {
+        if (!state.log.maybeCommit(Math.min(state.tracker.committedIndex(), commitLimit), state.term())) {
             return false;
         }
         reads.onCommitted();
         return true;
+    }
+
+    @Override
+    public void limitCommit(long index) {
+        boolean isRaised = index > commitLimit;
+        commitLimit = index;
+        if (isRaised && maybeCommit()) {
+            replicator.broadcastCommit();
+        }
     }
 
     @Override

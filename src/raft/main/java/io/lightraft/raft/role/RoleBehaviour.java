@@ -40,6 +40,9 @@ public abstract sealed class RoleBehaviour permits Follower, Candidate, Leader {
     /** Asks to make {@code target} the next leader (thesis §3.10). */
     public void transferLeadership(long target) {}
 
+    /** Keeps a leader from committing the entries after this index. */
+    public void limitCommit(long index) {}
+
     /** Gives up the leadership, because this node can't do a leader's work. */
     public void stepDown(String reason) {}
 

@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
@@ -26,6 +27,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -249,7 +251,20 @@ final class EntryRunner {
             InternalTables.downgradeForNewCluster(database.writer(), raise.version());
         }
         InternalTables.raise(database.writer(), raise.version());
+        if (namesFirstRules()) {
+            InternalTables.change(database.writer(), Map.of(LeaseMode.SETTING, LeaseMode.ALL.number()));
+        }
         EngineChange.apply(database, raise.version(), raise.engines(), header);
+    }
+
+    /**
+     * Whether the cluster is new, and no command has named its rules yet. Writes that waited for its first leader may
+     * have come before. A cluster that really ran under the rules of those writes has recorded its engines.
+     */
+    private boolean namesFirstRules() {
+        return LineageTable.isIncomplete(database.lineage())
+                || (database.rulesVersion() == Rules.UNTIL_NAMED.version()
+                        && EngineChange.recorded(database).isEmpty());
     }
 
     private CommandOutcome replay(DecodedEntry work, Command.Transaction transaction, AppliedState from)

@@ -1,8 +1,10 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.state.ApplyActivity;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
+import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateCopy;
 import io.lightraft.node.api.state.StateFile;
@@ -35,6 +37,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
@@ -117,6 +120,11 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
                         new Command.RaiseRules(version, new Rules(version).recordsEngines() ? engines : "")),
                 () -> LineageTable.isIncomplete(database.lineage()),
                 engines -> EngineChange.isRecorded(database, engines));
+    }
+
+    @Override
+    public LeaseSettings readLeases() {
+        return LeaseSettings.of(() -> Objects.requireNonNullElse(limits().readLeases(), LeaseMode.NONE));
     }
 
     /** Returns the index of the last entry that is applied to the file. Thread-safe. */

@@ -223,4 +223,9 @@ public record Rules(int version) {
     public boolean hasRowLocks() {
         return areAtLeast(7);
     }
+
+    /** Whether every node knows read leases, and the cluster has a setting for them. */
+    public boolean hasReadLeases() {
+        return areAtLeast(8);
+    }
 }

@@ -1,11 +1,13 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.text.FeedPragma;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits and settings that affect results, and so must be equal on all nodes. They are stored in the database
@@ -21,6 +23,7 @@ import java.util.Map;
  * @param changeKeepMillis how long the change feed keeps a change, by the clock of the log
  * @param changeBytes the maximum size of the change feed. Like {@code changeKeepMillis}, it is 0 before version 5 of the
  *     rules, and in a seed: every feed begins with the defaults, also in a cluster that is upgraded
+ * @param readLeases who may hold a read lease; null before version 8 of the rules, and in a seed
  */
 public record ClusterLimits(
         long steps,
@@ -30,7 +33,8 @@ public record ClusterLimits(
         long keyLifetimeMillis,
         boolean foreignKeys,
         long changeKeepMillis,
-        long changeBytes) {
+        long changeBytes,
+        @Nullable LeaseMode readLeases) {
 
     public static final long DEFAULT_CHANGE_KEEP_MILLIS = 60 * 60 * 1000L;
     public static final long DEFAULT_CHANGE_BYTES = 1L << 30;
@@ -42,14 +46,24 @@ public record ClusterLimits(
 
     /** The minimum and maximum of each setting, by its name in lightraft.toml. */
     private static final Map<String, long[]> RANGES = Map.of(
-            "steps", new long[] {100_000, Integer.MAX_VALUE},
-            "returnedBytes", new long[] {1024, MAX_BYTES},
-            "statementBytes", new long[] {1024, MAX_BYTES},
-            "valueBytes", new long[] {1024, MAX_BYTES},
-            "keyLifetimeMs", new long[] {1_000, Integer.MAX_VALUE},
-            "foreignKeys", new long[] {0, 1},
-            "changeKeepMs", new long[] {1, 1L << 40},
-            "changeBytes", new long[] {1024, 1L << 40});
+            "steps",
+            new long[] {100_000, Integer.MAX_VALUE},
+            "returnedBytes",
+            new long[] {1024, MAX_BYTES},
+            "statementBytes",
+            new long[] {1024, MAX_BYTES},
+            "valueBytes",
+            new long[] {1024, MAX_BYTES},
+            "keyLifetimeMs",
+            new long[] {1_000, Integer.MAX_VALUE},
+            "foreignKeys",
+            new long[] {0, 1},
+            "changeKeepMs",
+            new long[] {1, 1L << 40},
+            "changeBytes",
+            new long[] {1024, 1L << 40},
+            LeaseMode.SETTING,
+            new long[] {LeaseMode.NONE.number(), LeaseMode.ALL.number()});
 
     /** Creates a seed for a new database. */
     public ClusterLimits(
@@ -59,7 +73,7 @@ public record ClusterLimits(
             int maxValueBytes,
             long keyLifetimeMillis,
             boolean foreignKeys) {
-        this(steps, maxReturnedBytes, maxStatementBytes, maxValueBytes, keyLifetimeMillis, foreignKeys, 0, 0);
+        this(steps, maxReturnedBytes, maxStatementBytes, maxValueBytes, keyLifetimeMillis, foreignKeys, 0, 0, null);
     }
 
     public boolean hasChangeFeed() {
@@ -68,7 +82,21 @@ public record ClusterLimits(
 
     /** Returns the part that lightraft.toml seeds. */
     public ClusterLimits seed() {
-        return withChangeFeed(0, 0);
+        return new ClusterLimits(
+                steps, maxReturnedBytes, maxStatementBytes, maxValueBytes, keyLifetimeMillis, foreignKeys);
+    }
+
+    public ClusterLimits withReadLeases(LeaseMode mode) {
+        return new ClusterLimits(
+                steps,
+                maxReturnedBytes,
+                maxStatementBytes,
+                maxValueBytes,
+                keyLifetimeMillis,
+                foreignKeys,
+                changeKeepMillis,
+                changeBytes,
+                mode);
     }
 
     public ClusterLimits withChangeFeed(long keepMillis, long bytes) {
@@ -80,7 +108,8 @@ public record ClusterLimits(
                 keyLifetimeMillis,
                 foreignKeys,
                 keepMillis,
-                bytes);
+                bytes,
+                readLeases);
     }
 
     /** All values, by their names in lightraft.toml. In a fixed order, as the running hash begins with them. */
@@ -96,6 +125,9 @@ public record ClusterLimits(
             settings.put("changeKeepMs", changeKeepMillis);
             settings.put("changeBytes", changeBytes);
         }
+        if (readLeases != null) {
+            settings.put(LeaseMode.SETTING, readLeases.number());
+        }
         return settings;
     }
 
@@ -110,6 +142,10 @@ public record ClusterLimits(
             throw new ReplicaException.Rejected("unknown setting \"" + name
                     + "\". Nothing was changed; valid settings are "
                     + String.join(", ", settingsByName().keySet()) + ".");
+        }
+        if (name.equals(LeaseMode.SETTING) && readLeases == null) {
+            throw new ReplicaException.Rejected(
+                    name + " can't be set until version 8 of the rules is in force. Upgrade all nodes, then retry.");
         }
         if (!settingsByName().containsKey(name)) {
             throw new ReplicaException.Rejected(name + " can't be set: " + FeedPragma.NEEDS_UPGRADE + ".");
@@ -134,6 +170,7 @@ public record ClusterLimits(
                 keyLifetimeMillis,
                 enforced,
                 changeKeepMillis,
-                changeBytes);
+                changeBytes,
+                readLeases);
     }
 }

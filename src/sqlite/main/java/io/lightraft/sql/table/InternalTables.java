@@ -1,6 +1,7 @@
 package io.lightraft.sql.table;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.raft.api.ConfState;
@@ -13,6 +14,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -232,12 +234,22 @@ public final class InternalTables {
     }
 
     public static ClusterLimits readLimits(JdbcTemplate jdbc) {
+        Rules rules = new Rules(version(jdbc));
         ClusterLimits seeded = readSeededLimits(jdbc);
-        return new Rules(version(jdbc)).hasChangeFeed()
-                ? jdbc.queryForObject(
-                        "SELECT keep_millis, max_bytes FROM _lightraft_feed",
-                        (row, number) -> seeded.withChangeFeed(row.getLong(1), row.getLong(2)))
-                : seeded;
+        if (!rules.hasChangeFeed()) {
+            return seeded;
+        }
+        ClusterLimits limits = jdbc.queryForObject(
+                "SELECT keep_millis, max_bytes FROM _lightraft_feed",
+                (row, number) -> seeded.withChangeFeed(row.getLong(1), row.getLong(2)));
+        return rules.hasReadLeases() ? limits.withReadLeases(readLeaseMode(jdbc)) : limits;
+    }
+
+    /** The setting is in the registry. An upgraded cluster has none there. */
+    private static LeaseMode readLeaseMode(JdbcTemplate jdbc) {
+        List<Long> stored = jdbc.queryForList(
+                "SELECT CAST(value AS INTEGER) FROM _lightraft_registry WHERE name = ?", Long.class, LeaseMode.SETTING);
+        return stored.isEmpty() ? LeaseMode.NONE : LeaseMode.of(Objects.requireNonNull(stored.get(0)));
     }
 
     private static ClusterLimits readSeededLimits(JdbcTemplate jdbc) {
@@ -259,6 +271,10 @@ public final class InternalTables {
             if (column != null && hasTableOf(writer, column)) {
                 writer.execute("UPDATE " + column.table + " SET " + column.name + " = ?", setting.getValue());
             }
+        }
+        Long leases = settings.get(LeaseMode.SETTING);
+        if (leases != null && new Rules(version(writer.jdbc())).hasReadLeases()) {
+            register(writer, LeaseMode.SETTING, leases.toString());
         }
     }
 

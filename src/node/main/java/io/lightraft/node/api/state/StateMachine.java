@@ -70,6 +70,11 @@ public interface StateMachine<R> {
         return RulesVersions.FIRST;
     }
 
+    /** Returns the settings of read leases. May be called on any thread. */
+    default LeaseSettings readLeases() {
+        return LeaseSettings.NEVER;
+    }
+
     /** The hashes by which replicas are compared. */
     default StateHashes hashes() {
         return StateHashes.NONE;

@@ -11,8 +11,47 @@ import tools.jackson.databind.annotation.JsonSerialize;
 /** What one node tells another: a line of a stream between them. Byte arrays are shared and never modified. */
 public sealed interface Frame {
 
-    /** A message of the consensus core. */
-    record Raft(Message message) implements Frame {}
+    /**
+     * A message of the consensus core.
+     *
+     * @param waitMillis how long a read lease that the sender knows of may still be valid; older releases ignore it
+     */
+    record Raft(Message message, long waitMillis) implements Frame {
+
+        public Raft(Message message) {
+            this(message, 0);
+        }
+    }
+
+    /** A frame about read leases. It counts only in its term, and is sent only to peers whose release knows it. */
+    sealed interface OfLease extends Frame {
+
+        long term();
+    }
+
+    /** The leader renews its lease. Stamps are numbered from 1 in each term. */
+    record Stamp(long term, long number) implements OfLease {}
+
+    /** The sender will make any later leader wait until the lease of this stamp has run out. */
+    record StampAnswer(long term, long number) implements OfLease {}
+
+    /**
+     * Asks for a read point, which the leader may take from its lease, and for a lease. A leader without one answers as
+     * it does a {@link Message.ReadIndex}.
+     */
+    record LeaseRequest(long term, String context) implements OfLease {}
+
+    /**
+     * The answer to a {@link LeaseRequest}.
+     *
+     * @param commit the read point for the reads that came before the request
+     * @param lastIndex the end of the leader's log, and so the least read point under the lease
+     * @param millis how long the lease lasts, from when it was requested; 0 if none is granted
+     */
+    record LeaseAnswer(long term, String context, long commit, long lastIndex, long millis) implements OfLease {}
+
+    /** The sender's readers know of all entries up to this index, which may not be on its disk yet. */
+    record Receipt(long term, long index) implements OfLease {}
 
     /**
      * Commands that the sender wants the leader of {@code term} to append.

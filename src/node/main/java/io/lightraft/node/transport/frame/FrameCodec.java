@@ -11,11 +11,14 @@ import io.lightraft.raft.api.Snapshot;
 import java.io.OutputStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
@@ -92,7 +95,8 @@ public final class FrameCodec {
             throw new IllegalArgumentException(content.getClass() + " is a local message and can't be sent to a peer");
         }
         try (JsonGenerator generator = writer.createGenerator(out)) {
-            writer.writeValue(generator, content);
+            long waitMillis = frame instanceof Frame.Raft raft ? raft.waitMillis() : 0;
+            writer.writeValue(waitMillis == 0 ? generator : new WaitFirst(generator, waitMillis), content);
             generator.writeRaw('\n');
         }
     }
@@ -103,10 +107,16 @@ public final class FrameCodec {
      * @throws ProtocolException when the line is anything but a frame
      */
     public Frame decode(byte[] line) throws ProtocolException {
-        try {
-            Object content = (line.length > LARGE_BYTES ? largeReader : reader).readValue(line);
+        ObjectReader chosen = line.length > LARGE_BYTES ? largeReader : reader;
+        try (JsonParser parser = chosen.createParser(line)) {
+            long waitMillis = 0;
+            if (parser.nextToken() == JsonToken.START_OBJECT && WireNames.WAIT.equals(parser.nextName())) {
+                waitMillis = parser.nextLongValue(0);
+                parser.nextToken();
+            }
+            Object content = chosen.readValue(parser);
             if (content instanceof Message message) {
-                return new Frame.Raft(message);
+                return new Frame.Raft(message, waitMillis);
             }
             if (content instanceof Frame frame) {
                 return frame;
@@ -116,6 +126,23 @@ public final class FrameCodec {
             // The message may quote what the peer sent, and it goes to the log.
             String reason = e.getOriginalMessage().replaceAll("\\p{Cntrl}", "?");
             throw new ProtocolException("invalid frame in the peer stream: %.200s".formatted(reason), e);
+        }
+    }
+
+    /** Adds the wait to a message's own fields. Older releases can read that line, but not a new kind of frame. */
+    private static final class WaitFirst extends JsonGeneratorDelegate {
+
+        private final long waitMillis;
+
+        WaitFirst(JsonGenerator generator, long waitMillis) {
+            super(generator, false);
+            this.waitMillis = waitMillis;
+        }
+
+        @Override
+        public JsonGenerator writeStartObject(Object message) {
+            super.writeStartObject(message);
+            return writeNumberProperty(WireNames.WAIT, waitMillis);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 /** The short names that messages, frames and their fields have in a line of JSON, as every line repeats them. */
 public final class WireNames {
 
-    /** The value of a line's first field, {@code t}, by the type of its content. */
+    /** The value of a line's field {@code t}, by the type of its content. */
     public static final Map<Class<? extends Record>, String> KINDS = Map.ofEntries(
             entry(Message.AppendEntries.class, "app"),
             entry(Message.AppendEntriesResponse.class, "appr"),
@@ -36,7 +36,12 @@ public final class WireNames {
             entry(Frame.Admission.class, "adm"),
             entry(Frame.Clock.class, "clock"),
             entry(Frame.Progress.class, "prog"),
-            entry(Frame.EntryFate.class, "fate"));
+            entry(Frame.EntryFate.class, "fate"),
+            entry(Frame.Stamp.class, "stamp"),
+            entry(Frame.StampAnswer.class, "stampr"),
+            entry(Frame.LeaseRequest.class, "lease"),
+            entry(Frame.LeaseAnswer.class, "leaser"),
+            entry(Frame.Receipt.class, "rcpt"));
 
     /** The short JSON keys, by the names of the records' components. */
     static final Map<String, String> FIELDS = Map.ofEntries(
@@ -48,6 +53,7 @@ public final class WireNames {
             entry("lastLogTerm", "lt"),
             entry("prevLogIndex", "li"),
             entry("lastLogIndex", "li"),
+            entry("lastIndex", "li"),
             entry("commit", "c"),
             entry("index", "i"),
             entry("leastIndex", "i"),
@@ -61,6 +67,7 @@ public final class WireNames {
             entry("snapshot", "s"),
             entry("incarnation", "in"),
             entry("firstNumber", "n"),
+            entry("number", "n"),
             entry("settled", "st"),
             entry("timeoutMillis", "pa"),
             entry("commands", "cm"),
@@ -71,6 +78,9 @@ public final class WireNames {
             entry("standing", "sd"),
             entry("member", "mb"),
             entry("millis", "ms"));
+
+    /** The key of {@link Frame.Raft#waitMillis}. It comes before {@code t}, and is left out if the value is 0. */
+    static final String WAIT = "w";
 
     private WireNames() {}
 }

@@ -105,7 +105,7 @@ public final class PeerLink {
 
     void delivered(Frame frame) {
         boolean isRead = frame instanceof Frame.Raft raft && raft.message() instanceof Message.ReadIndex;
-        if (frame instanceof Frame.Proposals || isRead) {
+        if (frame instanceof Frame.Proposals || frame instanceof Frame.LeaseRequest || isRead) {
             asked();
         }
     }

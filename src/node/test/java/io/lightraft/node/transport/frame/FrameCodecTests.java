@@ -51,7 +51,8 @@ class FrameCodecTests {
                 Message.StorageAppend.class,
                 Message.StorageAppendResponse.class,
                 Message.StorageApply.class,
-                Message.StorageApplyResponse.class));
+                Message.StorageApplyResponse.class,
+                Frame.OfLease.class));
         for (int kind = 0; kind < frames.kinds(); kind++) {
             Frame frame = frames.next(kind);
             tried.add(frame.getClass());
@@ -61,6 +62,7 @@ class FrameCodecTests {
         }
         assertThat(tried)
                 .contains(Frame.class.getPermittedSubclasses())
+                .contains(Frame.OfLease.class.getPermittedSubclasses())
                 .contains(Message.class.getPermittedSubclasses());
     }
 
