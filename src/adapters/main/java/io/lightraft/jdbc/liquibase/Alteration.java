@@ -3,9 +3,9 @@ package io.lightraft.jdbc.liquibase;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.keys.RebuildScript;
-import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.ColumnReferences;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.SqlScanner;
@@ -64,7 +64,7 @@ final class Alteration {
         } else if (statement instanceof DropPrimaryKeyStatement drop) {
             return dropPrimaryKey(drop.getTableName());
         } else if (statement instanceof AddForeignKeyConstraintStatement add) {
-            return rebuild(add.getBaseTableName(), table -> table.constraints.add(foreignKey(add)));
+            return rebuild(add.getBaseTableName(), table -> table.constraints().add(foreignKey(add)));
         } else if (statement instanceof DropForeignKeyConstraintStatement drop) {
             return rebuild(drop.getBaseTableName(), table -> dropForeignKey(table, drop));
         } else if (statement instanceof DropTableStatement drop) {
@@ -77,7 +77,7 @@ final class Alteration {
         throw new IllegalArgumentException("Not a statement that alters a table: " + statement.getClass());
     }
 
-    private TableDefinition definition(String table) {
+    private CreateTable definition(String table) {
         return TableRebuild.definition(database, table);
     }
 
@@ -86,7 +86,7 @@ final class Alteration {
         TableRebuild.definition(database, table);
     }
 
-    private List<String> rebuild(String table, Consumer<TableDefinition> edit) {
+    private List<String> rebuild(String table, Consumer<CreateTable> edit) {
         return TableRebuild.statements(database, table, edit);
     }
 
@@ -121,9 +121,9 @@ final class Alteration {
                 || referencesByDefault;
     }
 
-    private void addColumn(TableDefinition table, AddColumnStatement add) {
+    private void addColumn(CreateTable table, AddColumnStatement add) {
         Column column = column(add);
-        table.columns.add(column);
+        table.columns().add(column);
         if (add.isAutoIncrement()) {
             ColumnSql.autoincrement(table, column);
         } else if (add.isPrimaryKey()) {
@@ -133,7 +133,7 @@ final class Alteration {
 
     private Column column(AddColumnStatement add) {
         String name = Boolean.TRUE.equals(add.getComputed()) ? add.getColumnName() : quote(add.getColumnName());
-        Column column = new Column(name + " " + ColumnSql.type(add.getColumnType(), database));
+        Column column = Column.of(name + " " + ColumnSql.type(add.getColumnType(), database));
         if (add.getDefaultValue() != null) {
             column.add(ColumnSql.defaultClause(add.getDefaultValue(), add.getColumnType(), database));
         }
@@ -181,12 +181,12 @@ final class Alteration {
     }
 
     /** Removes the columns' constraints, and returns whether DROP COLUMN would have refused any of them. */
-    private static boolean removeConstraints(TableDefinition table, List<String> columns) {
+    private static boolean removeConstraints(CreateTable table, List<String> columns) {
         boolean found = false;
         for (String name : columns) {
-            Column column = table.column(name);
+            Column column = TableRebuild.column(table, name);
             found |= column.has("PRIMARY") || column.has("UNIQUE");
-            column.constraints.removeIf(constraint -> constraint.kind().matches("PRIMARY|UNIQUE|CHECK"));
+            column.constraints().removeIf(constraint -> constraint.kind().matches("PRIMARY|UNIQUE|CHECK"));
             found |= table.remove(key -> key.kind().matches("PRIMARY|UNIQUE|CHECK|FOREIGN") && key.covers(name));
         }
         return found;
@@ -198,24 +198,22 @@ final class Alteration {
 
     private List<String> modifyType(ModifyDataTypeStatement modify) {
         return rebuild(modify.getTableName(), table -> {
-            Column column = table.column(modify.getColumnName());
+            Column column = TableRebuild.column(table, modify.getColumnName());
             String type = ColumnSql.type(modify.getNewDataType(), database);
-            // An import keeps the limits of the old type in a check named like "title fits VARCHAR(20)".
-            column.constraints.removeIf(constraint ->
-                    constraint.kind().equals("CHECK") && constraint.name().matches(".+ fits [A-Z\\d][A-Z\\d(), ]*"));
+            column.constraints().removeIf(Constraint::isTypeLimit);
             // An INTEGER key has 64 bits already, and would not be generated under another name.
             boolean staysRowid = table.primaryKey().equals(List.of(column))
-                    && column.type.equalsIgnoreCase("INTEGER")
+                    && column.type().equalsIgnoreCase("INTEGER")
                     && type.matches("(?i).*INT.*");
             if (!staysRowid) {
-                column.type = type;
+                column.setType(type);
             }
         });
     }
 
     private List<String> addDefault(AddDefaultValueStatement add) {
         return rebuild(add.getTableName(), table -> {
-            Column column = table.column(add.getColumnName());
+            Column column = TableRebuild.column(table, add.getColumnName());
             column.remove("DEFAULT");
             column.add(ColumnSql.defaultClause(add.getDefaultValue(), add.getColumnDataType(), database));
         });
@@ -223,15 +221,17 @@ final class Alteration {
 
     private List<String> dropDefault(DropDefaultValueStatement drop) {
         String name = drop.getColumnName();
-        if (!definition(drop.getTableName()).column(name).has("DEFAULT")) {
+        if (!TableRebuild.column(definition(drop.getTableName()), name).has("DEFAULT")) {
             return List.of();
         }
-        return rebuild(drop.getTableName(), table -> table.column(name).remove("DEFAULT"));
+        return rebuild(
+                drop.getTableName(), table -> TableRebuild.column(table, name).remove("DEFAULT"));
     }
 
     private List<String> addAutoIncrement(AddAutoIncrementStatement add) {
-        List<String> sql =
-                rebuild(add.getTableName(), table -> ColumnSql.autoincrement(table, table.column(add.getColumnName())));
+        List<String> sql = rebuild(
+                add.getTableName(),
+                table -> ColumnSql.autoincrement(table, TableRebuild.column(table, add.getColumnName())));
         sql.addAll(ColumnSql.startWith(add.getTableName(), add.getStartWith()));
         return sql;
     }
@@ -255,14 +255,15 @@ final class Alteration {
         return sql;
     }
 
-    private void addPrimaryKey(TableDefinition table, AddPrimaryKeyStatement add) {
+    private void addPrimaryKey(CreateTable table, AddPrimaryKeyStatement add) {
         // SQLite alone would allow NULL in a key.
         Arrays.stream(add.getColumnNames().split(","))
-                .map(table::column)
+                .map(name -> TableRebuild.column(table, name))
                 .filter(column -> !column.has("NOT"))
                 .forEach(column -> column.add("NOT NULL"));
-        table.constraints.add(Constraint.of(named(add.getConstraintName()) + "PRIMARY KEY ("
-                + database.escapeColumnNameList(add.getColumnNames()) + ")"));
+        table.constraints()
+                .add(Constraint.of(named(add.getConstraintName()) + "PRIMARY KEY ("
+                        + database.escapeColumnNameList(add.getColumnNames()) + ")"));
     }
 
     private Constraint foreignKey(AddForeignKeyConstraintStatement add) {
@@ -284,7 +285,7 @@ final class Alteration {
     }
 
     /** The driver reports an empty name for a key that has none, so that is what dropAll asks for. */
-    private static void dropForeignKey(TableDefinition table, DropForeignKeyConstraintStatement drop) {
+    private static void dropForeignKey(CreateTable table, DropForeignKeyConstraintStatement drop) {
         String name = drop.getConstraintName() == null ? "" : drop.getConstraintName();
         boolean found = table.remove(key -> key.isForeignKey() && SqlNames.same(key.name(), name));
         require(found || name.isEmpty(), "foreign key " + name, drop.getBaseTableName());

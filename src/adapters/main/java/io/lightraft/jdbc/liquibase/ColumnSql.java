@@ -1,9 +1,9 @@
 package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.keys.RebuildScript;
-import io.lightraft.jdbc.liquibase.TableDefinition.Column;
 import io.lightraft.jdbc.text.ColumnDefaults;
-import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -81,22 +81,14 @@ final class ColumnSql {
     }
 
     /** Makes a column the table's AUTOINCREMENT key, which SQLite allows only for the type INTEGER. */
-    static void autoincrement(TableDefinition table, Column column) {
+    static void autoincrement(CreateTable table, Column column) {
         List<Column> key = table.primaryKey();
         if (!key.isEmpty() && !key.equals(List.of(column))) {
             throw new UnexpectedLiquibaseException(
-                    "SQLite generates values only for a primary key of one column, which " + column.name
+                    "SQLite generates values only for a primary key of one column, which " + column.name()
                             + " is not. Remove autoIncrement, or change the key.");
         }
-        String name = table.allConstraints()
-                .filter(constraint -> constraint.kind().equals("PRIMARY")
-                        && !constraint.name().isEmpty())
-                .map(constraint -> "CONSTRAINT " + SqlNames.quote(constraint.name()) + " ")
-                .findFirst()
-                .orElse("");
-        table.remove(constraint -> constraint.kind().equals("PRIMARY"));
-        column.type = "INTEGER";
-        column.add(name + "PRIMARY KEY AUTOINCREMENT");
+        table.makeAutoincrement(column);
     }
 
     /** Returns the statements that make a table's generated ids at least {@code first}. */

@@ -2,7 +2,8 @@ package io.lightraft.jdbc.liquibase;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
-import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -75,10 +76,10 @@ public final class CreateGenerator extends LightraftGenerator {
 
     /** Corrects what SQLite would refuse in Liquibase's statement. */
     private static List<String> createTable(CreateTableStatement create, String standard, Database database) {
-        TableDefinition table = new TableDefinition(standard);
+        CreateTable table = TableRebuild.parse(standard);
         for (int i = 0; i < create.getColumns().size(); i++) {
             String name = create.getColumns().get(i);
-            Column column = table.columns.get(i);
+            Column column = table.columns().get(i);
             correctType(column, create.getColumnTypes().get(name), database);
             if (create.getDefaultValue(name) instanceof DatabaseFunction function) {
                 setComputedDefault(column, function, database);
@@ -86,10 +87,10 @@ public final class CreateGenerator extends LightraftGenerator {
         }
         List<String> counters = new ArrayList<>();
         for (AutoIncrementConstraint generated : create.getAutoIncrementConstraints()) {
-            makeGeneratedKey(table, create.getTableName(), table.column(generated.getColumnName()));
+            makeGeneratedKey(table, create.getTableName(), TableRebuild.column(table, generated.getColumnName()));
             counters.addAll(ColumnSql.startWith(create.getTableName(), generated.getStartWith()));
         }
-        table.constraints.replaceAll(CreateGenerator::correctForeignKey);
+        table.constraints().replaceAll(CreateGenerator::correctForeignKey);
         return Stream.concat(Stream.of(table.sql()), counters.stream()).toList();
     }
 
@@ -99,9 +100,9 @@ public final class CreateGenerator extends LightraftGenerator {
             return;
         }
         boolean hasOwnName = type instanceof DateTimeType || type instanceof UUIDType;
-        boolean isUndefinedProperty = column.type.startsWith("${");
+        boolean isUndefinedProperty = column.type().startsWith("${");
         if (hasOwnName || isUndefinedProperty) {
-            column.type = ColumnSql.type(type, database);
+            column.setType(ColumnSql.type(type, database));
         }
     }
 
@@ -110,18 +111,18 @@ public final class CreateGenerator extends LightraftGenerator {
      * PRIMARY KEY are kept. Those before it came with the type.
      */
     private static void setComputedDefault(Column column, DatabaseFunction function, Database database) {
-        List<Constraint> all = column.constraints;
+        List<Constraint> all = column.constraints();
         int start = (int) all.stream()
                 .takeWhile(constraint -> !constraint.kind().matches("DEFAULT|GENERATED"))
                 .count();
         all.subList(start, all.size()).removeIf(constraint -> !constraint.kind().matches("NOT|PRIMARY"));
-        column.add(ColumnSql.defaultClause(function, column.type, database));
+        column.add(ColumnSql.defaultClause(function, column.type(), database));
     }
 
-    private static void makeGeneratedKey(TableDefinition table, String tableName, Column column) {
+    private static void makeGeneratedKey(CreateTable table, String tableName, Column column) {
         if (!table.primaryKey().equals(List.of(column))) {
             throw new UnexpectedLiquibaseException("SQLite generates values only for a primary key of one column. Make "
-                    + column.name + " the key of " + tableName + ", or remove autoIncrement.");
+                    + column.name() + " the key of " + tableName + ", or remove autoIncrement.");
         }
         ColumnSql.autoincrement(table, column);
     }

@@ -4,6 +4,7 @@ import io.lightraft.jdbc.keys.ColumnTypes;
 import io.lightraft.jdbc.keys.ConnectionQuery;
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.keys.UuidColumn;
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -36,9 +37,9 @@ final class SchemaQueries {
     }
 
     /** See {@link RebuildScript#statements}. */
-    List<String> rebuild(String table, List<String> columns, String createTable) {
+    List<String> rebuild(String table, CreateTable before, CreateTable after) {
         try {
-            return new RebuildScript(query, table).statements(columns, List.of(createTable));
+            return new RebuildScript(query, table).statements(before, after, Map.of());
         } catch (SQLException e) {
             throw failure(e);
         }

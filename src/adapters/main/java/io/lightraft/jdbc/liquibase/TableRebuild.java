@@ -1,12 +1,10 @@
 package io.lightraft.jdbc.liquibase;
 
-import static io.lightraft.jdbc.text.SqlNames.quote;
-
-import io.lightraft.jdbc.liquibase.TableDefinition.Column;
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import liquibase.Scope;
 import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.executor.ExecutorService;
@@ -16,7 +14,7 @@ final class TableRebuild {
 
     private TableRebuild() {}
 
-    static TableDefinition definition(LightraftDatabase database, String table) {
+    static CreateTable definition(LightraftDatabase database, String table) {
         if (!Scope.getCurrentScope()
                 .getSingleton(ExecutorService.class)
                 .getExecutor("jdbc", database)
@@ -27,30 +25,32 @@ final class TableRebuild {
         }
         return database.schema()
                 .definition("table", table)
-                .map(TableDefinition::new)
+                .map(TableRebuild::parse)
                 .orElseThrow(() -> new UnexpectedLiquibaseException("No such table: " + table));
     }
 
     /** @param edit may add columns, and change types and constraints; it may not remove columns */
-    static List<String> statements(LightraftDatabase database, String table, Consumer<TableDefinition> edit) {
-        TableDefinition definition = definition(database, table);
-        boolean hadRowid = definition.hasHiddenRowid();
-        List<String> columns = definition.columns.stream()
-                .filter(column -> !isGenerated(column))
-                .map(column -> quote(column.name))
-                .collect(Collectors.toCollection(ArrayList::new));
-        edit.accept(definition);
-        if (hadRowid && definition.hasHiddenRowid()) {
-            columns.add("_rowid_"); // a full-text index may refer to it
-        }
+    static List<String> statements(LightraftDatabase database, String table, Consumer<CreateTable> edit) {
+        CreateTable before = definition(database, table);
+        CreateTable after = parse(before.sql());
+        edit.accept(after);
         List<String> sql = new ArrayList<>();
         sql.add("SAVEPOINT rebuild");
-        sql.addAll(database.schema().rebuild(table, columns, definition.sql()));
+        sql.addAll(database.schema().rebuild(table, before, after));
         sql.add("RELEASE rebuild");
         return sql;
     }
 
-    private static boolean isGenerated(Column column) {
-        return column.has("GENERATED") || column.has("AS");
+    static CreateTable parse(String sql) {
+        CreateTable table = CreateTable.parse(sql);
+        if (table == null) {
+            throw new UnexpectedLiquibaseException("A virtual table can't be altered. Drop it and create it again.");
+        }
+        return table;
+    }
+
+    static Column column(CreateTable table, String name) {
+        return table.findColumn(name.strip())
+                .orElseThrow(() -> new UnexpectedLiquibaseException("No column " + name + " in: " + table.sql()));
     }
 }

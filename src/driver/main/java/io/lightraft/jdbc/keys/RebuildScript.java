@@ -6,8 +6,11 @@ import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,17 +31,35 @@ public final class RebuildScript {
     }
 
     /**
-     * Returns the statements, which must run in one transaction.
+     * Returns the statements, which must run in one transaction. Columns that both definitions have keep their values.
      *
-     * @param columns the SQL names of the columns whose values stay
+     * @param conversions by a column's name, the SQL that computes its new value from the old row
+     */
+    public List<String> statements(CreateTable before, CreateTable after, Map<String, String> conversions)
+            throws SQLException {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (CreateTable.Column column : after.columns()) {
+            if (!column.isGenerated() && before.findColumn(column.name()).isPresent()) {
+                values.put(quote(column.name()), conversions.getOrDefault(column.name(), quote(column.name())));
+            }
+        }
+        if (before.hasHiddenRowid() && after.hasHiddenRowid()) {
+            values.put("_rowid_", "_rowid_"); // a full-text index may refer to it
+        }
+        return statements(values.keySet(), values.values(), List.of(after.sql()));
+    }
+
+    /**
+     * @param columns the SQL names of the columns that get values
      * @param creation the statements that create the empty table
      */
-    public List<String> statements(List<String> columns, List<String> creation) throws SQLException {
+    private List<String> statements(Collection<String> columns, Collection<String> values, List<String> creation)
+            throws SQLException {
         String names = String.join(", ", columns);
         String name = quote(table);
         List<String> sql = new ArrayList<>();
         sql.add("CREATE TABLE " + COPY + "(" + names + ")"); // without types, so that no value is converted
-        sql.add("INSERT INTO " + COPY + " SELECT " + names + " FROM " + name);
+        sql.add("INSERT INTO " + COPY + " SELECT " + String.join(", ", values) + " FROM " + name);
         boolean keepsCounter = hasAutoincrement(definitions("table")) && hasAutoincrement(creation);
         sql.addAll(keepsCounter ? keepingCounter(recreate(creation)) : recreate(creation));
         sql.addAll(definitions("index")); // a foreign key to the table itself may need one
@@ -68,7 +89,8 @@ public final class RebuildScript {
         if (definition.hasRowid() && rowid != null) {
             columns.add(rowid); // a full-text index may refer to it
         }
-        return statements(columns.stream().map(SqlNames::quote).toList(), creation);
+        List<String> names = columns.stream().map(SqlNames::quote).toList();
+        return statements(names, names, creation);
     }
 
     /** Returns the CREATE statements of the table, or of its indexes or triggers in the order of their creation. */

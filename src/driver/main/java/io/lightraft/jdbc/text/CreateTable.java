@@ -3,10 +3,14 @@ package io.lightraft.jdbc.text;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A CREATE TABLE statement, split into its columns and constraints. Their text stays as it was written. */
+/** A CREATE TABLE statement, split into its columns and constraints. It can be edited; what is not keeps its text. */
 public final class CreateTable {
 
     private static final String[] OF_TABLES = {"CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN"};
@@ -15,7 +19,7 @@ public final class CreateTable {
     };
 
     /** After these words, a word of {@link #OF_COLUMNS} continues a constraint, as in ON DELETE SET NULL. */
-    private static final String[] CONTINUED = {"NOT", "SET", "DEFAULT", "ALWAYS"};
+    private static final String[] CONTINUED = {"NOT", "SET", "DEFAULT", "ALWAYS", "BY"};
 
     /** A constraint of the table or of a column. */
     public static final class Constraint {
@@ -80,6 +84,11 @@ public final class CreateTable {
                     && ColumnReferences.inRange(tokens, new Range(open, tokens.partner(open)), column);
         }
 
+        /** Whether it is a CHECK for the limits of the column's type, which has a name like "title fits VARCHAR(20)". */
+        public boolean isTypeLimit() {
+            return kind().equals("CHECK") && name().matches(".+ fits ([A-Z\\d][A-Z\\d(), ]*|ENUM .+)");
+        }
+
         public boolean isAutoincrement() {
             return hasKeyword("AUTOINCREMENT");
         }
@@ -109,6 +118,7 @@ public final class CreateTable {
         private final List<Constraint> constraints = new ArrayList<>();
         final Range range;
         final Range typeRange;
+        private String type;
 
         private Column(Tokens tokens, Range range) {
             this.tokens = tokens;
@@ -118,6 +128,7 @@ public final class CreateTable {
                 afterType = tokens.skip(afterType);
             }
             typeRange = new Range(range.first() + 1, afterType - 1);
+            type = tokens.source(typeRange);
             addConstraints(tokens, new Range(afterType, range.last()), this::startsConstraint, constraints);
         }
 
@@ -128,7 +139,9 @@ public final class CreateTable {
 
         private boolean startsConstraint(int at) {
             boolean afterAction = tokens.is(at - 1, "DEFAULT") && tokens.is(at - 2, "SET");
-            boolean continues = at > range.first() + 1 && tokens.is(at - 1, CONTINUED) && !afterAction;
+            boolean followsWord =
+                    tokens.is(at - 1, CONTINUED) && (!tokens.is(at - 1, "BY") || tokens.is(at - 2, "GENERATED"));
+            boolean continues = at > range.first() + 1 && followsWord && !afterAction;
             boolean notDeferrable = tokens.is(at, "NOT") && tokens.is(at + 1, "DEFERRABLE");
             return tokens.is(at, OF_COLUMNS) && !continues && !notDeferrable;
         }
@@ -144,11 +157,40 @@ public final class CreateTable {
 
         /** Returns "" if it has none. */
         public String type() {
-            return tokens.source(typeRange);
+            return type;
         }
 
+        public void setType(String type) {
+            this.type = type;
+        }
+
+        /** Returns the list itself, for editing. */
         public List<Constraint> constraints() {
-            return List.copyOf(constraints);
+            return constraints;
+        }
+
+        public boolean has(String kind) {
+            return constraints.stream().anyMatch(constraint -> constraint.kind().equals(kind));
+        }
+
+        public void remove(String kind) {
+            constraints.removeIf(constraint -> constraint.kind().equals(kind));
+        }
+
+        public void add(String constraint) {
+            constraints.add(Constraint.of(constraint));
+        }
+
+        /** Whether SQLite computes its values from other columns. */
+        public boolean isGenerated() {
+            return has("GENERATED") || has("AS");
+        }
+
+        public String sql() {
+            return Stream.concat(
+                            Stream.of(nameSql(), type), constraints.stream().map(Constraint::sql))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(" "));
         }
     }
 
@@ -222,13 +264,20 @@ public final class CreateTable {
         return !mentions(options, "WITHOUT");
     }
 
+    /** Returns the list itself, for editing. */
     public List<Column> columns() {
-        return List.copyOf(columns);
+        return columns;
     }
 
-    /** Returns the constraints that belong to no column. */
+    public Optional<Column> findColumn(String name) {
+        return columns.stream()
+                .filter(column -> SqlNames.same(column.name(), name))
+                .findFirst();
+    }
+
+    /** Returns the constraints that belong to no column: the list itself, for editing. */
     public List<Constraint> constraints() {
-        return List.copyOf(constraints);
+        return constraints;
     }
 
     /** Returns the constraints of the columns and of the table, in the order in which they are declared. */
@@ -237,5 +286,56 @@ public final class CreateTable {
         columns.forEach(column -> all.addAll(column.constraints));
         all.addAll(constraints);
         return all;
+    }
+
+    /** Removes constraints of the table and of its columns, and returns whether there were any. */
+    public boolean remove(Predicate<Constraint> which) {
+        boolean found = constraints.removeIf(which);
+        for (Column column : columns) {
+            found |= column.constraints.removeIf(which);
+        }
+        return found;
+    }
+
+    public List<Column> primaryKey() {
+        return columns.stream()
+                .filter(column -> column.has("PRIMARY")
+                        || constraints.stream()
+                                .anyMatch(key -> key.kind().equals("PRIMARY") && key.covers(column.name())))
+                .toList();
+    }
+
+    /** Makes a column the table's AUTOINCREMENT key, which SQLite allows only for the type INTEGER. The key keeps its name. */
+    public void makeAutoincrement(Column column) {
+        String name = allConstraints().stream()
+                .filter(key -> key.kind().equals("PRIMARY") && key.isNamed())
+                .map(key -> "CONSTRAINT " + SqlNames.quote(key.name()) + " ")
+                .findFirst()
+                .orElse("");
+        remove(key -> key.kind().equals("PRIMARY"));
+        column.setType("INTEGER");
+        column.add(name + "PRIMARY KEY AUTOINCREMENT");
+    }
+
+    /** Whether a column is another name for the rowid. */
+    public boolean isRowid(Column column) {
+        return hasRowid()
+                && primaryKey().equals(List.of(column))
+                && column.type.equalsIgnoreCase("INTEGER")
+                && column.constraints.stream().noneMatch(Constraint::isDescendingKey); // a quirk of SQLite
+    }
+
+    /** Whether rows have a rowid that is not one of their columns. */
+    public boolean hasHiddenRowid() {
+        return hasRowid()
+                && primaryKey().stream().noneMatch(this::isRowid)
+                && findColumn("_rowid_").isEmpty();
+    }
+
+    /** Returns the statement, with the edits. */
+    public String sql() {
+        return Stream.concat(
+                        columns.stream().map(Column::sql), constraints.stream().map(Constraint::sql))
+                .collect(Collectors.joining(", ", head + "(", ")" + options));
     }
 }

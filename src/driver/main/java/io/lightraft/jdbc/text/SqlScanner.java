@@ -108,6 +108,7 @@ public final class SqlScanner {
             case '\'', '"', '`' -> endOfQuoted();
             case '[' -> indexAfter("]", start);
             case '?' -> endOfDigits();
+            case ':' -> isCast() ? start + 2 : endOfName();
             default -> isParameter() || isNameChar(first()) ? endOfName() : start + 1;
         };
     }
@@ -149,7 +150,12 @@ public final class SqlScanner {
     /** Whether the token is a parameter, to which a value can be bound. */
     public boolean isParameter() {
         char first = first();
-        return first == '?' || first == ':' || first == '@' || first == '$';
+        return first == '?' || (first == ':' && !isCast()) || first == '@' || first == '$';
+    }
+
+    /** PostgreSQL's {@code ::}, which SQLite refuses. */
+    private boolean isCast() {
+        return sql.startsWith("::", start);
     }
 
     /** Returns the position just after the token. */

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * The tokens of a statement, for rewriting it. Edits change the output, but not the words and brackets that were found.
  * The output numbers all parameters, so that an edit may repeat or reorder them.
  */
-final class Tokens {
+public final class Tokens {
 
     private static final Set<String> LONG_OPERATORS =
             Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "||", "->", "->>");
@@ -39,7 +39,7 @@ final class Tokens {
     private final ParameterNumbers parameters = new ParameterNumbers();
     private final String sql;
 
-    Tokens(String sql) {
+    public Tokens(String sql) {
         this.sql = sql;
         SqlScanner scanner = new SqlScanner(sql);
         int open = -1;
@@ -87,16 +87,16 @@ final class Tokens {
         return index < 0 || index >= size() ? NONE : tokens.get(index);
     }
 
-    int size() {
+    public int size() {
         return tokens.size();
     }
 
     /** Returns the token in upper case, or "" if the index is out of range. */
-    String word(int index) {
+    public String word(int index) {
         return get(index).word;
     }
 
-    boolean is(int index, String... words) {
+    public boolean is(int index, String... words) {
         String word = word(index);
         for (String candidate : words) {
             if (word.equals(candidate)) {
@@ -107,42 +107,42 @@ final class Tokens {
     }
 
     /** Returns the token without its quotes. */
-    String name(int index) {
+    public String name(int index) {
         return get(index).name;
     }
 
     /** Returns the position in the original SQL just after the token. */
-    int end(int index) {
+    public int end(int index) {
         return get(index).end;
     }
 
     /** Returns tokens as they were written, with the comments between them; "" if the range is empty. */
-    String source(Range range) {
+    public String source(Range range) {
         return range.first > range.last ? "" : sql.substring(get(range.first).start, end(range.last));
     }
 
     /** Returns the number of the parameter, from 1, or 0 if the token is none. */
-    int parameter(int index) {
+    public int parameter(int index) {
         return get(index).parameter;
     }
 
     /** Returns the opening parenthesis, brace or CASE that encloses the token, or -1. */
-    int parent(int index) {
+    public int parent(int index) {
         return tokens.get(index).parent;
     }
 
     /** Returns the bracket that matches this one, or -1. CASE and END count as brackets. */
-    int partner(int index) {
+    public int partner(int index) {
         return get(index).partner;
     }
 
     /** Returns the index after the token, or after its group if it opens one. */
-    int skip(int index) {
+    public int skip(int index) {
         return Math.max(index, partner(index)) + 1;
     }
 
     /** Returns the first of these words from {@code from} to before {@code to}, outside brackets, or -1. */
-    int find(int from, int to, String... words) {
+    public int find(int from, int to, String... words) {
         for (int i = from; i < to; i = skip(i)) {
             if (is(i, words)) {
                 return i;
@@ -152,10 +152,10 @@ final class Tokens {
     }
 
     /** The tokens from {@code first} to {@code last}, inclusive. */
-    record Range(int first, int last) {}
+    public record Range(int first, int last) {}
 
     /** Splits what is between an opening parenthesis and its partner. */
-    List<Range> split(int open, String... separators) {
+    public List<Range> split(int open, String... separators) {
         List<Range> parts = new ArrayList<>();
         int close = partner(open);
         for (int from = open + 1; from < close; ) {
@@ -167,12 +167,12 @@ final class Tokens {
         return parts;
     }
 
-    void replace(int index, String text) {
+    public void replace(int index, String text) {
         replace(index, index, text);
     }
 
     /** Puts a text in the place of some tokens, with spaces where it might otherwise run into its neighbors. */
-    void replace(int first, int last, String text) {
+    public void replace(int first, int last, String text) {
         for (int i = first; i <= last; i++) {
             Token token = tokens.get(i);
             token.edited = true;
@@ -192,14 +192,14 @@ final class Tokens {
     }
 
     /** Replaces some tokens by a text that is made from their output so far. */
-    void wrap(Range range, UnaryOperator<String> wrapper) {
+    public void wrap(Range range, UnaryOperator<String> wrapper) {
         String wrapped = wrapper.apply(output(range));
         tokens.get(range.last).suffix = "";
         replace(range.first, range.last, wrapped);
     }
 
     /** Adds text after a token. It stays if the token is replaced later. */
-    void append(int index, String text) {
+    public void append(int index, String text) {
         Token token = tokens.get(index);
         token.edited = true;
         token.suffix = text + token.suffix;
@@ -209,7 +209,7 @@ final class Tokens {
         return get(index).edited;
     }
 
-    String output(Range range) {
+    public String output(Range range) {
         StringBuilder output = new StringBuilder();
         for (int i = range.first; i <= range.last; i++) {
             Token token = tokens.get(i);
@@ -221,7 +221,7 @@ final class Tokens {
     }
 
     /** Returns the rewritten SQL, or the original if nothing was edited. */
-    String output() {
+    public String output() {
         return tokens.stream().anyMatch(token -> token.edited) ? output(new Range(0, size() - 1)) : sql;
     }
 }
