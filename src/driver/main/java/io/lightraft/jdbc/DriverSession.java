@@ -182,7 +182,7 @@ final class DriverSession {
 
     /** Runs one of the driver's own queries, without beginning a transaction. */
     Rows query(BoundStatement query, Call call) throws SQLException {
-        if (!autoCommit && !readOnly) {
+        if (!autoCommit && !readOnly && !isReadCommitted()) {
             sender.stream().preferLeader(); // the transaction that follows could no longer move there
         }
         Rows rows = execute(query, query.kind(), Rows.ALL, call, false).rows();

@@ -78,7 +78,9 @@ final class TransactionStarter {
         if (mode == BeginMode.IMMEDIATE) {
             deadlocks.mayWait();
         }
-        if (mode != BeginMode.READONLY) {
+        boolean needsLeader =
+                mode == BeginMode.READ_COMMITTED ? firstSql.kind().isWriteOrLock() : mode != BeginMode.READONLY;
+        if (needsLeader) {
             sender.stream().preferLeader();
         }
         try {

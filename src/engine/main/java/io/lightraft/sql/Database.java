@@ -78,11 +78,13 @@ public final class Database implements SqlEngine {
         TableDrops drops = new TableDrops(clusterSettings);
         checks = new SchemaChecks(readers);
         commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
+        reads = new Reads(replicator, readers, commands, work);
         transactions = new SessionTransactions(
                 client,
                 commands,
                 drops,
                 new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())),
+                new LocalTransactions(reads, limits),
                 clusterSettings);
 
         Writes writes = new Writes(
@@ -92,7 +94,6 @@ public final class Database implements SqlEngine {
                 readers,
                 drops,
                 checks);
-        reads = new Reads(replicator, readers, commands, work);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         router = new StatementRouter(reads, writes, transactions, feed, new Statistics(this));

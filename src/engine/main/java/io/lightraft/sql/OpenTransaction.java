@@ -1,9 +1,13 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.Savepoints;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.transaction.client.ClientTransaction;
+import java.util.EnumMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction that a session has open. Confined to the session. */
@@ -36,11 +40,39 @@ final class OpenTransaction {
     /** Whether it has sent a statement that writes. */
     boolean hasWritten;
 
+    /** The last PRAGMA for each setting that it has changed while it was {@link #isLocal local}. */
+    final Map<Setting, Statement> settings = new EnumMap<>(Setting.class);
+
+    /** When its first and its latest statement ended on this node. The time limits don't count from BEGIN. */
+    private long firstUsedNanos;
+
+    private long lastUsedNanos;
+    private boolean wasUsed;
+
     /**
      * @param opening the statement that opened the transaction
      */
     OpenTransaction(ClientTransaction client, TransactionControl opening) {
         this.client = client;
         readOnly = opening.kind() == TransactionControl.Kind.BEGIN_READONLY;
+    }
+
+    /** Whether it is READ COMMITTED, and has not needed the leader yet. See {@link LocalTransactions}. */
+    boolean isLocal() {
+        return client.locksRows() && !client.hasBegun();
+    }
+
+    void markUsed(long nowNanos) {
+        firstUsedNanos = wasUsed ? firstUsedNanos : nowNanos;
+        lastUsedNanos = nowNanos;
+        wasUsed = true;
+    }
+
+    long idleNanos(long nowNanos) {
+        return wasUsed ? nowNanos - lastUsedNanos : 0;
+    }
+
+    long ageNanos(long nowNanos) {
+        return wasUsed ? nowNanos - firstUsedNanos : 0;
     }
 }

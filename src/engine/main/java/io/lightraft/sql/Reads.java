@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,16 @@ final class Reads {
     /** Runs statements that only read, all in one snapshot. */
     void read(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         awaitLevel(call, step);
+        readSnapshot(call, step, answers);
+    }
+
+    /** Like {@link #read}, whatever level the request has. Levels don't apply within transactions. */
+    void readLinearizably(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+        awaitReadPoint(call, step);
+        readSnapshot(call, step, answers);
+    }
+
+    private void readSnapshot(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         int begin = answers.next();
         readers.read(call, reader -> {
             int next = 0;
@@ -116,6 +127,18 @@ final class Reads {
         }
     }
 
+    /** Returns why SQLite rejects a statement that names no table, if it does. */
+    Optional<StatementResult.Failed> syntaxError(RequestContext call, ParsedStatement statement) throws IOException {
+        return readers.read(call, reader -> {
+            try {
+                reader.columns(statement.statement().sql());
+                return Optional.empty();
+            } catch (SQLException e) {
+                return Optional.of(SqlErrors.failed(e));
+            }
+        });
+    }
+
     private void awaitLevel(RequestContext call, Step step) throws IOException {
         ReadOptions options = call.options();
         Deadline deadline = call.deadline();
@@ -135,6 +158,11 @@ final class Reads {
         if (level != ReadLevel.LINEARIZABLE && replicator.isReadyLeader()) {
             return;
         }
+        awaitReadPoint(call, step);
+    }
+
+    private void awaitReadPoint(RequestContext call, Step step) throws IOException {
+        Deadline deadline = call.deadline();
         ReadPoint point = await(replicator.readPoint(deadline.remaining()), deadline);
         if (pending.mayAffect(call, point, step.statements())) {
             await(replicator.awaitReadPoint(point, deadline.remaining()), deadline);

@@ -316,9 +316,9 @@ public final class Session {
         return transaction != null;
     }
 
-    /** Whether a transaction is open that runs on the leader, as all but the read-only ones do. */
+    /** Whether a transaction is open that runs on the leader. Under READ COMMITTED it does once it writes or locks. */
     public boolean isInLeaderTransaction() {
-        return transaction != null && !transaction.readOnly;
+        return transaction != null && !transaction.readOnly && !transaction.isLocal();
     }
 
     /** How many of its auto-commit writes have run as transactions on the leader, in order to lock rows. */

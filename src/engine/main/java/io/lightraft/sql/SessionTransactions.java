@@ -41,6 +41,7 @@ final class SessionTransactions {
     private final ClusterCommands commands;
     private final TableDrops drops;
     private final ReadOnlyTransactions readOnly;
+    private final LocalTransactions local;
     private final Supplier<Settings> clusterSettings;
 
     SessionTransactions(
@@ -48,11 +49,13 @@ final class SessionTransactions {
             ClusterCommands commands,
             TableDrops drops,
             ReadOnlyTransactions readOnly,
+            LocalTransactions local,
             Supplier<Settings> clusterSettings) {
         this.client = client;
         this.commands = commands;
         this.drops = drops;
         this.readOnly = readOnly;
+        this.local = local;
         this.clusterSettings = clusterSettings;
     }
 
@@ -78,7 +81,7 @@ final class SessionTransactions {
             commit(call, open, answers);
         } else if (open.failure == null && control.kind() == Kind.SET_CONCURRENT) {
             answerControl(open.client.becomeConcurrent(call.deadline(), call.work()), open, answers);
-        } else if (open.failure == null && control.kind() == Kind.RENEW_LEASE) {
+        } else if (open.failure == null && control.kind() == Kind.RENEW_LEASE && !open.isLocal()) {
             answerControl(open.client.renewLease(call.deadline(), call.work()), open, answers);
         } else {
             within(call, step, answers);
@@ -145,7 +148,15 @@ final class SessionTransactions {
             open.client.becomeConcurrent(call.deadline(), call.work());
         }
         boolean needsLeaderNow = control.kind() == Kind.BEGIN_IMMEDIATE || control.kind() == Kind.SAVEPOINT;
-        if (needsLeaderNow) {
+        if (control.kind() == Kind.SAVEPOINT && LocalTransactions.canRun(open, step)) {
+            try {
+                local.run(call, open, step, answers);
+            } finally {
+                if (open.savepoints.isEmpty()) {
+                    close(session); // the opening statement has failed, so nothing has begun
+                }
+            }
+        } else if (needsLeaderNow) {
             open.failure = "BEGIN failed"; // cleared once it has begun
             send(call, open, step, true, answers);
         } else {
@@ -160,10 +171,19 @@ final class SessionTransactions {
         if (open == null) {
             throw new IllegalStateException("no transaction is open");
         }
-        if (open.failure == null && readOnly.tryRunLocally(open)) {
+        Optional<String> exceededLimit = local.exceededLimit(open);
+        if (open.failure == null && exceededLimit.isPresent()) {
+            fail(open, exceededLimit.get(), answers);
+        } else if (open.failure == null && LocalTransactions.canRun(open, step)) {
+            try {
+                local.run(call, open, step, answers);
+            } catch (ReplicaException.Stopped e) { // its retry finds another node
+                fail(open, "its node is stopping, or can't read its database file", answers);
+            }
+        } else if (open.failure == null && readOnly.tryRunLocally(open)) {
             readOnly.run(call, open, step, answers);
             if (open.failure != null) {
-                answers.failed(SqlErrors.NOT_DONE, ROLLED_BACK + open.failure + AGAIN);
+                fail(open, open.failure, answers);
             }
         } else if (open.failure == null) {
             send(call, open, step, false, answers);
@@ -177,11 +197,19 @@ final class SessionTransactions {
         }
     }
 
+    private static void fail(OpenTransaction open, String why, AnswerCounter answers) throws IOException {
+        open.failure = why;
+        answers.failed(SqlErrors.NOT_DONE, ROLLED_BACK + why + AGAIN);
+    }
+
     /** @param begins whether the step opens the transaction */
     private void send(RequestContext call, OpenTransaction open, Step step, boolean begins, AnswerCounter answers)
             throws IOException {
         Session session = call.session();
         TransactionReply reply;
+        if (open.isLocal()) {
+            open.client.beginWith(LocalTransactions.preamble(open));
+        }
         open.client.applyTimeoutTo(call.timeoutScope());
         session.setCanceller(open.client::close);
         session.setRunsOnLease(open.client.isLeased());

@@ -110,6 +110,24 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
+    void readCommittedTransactionsMoveTheConnectionOnlyIfTheyWrite() throws Exception {
+        Connection connection = DriverManager.getConnection(url(follower, leader) + "&isolation=read-committed");
+        opened.add(connection);
+        connect(follower, leader); // now the driver knows the leader
+        runTransactions(connection, MANY);
+        assertThat(isAt(follower, connection)).isTrue();
+
+        connection.setAutoCommit(false);
+        execute(connection, "SELECT count(*) FROM t", "SAVEPOINT a", "INSERT INTO t(v) VALUES('undone')");
+        execute(connection, "ROLLBACK TO a", "INSERT INTO t(v) VALUES('kept')");
+        connection.commit();
+
+        assertThat(isAt(leader, connection)).isTrue();
+        assertThat(value(connection, "SELECT group_concat(DISTINCT v) FROM t WHERE v IN ('undone', 'kept')"))
+                .isEqualTo("kept");
+    }
+
+    @Test
     void keepsLastRowidAndChanges() throws Exception {
         Connection connection = connect(follower, leader);
         execute(connection, "REPLACE INTO t(id) VALUES(-8), (-7)");

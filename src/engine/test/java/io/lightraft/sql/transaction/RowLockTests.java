@@ -137,7 +137,7 @@ class RowLockTests {
         try (ScriptedLeader leader = leaderWith(2)) {
             Client holder = leader.client(BEGIN, "DELETE FROM item WHERE id = 1");
             for (int open = 1; open < 255; open++) {
-                leader.client(BEGIN, "SELECT 1");
+                leader.client(BEGIN, "DELETE FROM item WHERE 0");
             }
             CompletableFuture<String> waiter =
                     leader.start(() -> leader.client(BEGIN).ask("DELETE FROM item WHERE id = 1"));
@@ -146,8 +146,8 @@ class RowLockTests {
             holder.run("ROLLBACK");
 
             assertThat(waiter.join()).startsWith("changed 1");
-            assertThat(leader.client(BEGIN).ask("SELECT 1")).contains("limit of 256");
-            nested.run("COMMIT", BEGIN, "SELECT 1");
+            assertThat(leader.client(BEGIN).ask("DELETE FROM item WHERE 0")).contains("limit of 256");
+            nested.run("COMMIT", BEGIN, "DELETE FROM item WHERE 0");
         }
     }
 

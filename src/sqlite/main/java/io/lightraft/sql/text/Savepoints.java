@@ -2,6 +2,7 @@ package io.lightraft.sql.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,11 @@ public final class Savepoints<S extends @Nullable Object> {
 
     public boolean isEmpty() {
         return names.isEmpty();
+    }
+
+    /** Returns the names of the open savepoints in lower case, oldest first. */
+    public List<String> names() {
+        return names.stream().filter(Objects::nonNull).toList();
     }
 
     /** Whether a statement ends the transaction: COMMIT, ROLLBACK, or RELEASE of the savepoint that opened it. */

@@ -22,6 +22,7 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -44,6 +45,8 @@ public final class ClientTransaction {
     /** A leader that steps down because of a stuck statement has run it for at least this long. */
     private static final Duration STUCK_TIME = Duration.ofSeconds(3);
 
+    private static final UUID UNNAMED = new UUID(0, 0);
+
     private static final String NO_LEADER = "no leader was found before the deadline";
     static final String NO_ANSWER = "the leader did not answer";
 
@@ -60,7 +63,12 @@ public final class ClientTransaction {
 
     private final TransactionEnvironment environment;
     private final SessionValues session;
-    private volatile UUID name = newName();
+    /** Chosen when the first request is sent: a random one would be most of the cost of a transaction that sends none. */
+    private volatile UUID name = UNNAMED;
+
+    /** The statements that have yet to run on the leader before any other. See {@link #beginWith}. */
+    private List<Statement> preamble = List.of();
+
     private long sequence;
     private final Supplier<String> client;
     private boolean concurrent;
@@ -120,6 +128,16 @@ public final class ClientTransaction {
         return rowLocking != RowLocking.OFF;
     }
 
+    /** Whether a leader has answered one of its requests. */
+    public boolean hasBegun() {
+        return sequence > 0;
+    }
+
+    /** Sets statements that the client has had its answers to. They are sent with the next ones, and run before them. */
+    public void beginWith(List<Statement> answered) {
+        preamble = answered;
+    }
+
     /** Tells the leader that the client is still there. */
     public TransactionReply renewLease(Deadline deadline, Duration work) {
         return sequence == 0 || !locksRows()
@@ -148,7 +166,32 @@ public final class ClientTransaction {
      */
     public TransactionReply run(List<Statement> statements, boolean stopAtFailure, Deadline deadline, Duration work) {
         Mode mode = stopAtFailure ? Mode.UNTIL_FAILURE : Mode.EACH;
-        return run(new Command.Write(statements, mode, session, null), Locking.AS_NEEDED, deadline, work);
+        List<Statement> all = new ArrayList<>(preamble);
+        all.addAll(statements);
+        TransactionReply reply = run(new Command.Write(all, mode, session, null), Locking.AS_NEEDED, deadline, work);
+        return preamble.isEmpty() ? reply : withoutPreamble(reply);
+    }
+
+    /** Removes the preamble's results. What the leader had no time for is sent again with the next statements. */
+    private TransactionReply withoutPreamble(TransactionReply reply) {
+        List<StatementResult> results = reply.results();
+        int answered = Math.min(preamble.size(), results.size());
+        for (StatementResult result : results.subList(0, answered)) {
+            if (result instanceof StatementResult.Failed failed) {
+                close(); // the client relies on a savepoint or a setting that the transaction lacks
+                return TransactionReply.of(Status.GONE, failed.message());
+            }
+        }
+        preamble = preamble.subList(answered, preamble.size());
+        return new TransactionReply(
+                reply.status(),
+                reply.message(),
+                results.subList(answered, results.size()),
+                reply.term(),
+                reply.index(),
+                reply.committing(),
+                reply.locked(),
+                reply.errorCode());
     }
 
     /** Returns the next page of a query that has just turned out too large. An older leader fails it again. */
@@ -287,6 +330,7 @@ public final class ClientTransaction {
                 return giveUp(LEADERS_LOST);
             }
             if (leader != null) {
+                name = newName(); // an earlier attempt may still begin under the old name
                 host = leader;
                 long sentNanos = environment.time().nanoTime();
                 try {
@@ -304,7 +348,6 @@ public final class ClientTransaction {
                     silent.add(leader);
                 }
             }
-            name = newName(); // the request that was sent may still begin there under the old name
             host = null;
             if (environment.remainingNanos(end) == 0) {
                 throw new ReplicaException.NoLeader(obstacle + ". Nothing was done; retry, or use another node.");
