@@ -49,6 +49,7 @@ public final class Database implements SqlEngine {
     private final Descriptions descriptions;
     private final RequestLog requests;
     private final FeedReads feed;
+    private final QuickStatements quick;
 
     /**
      * How the engine reaches the rest of the cluster.
@@ -99,6 +100,7 @@ public final class Database implements SqlEngine {
         router = new StatementRouter(reads, writes, transactions, feed, new Statistics(this));
         runner = new PlanRunner(router, reads, checks, drops);
         descriptions = new Descriptions(this, reads);
+        quick = new QuickStatements(reads, readers, transactions, requests);
     }
 
     /** Returns the operations that concern the whole database rather than a session. */
@@ -132,6 +134,13 @@ public final class Database implements SqlEngine {
         } else {
             runPlan(session, StatementPlan.ofString(withinLimits(statements)), options, sink);
         }
+    }
+
+    @Override
+    public boolean tryRunAtOnce(Session session, Statement statement, ReadOptions options, ResultSink sink)
+            throws IOException {
+        commands.checkTrusted();
+        return quick.tryRun(session, statement, options, sink);
     }
 
     private void runStatement(Session session, ParsedStatement statement, ReadOptions options, ResultSink sink)

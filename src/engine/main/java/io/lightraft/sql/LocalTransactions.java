@@ -104,8 +104,7 @@ final class LocalTransactions {
      * Returns the message of a time limit that the transaction has exceeded on this node. It holds nothing, so it need not
      * end before its next statement.
      */
-    Optional<String> exceededLimit(OpenTransaction open) {
-        long nowNanos = System.nanoTime();
+    Optional<String> exceededLimit(OpenTransaction open, long nowNanos) {
         if (!open.isLocal()) {
             return Optional.empty();
         } else if (open.idleNanos(nowNanos) > TimeUnit.MILLISECONDS.toNanos(limits.idleMillis())) {

@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReadPoint.Pending;
 import io.lightraft.sql.analysis.CommandWrites;
+import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.command.Command;
@@ -18,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -42,11 +43,18 @@ final class PendingWrites {
     /** An entry that is not committed can be replaced by one of another term. */
     private record EntryId(long index, long term) {}
 
-    /** What each entry writes in the schema of {@link #knownGeneration}. Both are guarded by this. */
-    private final NavigableMap<EntryId, CommandWrites> writesByEntry =
-            new TreeMap<>(Comparator.comparingLong(EntryId::index).thenComparingLong(EntryId::term));
+    /** What each entry writes in one generation of the schema. */
+    private record Known(int generation, NavigableMap<EntryId, CommandWrites> writesByEntry) {
+        Known(int generation) {
+            this(
+                    generation,
+                    new ConcurrentSkipListMap<>(
+                            Comparator.comparingLong(EntryId::index).thenComparingLong(EntryId::term)));
+        }
+    }
 
-    private int knownGeneration;
+    /** Read without a lock. It is changed under this object's, so that only one reader decodes an entry. */
+    private volatile Known known = new Known(0);
 
     PendingWrites(ReaderPool readers) {
         this.readers = readers;
@@ -58,13 +66,44 @@ final class PendingWrites {
             return false;
         }
         int generation = readers.generation();
-        TableSet written = readers.read(call, reader -> writtenBy(point.pending(), reader, generation));
+        Optional<TableSet> cached = knownWrites(point.pending(), generation);
+        TableSet written = cached.isPresent()
+                ? cached.get()
+                : readers.read(call, reader -> writtenBy(point.pending(), reader, generation));
         return statements.stream()
                 .filter(PendingWrites::readsTheFile)
                 .anyMatch(statement -> written.isAll()
                         || analyzer.analyze(generation, Settings.NONE, statement.text())
                                 .reads()
                                 .intersects(written));
+    }
+
+    /** The opposite of {@link #mayAffect}, as far as earlier calls of that have found out. It takes no lock. */
+    boolean isKnownNotToAffect(ReadPoint point, ParsedStatement query) {
+        if (point.pending().isEmpty()) {
+            return true;
+        }
+        int generation = readers.generation();
+        StatementAnalysis analysis = analyzer.cached(generation, Settings.NONE, query.text());
+        TableSet written = knownWrites(point.pending(), generation).orElse(TableSet.ALL);
+        return analysis != null && !written.isAll() && !analysis.reads().intersects(written);
+    }
+
+    /** Returns the tables that the entries write, unless one of them has yet to be decoded. */
+    private Optional<TableSet> knownWrites(List<Pending> pending, int generation) {
+        Known now = known;
+        CommandWrites all = new CommandWrites(analyzer, generation);
+        for (Pending entry : pending) {
+            CommandWrites writes = now.writesByEntry.get(new EntryId(entry.index(), entry.term()));
+            if (writes == null || now.generation != generation) {
+                return Optional.empty();
+            }
+            all.add(writes);
+            if (all.tables().isAll()) {
+                break;
+            }
+        }
+        return Optional.of(all.tables());
     }
 
     private static boolean readsTheFile(ParsedStatement statement) {
@@ -76,10 +115,10 @@ final class PendingWrites {
 
     /** @param reader has the parts of long commands */
     private synchronized TableSet writtenBy(List<Pending> pending, ReadConnection reader, int generation) {
-        if (generation != knownGeneration) {
-            writesByEntry.clear();
-            knownGeneration = generation;
+        if (generation != known.generation) {
+            known = new Known(generation);
         }
+        NavigableMap<EntryId, CommandWrites> writesByEntry = known.writesByEntry;
         writesByEntry.headMap(new EntryId(pending.get(0).index(), 0)).clear();
         CommandWrites all = new CommandWrites(analyzer, generation);
         for (Pending entry : pending) {

@@ -19,7 +19,9 @@ import io.lightraft.sql.watchdog.StatementWatch;
 import java.io.IOException;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
@@ -36,6 +38,8 @@ final class QueryRunner implements AutoCloseable {
      * @param limitsTexts whether it has calls that are slow on long texts
      */
     private record Facts(boolean staysPrepared, boolean listsTables, boolean limitsTexts) {}
+
+    private static final String SCHEMA_VERSION = "PRAGMA schema_version";
 
     private final SQLiteConnection connection;
     private final StatementCache statements;
@@ -115,6 +119,56 @@ final class QueryRunner implements AutoCloseable {
         }
     }
 
+    /** The version of the schema that the connection has loaded. */
+    long schemaVersion() {
+        return schemaVersion;
+    }
+
+    /**
+     * Makes one attempt at a query that {@link #run} has run before under the same schema. It needs no read transaction,
+     * and returns all rows at once.
+     */
+    QuickResult tryRun(Statement statement, long maxBytes) throws SQLException {
+        CachedStatement cached = statements.find(statement.sql());
+        if (cached == null
+                || !(cached.attachment() instanceof Facts facts)
+                || !facts.staysPrepared
+                || facts.listsTables) {
+            return QuickResult.None.NOT_NOW;
+        }
+        // While the PRAGMA stays at its row it holds the snapshot, which saves a BEGIN and a ROLLBACK.
+        return Objects.requireNonNull(statements.<QuickResult>firstRow(
+                SCHEMA_VERSION,
+                (database, pragma) -> database.column_long(pragma, 0) == schemaVersion
+                        ? collect(cached, facts, statement, maxBytes)
+                        : QuickResult.None.NOT_NOW));
+    }
+
+    private QuickResult collect(CachedStatement cached, Facts facts, Statement statement, long maxBytes)
+            throws SQLException {
+        dates.use(System.currentTimeMillis());
+        if (facts.limitsTexts) {
+            texts.limit(statement.sql());
+        }
+        try (Prepared query = cached.take()) {
+            Parameters.bind(query, statement);
+            Cursor cursor = new Cursor(query, () -> true);
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            long bytes = 0;
+            for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
+                bytes += Cursor.size(row);
+                if (bytes > maxBytes) {
+                    break;
+                }
+                rows.add(row);
+            }
+            query.keep();
+            return bytes > maxBytes ? QuickResult.None.NOT_SMALL : new QuickResult.Rows(cursor.columns(), rows);
+        } finally {
+            texts.unlimit();
+        }
+    }
+
     /** Returns the result columns of a statement, without running it. */
     List<Column> columns(String sql) throws SQLException {
         followSchema();
@@ -125,7 +179,7 @@ final class QueryRunner implements AutoCloseable {
 
     /** Forgets what is known about queries if the snapshot has another schema than the last one. */
     private void followSchema() throws SQLException {
-        long version = statements.number("PRAGMA schema_version");
+        long version = statements.number(SCHEMA_VERSION);
         if (version != schemaVersion) {
             statements.clear();
             schema.invalidate();

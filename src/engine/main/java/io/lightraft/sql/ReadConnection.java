@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.analysis.AnalyzedSchema;
 import io.lightraft.sql.api.ForwardingSink;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.apply.DamageCheck;
@@ -195,6 +196,23 @@ final class ReadConnection extends ProgressHandler {
             sink.endOfRows();
         } finally {
             watch.resume();
+        }
+    }
+
+    /** Attempts a small query in a snapshot of its own, without {@link #begin}. See {@link QuickStatements}. */
+    QuickResult tryRead(Session forSession, Settings wanted, Statement query, long maxBytes) {
+        AnalyzedSchema schema = machine.analyzer().cachedSchema(queries.schemaVersion());
+        QueryCost cost = schema == null ? null : schema.cachedCost(query.sql());
+        if (cost == null || !cost.isOrdinary() || !cost.isShallow() || !settings.areInUse(wanted)) {
+            return QuickResult.None.NOT_NOW;
+        }
+        session = forSession;
+        try {
+            return queries.tryRun(query, maxBytes);
+        } catch (SQLException | OutOfMemoryError e) {
+            return lease.isOver() ? QuickResult.None.NOT_SMALL : QuickResult.None.NOT_NOW;
+        } finally {
+            session = null;
         }
     }
 

@@ -5,6 +5,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.PageCache;
@@ -21,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 
 /** A bounded number of connections that read the database file, opened as they are needed. Thread-safe. */
@@ -123,6 +125,35 @@ public final class ReaderPool implements FileUser, AutoCloseable {
         }
     }
 
+    /** Attempts a query on an idle reader, without waiting for one or opening one. See {@link QuickStatements}. */
+    QuickResult tryRead(Session session, Statement query, Duration maxTime, long maxBytes) {
+        if (free.hasQueuedThreads() || !free.tryAcquire()) {
+            return QuickResult.None.NOT_NOW;
+        }
+        ReadConnection reader = pollIdle();
+        boolean isOwn = true;
+        try {
+            if (reader == null || isOutdated(reader)) {
+                return QuickResult.None.NOT_NOW;
+            }
+            reader.lease.start(maxTime);
+            try {
+                session.readsOn(reader.lease);
+                return reader.tryRead(session, session.settings(reader.limits.settings()), query, maxBytes);
+            } finally {
+                isOwn = reader.lease.end(); // otherwise it was taken away, with its permit
+                session.readsOn(null);
+            }
+        } finally {
+            if (isOwn) {
+                if (reader != null) {
+                    addIdle(reader);
+                }
+                free.release();
+            }
+        }
+    }
+
     /**
      * Lends a reader that keeps its snapshot until the caller calls {@link #giveBack}. The pool takes the reader away
      * when its time is up, or when it has long been idle and others are waiting.
@@ -170,18 +201,28 @@ public final class ReaderPool implements FileUser, AutoCloseable {
     }
 
     private ReadConnection idleOrNew() throws SQLException {
-        ReadConnection reader = idleLarge.pollFirst();
-        if (reader == null) {
-            reader = idleOthers.pollFirst();
-        }
+        ReadConnection reader = pollIdle();
         if (reader == null) {
             return openReader();
         }
-        if (reader.fileNumber != fileReplacements.get() || !reader.limits.equals(limits())) {
+        if (isOutdated(reader)) {
             discard(reader);
             return openReader();
         }
         return reader;
+    }
+
+    private @Nullable ReadConnection pollIdle() {
+        ReadConnection reader = idleLarge.pollFirst();
+        return reader != null ? reader : idleOthers.pollFirst();
+    }
+
+    private void addIdle(ReadConnection reader) {
+        (reader.hasLargeCache() ? idleLarge : idleOthers).addFirst(reader);
+    }
+
+    private boolean isOutdated(ReadConnection reader) {
+        return reader.fileNumber != fileReplacements.get() || !reader.limits.equals(limits());
     }
 
     private synchronized ReadConnection openReader() throws SQLException {
@@ -199,7 +240,7 @@ public final class ReaderPool implements FileUser, AutoCloseable {
         if (reader.lease.isAbandoned()) {
             discardInBackground(reader);
         } else if (reader.end()) {
-            (reader.hasLargeCache() ? idleLarge : idleOthers).addFirst(reader);
+            addIdle(reader);
         } else {
             discard(reader);
         }

@@ -139,6 +139,18 @@ final class Reads {
         });
     }
 
+    /** Whether this node's file is fresh enough for a query right now, as far as that is known without waiting. */
+    boolean mayReadAtOnce(Session session, ReadOptions options, ParsedStatement query) {
+        ReadLevel level = session.isInTransaction() ? ReadLevel.LINEARIZABLE : options.level();
+        if (level == ReadLevel.STRONG || options.freshness() != null) {
+            return false;
+        }
+        return level == ReadLevel.NONE
+                || (level == ReadLevel.AUTO && replicator.isLearner())
+                || (level != ReadLevel.LINEARIZABLE && replicator.isReadyLeader())
+                || replicator.mayReadAtOnce(point -> pending.isKnownNotToAffect(point, query));
+    }
+
     private void awaitLevel(RequestContext call, Step step) throws IOException {
         ReadOptions options = call.options();
         Deadline deadline = call.deadline();

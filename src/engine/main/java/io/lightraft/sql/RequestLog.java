@@ -157,7 +157,8 @@ public final class RequestLog {
         }
     }
 
-    private void add(Session session, List<ParsedStatement> statements, Outcome outcome, long nanos) {
+    /** Records a request that its caller has timed. */
+    void add(Session session, List<ParsedStatement> statements, Outcome outcome, long nanos) {
         Purpose purpose = Purpose.of(statements);
         durations(purpose, outcome).add(nanos);
         if (purpose == Purpose.WRITE && outcome == Outcome.DONE) {

@@ -207,6 +207,10 @@ public final class Session {
         optimizePending = true;
     }
 
+    boolean wantsToOptimize() {
+        return optimizePending;
+    }
+
     /** Whether a PRAGMA optimize should take effect now: once, and not within a transaction. */
     boolean takeOptimizeRequest() {
         if (!optimizePending || isInTransaction()) {

@@ -59,6 +59,21 @@ final class SessionTransactions {
         this.clusterSettings = clusterSettings;
     }
 
+    /** Whether {@link #control} needs neither a reader nor the leader for a statement. */
+    static boolean changesOnlySession(Session session, TransactionControl control) {
+        OpenTransaction open = session.transaction();
+        return open == null
+                ? control.isBegin() && control.kind() != Kind.BEGIN_IMMEDIATE
+                : control.ends() && open.isLocal();
+    }
+
+    /** Whether the next query of an open transaction is an ordinary read on this node. */
+    boolean readsLocally(OpenTransaction open, long nowNanos) {
+        return open.failure == null
+                && open.isLocal()
+                && local.exceededLimit(open, nowNanos).isEmpty();
+    }
+
     /** Runs a statement that begins or ends a transaction, or a savepoint in it. */
     void control(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
@@ -171,7 +186,7 @@ final class SessionTransactions {
         if (open == null) {
             throw new IllegalStateException("no transaction is open");
         }
-        Optional<String> exceededLimit = local.exceededLimit(open);
+        Optional<String> exceededLimit = local.exceededLimit(open, System.nanoTime());
         if (open.failure == null && exceededLimit.isPresent()) {
             fail(open, exceededLimit.get(), answers);
         } else if (open.failure == null && LocalTransactions.canRun(open, step)) {

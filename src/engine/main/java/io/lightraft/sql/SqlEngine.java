@@ -26,6 +26,17 @@ public interface SqlEngine {
     void run(Session session, Statement statement, ReadOptions options, ResultSink sink) throws IOException;
 
     /**
+     * Like {@link #run}, if the statement is small and has nothing to wait for. Any thread may call this, even one with a
+     * small stack or its interrupt flag set.
+     *
+     * @return false if nothing was done, and the sink was not called
+     */
+    default boolean tryRunAtOnce(Session session, Statement statement, ReadOptions options, ResultSink sink)
+            throws IOException {
+        return false;
+    }
+
+    /**
      * Runs the first statement of a {@link StatementQueue}, and those after it that don't have to wait for an answer.
      * Answers go to the sink, which may take the statements off the queue. An exception refers to the first unanswered
      * statement.

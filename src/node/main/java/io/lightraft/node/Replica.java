@@ -45,6 +45,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -276,6 +277,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     public CompletableFuture<ReadPoint> readPoint(Duration timeout) {
         Optional<ReadPoint> point = isRunning() ? leased.readPoint() : Optional.empty();
         return point.map(CompletableFuture::completedFuture).orElseGet(() -> askForReadPoint(timeout));
+    }
+
+    @Override
+    public boolean mayReadAtOnce(Predicate<ReadPoint> isUnaffected) {
+        return isRunning() && leased.mayReadAtOnce(isUnaffected);
     }
 
     private CompletableFuture<ReadPoint> askForReadPoint(Duration timeout) {

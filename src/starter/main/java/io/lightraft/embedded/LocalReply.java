@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reply of a node in this process. The node's thread hands the rows over in batches, and waits until the program
- * has taken the previous batch.
+ * has taken the previous batch. What the program's own thread has produced is part of the first batch.
  */
 final class LocalReply extends ReplyReader implements StepSink {
 
@@ -54,7 +54,8 @@ final class LocalReply extends ReplyReader implements StepSink {
     private List<Object> batch = List.of();
     private int position;
 
-    // Used only by the node's thread.
+    // Used only by the thread that runs the request.
+    private boolean inBatches;
     private List<Object> collected = new ArrayList<>();
     private long bytes;
 
@@ -71,13 +72,18 @@ final class LocalReply extends ReplyReader implements StepSink {
         deadline = whole ? call.outcomeDeadline() : call.answerDeadline();
     }
 
+    /** Says that a thread of the node continues the reply, so that the program can take rows meanwhile. */
+    void handOverInBatches() {
+        inBatches = !whole;
+    }
+
     @Override
     public void columns(int step, List<io.lightraft.sql.command.Column> columns) {
-        collected.add(new Begin(
-                step,
-                columns.stream()
-                        .map(column -> new Column(column.name(), column.declaredType(), column.table()))
-                        .toList()));
+        List<Column> converted = new ArrayList<>(columns.size());
+        for (io.lightraft.sql.command.Column column : columns) {
+            converted.add(new Column(column.name(), column.declaredType(), column.table()));
+        }
+        collected.add(new Begin(step, converted));
     }
 
     @Override
@@ -85,7 +91,7 @@ final class LocalReply extends ReplyReader implements StepSink {
         collected.add(values);
         bytes += bytesOf(values);
         checkNotCutOff();
-        if (bytes > BATCH_BYTES && !whole) {
+        if (bytes > BATCH_BYTES && inBatches) {
             handOver();
         }
     }
@@ -178,19 +184,22 @@ final class LocalReply extends ReplyReader implements StepSink {
     }
 
     private void takeBatch() throws IOException {
-        long begin = System.nanoTime();
         List<Object> taken = ready;
-        while (taken == null && !cutOff && System.nanoTime() - begin < SPIN_NANOS) {
-            Thread.yield();
-            taken = ready;
-        }
         if (taken == null) {
+            spin();
             taken = awaitBatch();
         }
         ready = null;
         LockSupport.unpark(writer);
         batch = taken;
         position = 0;
+    }
+
+    private void spin() {
+        long begin = System.nanoTime();
+        while (ready == null && !cutOff && System.nanoTime() - begin < SPIN_NANOS) {
+            Thread.yield();
+        }
     }
 
     /** Waits for the next batch. An interrupt is deferred, since giving up would leave the outcome unknown. */

@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the application's sessions on the node. It takes one request at a time, and runs it on the node's threads,
- * because SQLite may need a larger stack than the program's thread has, and would pin a virtual thread.
+ * One of the application's sessions on the node. It takes one request at a time. A small query runs on the
+ * program's thread. Anything else runs on the node's threads, because SQLite may need a larger stack than the program's
+ * thread has, and would pin a virtual thread.
  */
 final class LocalSession {
 
@@ -39,17 +41,30 @@ final class LocalSession {
         stream = new ClientStream(engine, "this application");
     }
 
-    /** Starts running statements, and returns without waiting for them. */
+    /** Runs the statements that are small, and starts the others without waiting for them. */
     void run(List<Step> steps, ReadOptions reading, @Nullable String key, LocalReply reply) {
         List<DriverStep> batch = new ArrayList<>(steps.size());
         for (Step step : steps) {
             batch.add(new DriverStep(when(step), new Statement(step.sql(), step.values(), Map.of())));
         }
+        Optional<ClientStream.Remainder> remainder;
+        try {
+            remainder = stream.runAtOnce(batch, reading, key, reply);
+        } catch (IOException e) {
+            return; // the reply was cut off, as its reader will find
+        } catch (RuntimeException e) {
+            reply.end(stream.error(e), stream.transactionStatus());
+            return;
+        }
+        if (remainder.isEmpty()) {
+            reply.end(null, stream.transactionStatus());
+            return;
+        }
         long heapBytes = batch.stream()
                 .map(DriverStep::statement)
                 .mapToLong(HeapCost::of)
                 .sum();
-        submit(reply, withHeap(heapBytes, reading, () -> stream.run(batch, reading, key, reply)));
+        submit(reply, withHeap(heapBytes, reading, remainder.get()::run));
     }
 
     private static DriverStep.When when(Step step) {
@@ -78,6 +93,7 @@ final class LocalSession {
         synchronized (this) {
             running = true;
         }
+        reply.handOverInBatches();
         threads.run(() -> answer(reply, request));
     }
 

@@ -15,6 +15,7 @@ class LocalReplyTests {
     @Test
     void interruptedNodeThreadParksUntilTheProgramReadsAndKeepsItsInterrupt() throws Exception {
         LocalReply reply = new LocalReply(new LocalStream(null, "none"), new Call(Deadline.NONE), false);
+        reply.handOverInBatches();
         reply.row(new Object[] {new byte[1 << 20]}); // fills a batch
         FutureTask<Boolean> isStillInterrupted = new FutureTask<>(() -> {
             Thread.currentThread().interrupt();

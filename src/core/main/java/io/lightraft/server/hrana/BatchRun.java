@@ -1,14 +1,18 @@
 package io.lightraft.server.hrana;
 
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.hrana.request.Batch;
 import io.lightraft.server.hrana.request.Condition;
 import io.lightraft.sql.Session;
+import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.StatementQueue;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.text.TransactionControl.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,6 +39,9 @@ final class BatchRun implements Condition.Progress {
     private final StepSink sink;
     private final BitSet succeeded = new BitSet();
 
+    /** How many of the first steps {@link #runStepsAtOnce} has run. */
+    private int finished;
+
     BatchRun(ClientStream stream, Batch batch, StepSink sink) {
         this(stream, JsonStep.allOf(stream, batch), sink);
     }
@@ -56,12 +63,31 @@ final class BatchRun implements Condition.Progress {
         return !session.isInTransaction();
     }
 
+    /**
+     * Runs a statement, or BEGIN and a statement, as far as {@link SqlEngine#tryRunAtOnce} can. If that returns false,
+     * {@link #runSteps} must follow. Longer batches are left to it entirely, as it may run their steps together.
+     */
+    boolean runStepsAtOnce() throws IOException {
+        if (steps.size() > 2 || (steps.size() == 2 && !isKnownBegin(steps.get(0)))) {
+            return false;
+        }
+        while (finished < steps.size() && new QueuedStep(finished).tryRunAtOnce()) {
+            finished++;
+        }
+        return finished == steps.size();
+    }
+
+    private static boolean isKnownBegin(BatchStep step) {
+        SqlText text = SqlTexts.cached(step.statement().sql());
+        return text != null && text.control().isBegin();
+    }
+
     void runSteps() throws IOException {
         List<QueuedStep> queued = new ArrayList<>(steps.size());
-        for (int i = 0; i < steps.size(); i++) {
+        for (int i = finished; i < steps.size(); i++) {
             queued.add(new QueuedStep(i));
         }
-        if (mayGroup(queued)) {
+        if (finished == 0 && mayGroup(queued)) {
             new StatementQueue(stream.engine, session, stream.options()::reading).runAll(queued);
         } else {
             for (QueuedStep step : queued) {
@@ -105,6 +131,16 @@ final class BatchRun implements Condition.Progress {
                     throw e;
                 }
                 report(e);
+            }
+        }
+
+        boolean tryRunAtOnce() throws IOException {
+            try {
+                return step.isDue(index, BatchRun.this)
+                        && stream.engine.tryRunAtOnce(
+                                session, given(), stream.options().reading(), this);
+            } catch (ReplicaException e) {
+                return false; // it is thrown again when the step runs the usual way
             }
         }
 

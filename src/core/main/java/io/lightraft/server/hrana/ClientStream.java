@@ -93,6 +93,23 @@ public final class ClientStream {
         new BatchRun(this, steps, sink).runSteps();
     }
 
+    /** The steps of a request that have yet to run. */
+    public interface Remainder {
+        void run() throws IOException;
+    }
+
+    /**
+     * Begins what {@link #run} does, with the steps that any thread can {@linkplain SqlEngine#tryRunAtOnce run at once}.
+     *
+     * @return the others, if there are any
+     */
+    public Optional<Remainder> runAtOnce(
+            List<DriverStep> steps, ReadOptions reading, @Nullable String key, StepSink sink) throws IOException {
+        beginRequest(RequestOptions.ofDriver(reading), key);
+        BatchRun batch = new BatchRun(this, steps, sink);
+        return batch.runStepsAtOnce() ? Optional.empty() : Optional.of(batch::runSteps);
+    }
+
     /** Sets the options and the idempotency key, null for none, of the request that begins. */
     void beginRequest(RequestOptions requested, @Nullable String key) {
         options = requested;

@@ -2,6 +2,7 @@ package io.lightraft.node.api;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,16 @@ public interface Replicator<R> {
      */
     default CompletableFuture<ReadPoint> readPoint(Duration timeout) {
         return readIndex(timeout).thenApply(ReadPoint::applied);
+    }
+
+    /**
+     * Whether this node's read lease makes a local read that begins now linearizable. Unlike {@link #readPoint}, it never
+     * waits or runs the raft loop, so any thread may call it.
+     *
+     * @param isUnaffected decides whether the read can do without the entries that are not applied yet
+     */
+    default boolean mayReadAtOnce(Predicate<ReadPoint> isUnaffected) {
+        return false;
     }
 
     /** Makes the next local read linearizable after all, if the pending entries of its read point can affect it. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Takes read points from this node's lease, on the reader's own thread and without a lock. Thread-safe. */
@@ -35,7 +36,19 @@ public final class LeasedReads {
 
     /** Returns the read point for a read that begins now, if the entries that are not applied yet are all at hand. */
     public Optional<ReadPoint> readPoint() {
-        ReadLease lease = beginRead();
+        return readPoint(beginRead());
+    }
+
+    /** Like {@link #readPoint}, for a read that asks again if this point won't do. So it only counts if it does. */
+    public boolean mayReadAtOnce(Predicate<ReadPoint> isUnaffected) {
+        boolean may = readPoint(leases.current()).filter(isUnaffected).isPresent();
+        if (may) {
+            beginRead();
+        }
+        return may;
+    }
+
+    private Optional<ReadPoint> readPoint(ReadLease lease) {
         long applied = appliedIndex.getAsLong();
         if (!lease.isValidAt(clock.get())) {
             return Optional.empty();

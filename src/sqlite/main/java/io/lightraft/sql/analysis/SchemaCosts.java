@@ -3,15 +3,15 @@ package io.lightraft.sql.analysis;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.QueryCost;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.TextCache;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link QueryCost} of statements, with what the views and tables of one schema add to it. Thread-safe. */
 final class SchemaCosts {
-
-    private static final QueryCost SLOW_CALL = new QueryCost(0, true);
 
     private final SchemaCatalog catalog;
     private final TextCache<QueryCost> statements = new TextCache<>();
@@ -26,6 +26,11 @@ final class SchemaCosts {
     QueryCost of(String sql) {
         QueryCost known = statements.get(sql);
         return known != null ? known : statements.put(sql, QueryCost.of(sql, this::ofName));
+    }
+
+    @Nullable
+    QueryCost cached(String sql) {
+        return statements.get(sql);
     }
 
     private QueryCost ofName(String name) {
@@ -55,6 +60,15 @@ final class SchemaCosts {
 
     /** A generated column may make a slow call. */
     private static QueryCost ofTable(SchemaObject table) {
-        return QueryCost.callsSlowFunction(table.sql()) ? SLOW_CALL : QueryCost.NONE;
+        return new QueryCost(0, QueryCost.callsSlowFunction(table.sql()), depthOf(table));
+    }
+
+    /** SQLite expands generated columns, which need the keyword AS, into the query. */
+    private static int depthOf(SchemaObject table) {
+        if (table.isVirtualTable()) {
+            return QueryCost.ANY_DEPTH;
+        }
+        boolean hasGenerated = SqlLexer.tokens(table.sql()).stream().anyMatch(token -> token.isWord("AS"));
+        return hasGenerated ? QueryCost.of(table.sql(), name -> QueryCost.NONE).depth() : 0;
     }
 }

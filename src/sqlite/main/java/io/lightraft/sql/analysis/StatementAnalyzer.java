@@ -111,6 +111,12 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
         return schema(current);
     }
 
+    /** Returns the schema with that {@code schema_version}, if it is the current one and was read before. */
+    public @Nullable AnalyzedSchema cachedSchema(long schemaVersion) {
+        Generation known = current;
+        return known.schemaVersion == schemaVersion ? known.schema : null;
+    }
+
     private AnalyzedSchema schema(Generation generation) {
         AnalyzedSchema schema = generation.schema;
         return schema != null ? schema : readSchema(generation);

@@ -96,6 +96,11 @@ public final class ConnectionSettings {
         onChange.run();
     }
 
+    /** Whether {@link #use} would have nothing to do. */
+    public boolean areInUse(Settings wanted) {
+        return wanted.equals(known);
+    }
+
     /** Whether the connection still has the settings last given to {@link #use}, and keeps them after a COMMIT. */
     public boolean areUnchanged() {
         return known != null;

@@ -51,6 +51,11 @@ public final class StatementCache {
         return accepts(sql) ? stored(sql) : new CachedStatement(connection, sql, false, heads);
     }
 
+    /** Returns the entry for a text if the cache has one, and otherwise null. */
+    public @Nullable CachedStatement find(String sql) {
+        return statements.get(sql);
+    }
+
     private CachedStatement stored(String sql) {
         CachedStatement statement = statements.get(sql);
         if (statement == null) {

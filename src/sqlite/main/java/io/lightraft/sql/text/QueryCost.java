@@ -16,10 +16,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values how many long values it may hold at once
  * @param slowCall whether it has a call that may take minutes by itself
+ * @param depth an upper bound for how many levels SQLite recurses while it prepares and runs the query
  */
-public record QueryCost(int values, boolean slowCall) {
+public record QueryCost(int values, boolean slowCall, int depth) {
 
-    public static final QueryCost NONE = new QueryCost(0, false);
+    public static final QueryCost NONE = new QueryCost(0, false, 0);
+
+    /** The depth of a query whose recursion depends on its values, or on the code of a virtual table. */
+    public static final int ANY_DEPTH = 1 << 20;
+
+    /** A level takes up to 800 bytes. This many fit into the 80 KB of any stack that the JVM keeps for native code. */
+    private static final int MAX_SHALLOW_DEPTH = 80;
 
     /** A query that computes more values per row may take seconds between two checks for an interrupt. */
     private static final int MAX_ORDINARY_VALUES = 16;
@@ -52,10 +59,12 @@ public record QueryCost(int values, boolean slowCall) {
         Map<String, Integer> selected = new HashMap<>();
         int copies = 0;
         int bars = 0;
+        long depth = 0;
         SqlLexer lexer = new SqlLexer(sql);
         Token token = lexer.next();
         while (token != null) {
             Token next = lexer.next();
+            depth += levelsOf(token, next);
             if (token.isOther('|')) {
                 bars++;
             } else if (isNameOrStar(token)) {
@@ -64,6 +73,7 @@ public record QueryCost(int values, boolean slowCall) {
                 QueryCost relation = isQualifier ? NONE : relations.apply(name);
                 slow |= relation.slowCall || SLOW.contains(name);
                 computed += relation.values;
+                depth += relation.depth;
                 boolean isCall = token.isName() && next != null && next.isOther('(');
                 if (isCall && !NO_VALUE.contains(name)) {
                     computed++;
@@ -77,7 +87,17 @@ public record QueryCost(int values, boolean slowCall) {
         }
         int concatenations = bars / 2; // the lexer returns || as two tokens
         int values = (int) Math.min(MAX_VALUES, computed + concatenations + copies);
-        return new QueryCost(values, slow);
+        return new QueryCost(values, slow, (int) Math.max(0, Math.min(ANY_DEPTH, depth)));
+    }
+
+    /** Each level takes at least one token. A comma or a dot adds none, and neither does the operand that follows it. */
+    private static int levelsOf(Token token, @Nullable Token next) {
+        if (token.isOther(',') || token.isOther('.')) {
+            return -1;
+        }
+        boolean isArrow = token.isOther('-') && next != null && next.isOther('>');
+        boolean isJsonCall = token.isName() && token.startsWith("json") && next != null && next.isOther('(');
+        return isArrow || isJsonCall || (token.isName() && token.startsWith("regexp")) ? ANY_DEPTH : 1;
     }
 
     private static boolean isNameOrStar(Token token) {
@@ -96,6 +116,11 @@ public record QueryCost(int values, boolean slowCall) {
     /** Whether the query needs no precautions. */
     public boolean isOrdinary() {
         return !slowCall && values <= MAX_ORDINARY_VALUES;
+    }
+
+    /** Whether the query is safe on a thread with a small stack. */
+    public boolean isShallow() {
+        return depth <= MAX_SHALLOW_DEPTH;
     }
 
     private static boolean endsColumn(@Nullable Token next) {

@@ -1,6 +1,7 @@
 package io.lightraft.sql.text;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The process's cache of parsed SQL texts: clients send the same few a million times. Thread-safe. */
 public final class SqlTexts {
@@ -13,6 +14,12 @@ public final class SqlTexts {
     public static List<SqlText> statements(String text) {
         List<SqlText> known = KNOWN.get(text);
         return known != null ? known : KNOWN.put(text, parse(text));
+    }
+
+    /** Returns the one statement in a client's SQL string, if the string was parsed before. Otherwise returns null. */
+    public static @Nullable SqlText cached(String text) {
+        List<SqlText> known = KNOWN.get(text);
+        return known != null && known.size() == 1 ? known.get(0) : null;
     }
 
     /** Returns a statement that was split from its client's string before, such as one in a command. */
