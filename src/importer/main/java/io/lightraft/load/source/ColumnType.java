@@ -114,7 +114,8 @@ record ColumnType(
             return of(ValueKind.TEXT, name);
         }
         String declared = name + "(" + length + ")";
-        return of(ValueKind.TEXT, declared).limitedTo(declared, column -> "length(" + column + ") <= " + length);
+        // Standard SQL accepts a text that is too long only by spaces at its end.
+        return of(ValueKind.TEXT, declared).limitedTo(declared, column -> "length(rtrim(" + column + ")) <= " + length);
     }
 
     static ColumnType enumOf(List<String> labels) {

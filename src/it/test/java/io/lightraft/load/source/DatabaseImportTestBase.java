@@ -229,6 +229,16 @@ abstract class DatabaseImportTestBase {
     }
 
     @Test
+    void spacesAtTheEndOfATextDoNotCountTowardsItsLength() throws SQLException {
+        inSource("CREATE TABLE t(code char(2), title varchar(4))");
+        imported();
+
+        assertThat(rows("INSERT INTO t VALUES('AT   ', 'Graz  ') RETURNING rtrim(title)"))
+                .containsExactly("Graz");
+        assertViolates("CHECK", "INSERT INTO t(code) VALUES(' AT')");
+    }
+
+    @Test
     void importedColumnCanBeWidenedAndDropped() throws SQLException {
         inSource("CREATE TABLE t(title varchar(2), n int)");
         imported();
