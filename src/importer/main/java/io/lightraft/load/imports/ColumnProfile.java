@@ -57,10 +57,11 @@ final class ColumnProfile {
         NOT_TRUTH_WORD,
         /** In a column for bytes, text that is not Base64. */
         NOT_BASE64,
-        /** In a column for timestamps, one with an offset such as +01. */
-        OFFSET,
-        /** In such a column, one that ends in Z. */
-        ZULU,
+        /** A date, time or UUID that the JDBC driver would spell differently, and not find. */
+        OTHER_SPELLING,
+        /** In a column for dates, one with a time that can't be left out. */
+        DATE_WITH_TIME,
+        NUMBER,
         /** In a column for times, text that SQLite's date functions don't read. */
         NOT_ISO_TIME
     }
@@ -177,6 +178,11 @@ final class ColumnProfile {
         if (isQuoted) {
             mark(Trait.QUOTED, line, written);
         }
+        if (!has(Trait.OTHER_SPELLING)
+                && kind.toDriverForm().apply(written, isQuoted) instanceof String stored
+                && DriverForms.differs(written, stored)) {
+            mark(Trait.OTHER_SPELLING, line, written);
+        }
         if (NumberStyle.isShortInteger(digits)) { // most numbers in most files
             Long number = Long.valueOf(digits);
             literalNumbers += isQuoted ? 0 : 1;
@@ -204,6 +210,7 @@ final class ColumnProfile {
             addWord(line, text);
             return;
         }
+        mark(Trait.NUMBER, line, text);
         if (number.doubleValue() < 0) {
             mark(Trait.NEGATIVE, line, text);
         } else if (text.stripLeading().startsWith("+")) {
@@ -221,11 +228,18 @@ final class ColumnProfile {
         if (!has(Trait.NOT_TRUTH_WORD) && !TRUTH_WORD.matcher(text).matches()) {
             mark(Trait.NOT_TRUTH_WORD, line, text);
         }
-        if (kind == TargetKind.TIMESTAMP && OffsetTimestamps.inUtc(text).isPresent()) {
-            mark(text.contains("Z") ? Trait.ZULU : Trait.OFFSET, line, text);
-        } else if ((kind == TargetKind.TIME || kind == TargetKind.TIMESTAMP)
-                && !ISO_TIME.matcher(text).matches()) {
+        if (kind.isDateOrTime()) {
+            addTime(line, text);
+        }
+    }
+
+    private void addTime(long line, String text) {
+        if (kind.toDriverForm().apply(text, /* isQuoted= */ false) != null) {
+            return;
+        } else if (!ISO_TIME.matcher(text).matches()) {
             mark(Trait.NOT_ISO_TIME, line, text);
+        } else if (kind == TargetKind.DATE && text.contains(":")) {
+            mark(Trait.DATE_WITH_TIME, line, text);
         }
     }
 

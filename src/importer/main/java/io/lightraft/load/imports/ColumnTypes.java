@@ -52,7 +52,8 @@ final class ColumnTypes {
             case INTEGER, DECIMAL -> ofNumbers();
             case BOOLEAN -> ofTruthValues();
             case BYTES -> ofBytes();
-            case TIME, TIMESTAMP -> ofTimes();
+            case DATE, TIME, TIMESTAMP -> ofTimes();
+            case UUID -> profile.has(Trait.OTHER_SPELLING) ? inDriverForm() : ofUndeclared();
             case NEW, ANY -> ofUndeclared();
         };
         return decision.notingIf(profile.has(Trait.TRUTH_VALUE), "true and false were stored as 1 and 0")
@@ -99,14 +100,25 @@ final class ColumnTypes {
 
     private ColumnDecision ofTimes() {
         Sample other = profile.first(Trait.NOT_ISO_TIME);
-        ColumnDecision decision = profile.has(Trait.OFFSET)
-                ? ColumnDecision.of(NO_TYPE, Conversion.UTC)
-                        .noting("times with an offset were converted to UTC, so that they compare in order: "
-                                + profile.first(Trait.OFFSET) + ". To keep them as written, use " + textOption)
-                : ColumnDecision.TEXT.notingIf(
-                        profile.has(Trait.ZULU),
-                        "times that end in Z were kept as they are written. To compare them with those of the JDBC driver, convert them with datetime(x, 'subsec')");
-        return decision.notingIf(other != null, keptDatesNote(other));
+        return (profile.has(Trait.OTHER_SPELLING) ? inDriverForm() : ColumnDecision.TEXT)
+                .notingIf(other != null, keptDatesNote(other))
+                .notingIf(
+                        profile.has(Trait.DATE_WITH_TIME),
+                        "it is for dates, but " + profile.first(Trait.DATE_WITH_TIME)
+                                + ", which was kept with its time and equals no date. Convert it with date(x)")
+                .notingIf(
+                        profile.has(Trait.NUMBER),
+                        "it is for dates or times, but " + profile.first(Trait.NUMBER)
+                                + ", which was stored as a number. If a spreadsheet has counted days, convert them"
+                                + " with datetime('1899-12-30', x || ' days'), or date(...) for a DATE");
+    }
+
+    private ColumnDecision inDriverForm() {
+        String zone = column.kind == TargetKind.TIMESTAMP ? ", and those with an offset in UTC" : "";
+        return ColumnDecision.of(NO_TYPE, column.kind.toDriverForm())
+                .noting("values were stored as the JDBC driver spells them" + zone
+                        + ", so that they compare correctly: " + profile.first(Trait.OTHER_SPELLING)
+                        + ". To keep them as written, use " + textOption);
     }
 
     private static String keptDatesNote(@Nullable Sample date) {

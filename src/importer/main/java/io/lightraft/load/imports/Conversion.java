@@ -11,8 +11,11 @@ enum Conversion {
     /** Each value has its own type: it is a number only if it is unquoted, and written as SQLite would write it. */
     LITERALS,
     BASE64,
-    /** Timestamps with an offset are moved to UTC. */
-    UTC;
+    // To the forms of the JDBC driver
+    TIMESTAMP,
+    DATE,
+    TIME,
+    UUID;
 
     static Conversion of(NumberStyle style) {
         return style == NumberStyle.POINT ? DECIMAL_POINT : DECIMAL_COMMA;
@@ -31,7 +34,10 @@ enum Conversion {
             case DECIMAL_COMMA -> NumberStyle.COMMA.parse(text);
             case LITERALS -> isQuoted ? null : Literals.number(text);
             case BASE64 -> base64(text);
-            case UTC -> OffsetTimestamps.inUtc(text).orElse(null);
+            case TIMESTAMP -> DriverForms.timestamp(text).orElse(null);
+            case DATE -> DriverForms.date(text).orElse(null);
+            case TIME -> DriverForms.time(text).orElse(null);
+            case UUID -> DriverForms.uuid(text).orElse(null);
         };
     }
 

@@ -16,9 +16,10 @@ enum TargetKind {
     DECIMAL,
     BOOLEAN,
     BYTES,
-    /** A date, or a time of day. */
+    DATE,
     TIME,
     TIMESTAMP,
+    UUID,
     /** It has no type, or one that says nothing about its values. */
     ANY;
 
@@ -42,8 +43,27 @@ enum TargetKind {
             return DECIMAL;
         } else if (type.matches(".*(timestamp|datetime).*")) {
             return TIMESTAMP;
+        } else if (type.contains("date")) {
+            return DATE;
+        } else if (type.equals("uuid")) {
+            return UUID;
         }
-        return type.matches(".*(date|time).*") ? TIME : ANY;
+        return type.contains("time") ? TIME : ANY;
+    }
+
+    boolean isDateOrTime() {
+        return this == DATE || this == TIME || this == TIMESTAMP;
+    }
+
+    /** Returns the conversion to the form in which the JDBC driver stores such values. */
+    Conversion toDriverForm() {
+        return switch (this) {
+            case DATE -> Conversion.DATE;
+            case TIME -> Conversion.TIME;
+            case TIMESTAMP -> Conversion.TIMESTAMP;
+            case UUID -> Conversion.UUID;
+            default -> Conversion.NONE;
+        };
     }
 
     boolean isNumeric() {
@@ -52,7 +72,7 @@ enum TargetKind {
 
     /** Whether text in the file stands for something else in such a column. */
     boolean interpretsText() {
-        return isNumeric() || this == BOOLEAN || this == BYTES || this == TIMESTAMP;
+        return isNumeric() || this == BOOLEAN || this == BYTES || toDriverForm() != Conversion.NONE;
     }
 
     /** Returns 1 or 0 for a word that is a truth value in such a column, and otherwise null. */

@@ -33,7 +33,16 @@ class DeclaredTypeImportTests extends ImportTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"BOOLEAN, maybe", "BLOB, word", "TIMESTAMP, 2024-05-01 10:00:00+02", "STRING, 007", "INTEGER, 2.5"})
+    @CsvSource({
+        "BOOLEAN, maybe",
+        "BLOB, word",
+        "TIMESTAMP, 2024-05-01 10:00:00+02",
+        "STRING, 007",
+        "INTEGER, 2.5",
+        "DATE, 46082",
+        "TIMESTAMP, 46082.5",
+        "TIME, 0.25"
+    })
     void pointsOutAValueThatDoesNotFit(String type, String value) throws IOException {
         sql.run("CREATE TABLE t(v " + type + ")");
 
@@ -96,11 +105,17 @@ class DeclaredTypeImportTests extends ImportTestBase {
             TIMESTAMP   | 2024-05-01 01:00:00+02           | 2024-04-30 23:00:00.000
             TIMESTAMPTZ | 2024-05-01T01:00:00.123456-03:30 | 2024-05-01 04:30:00.123456
             DATETIME    | 2024-05-01 01:00 +0000           | 2024-05-01 01:00:00.000
-            DATETIME    | 2024-05-01T01:00:00Z             | 2024-05-01T01:00:00Z
+            DATETIME    | 2024-05-01T01:00:00Z             | 2024-05-01 01:00:00.000
+            TIMESTAMP   | 2024-05-01T01:00                 | 2024-05-01 01:00:00.000
+            TIMESTAMP   | 2024-05-01 01:00:00.500000       | 2024-05-01 01:00:00.500
+            DATE        | 2024-05-01T00:00:00              | 2024-05-01
+            DATE        | 2024-05-01 10:00:00              | 2024-05-01 10:00:00
+            TIME        | 09:30                            | 09:30:00.000
+            UUID        | 0A1B2C3D4E5F4A6B8C7D9E0F1A2B3C4D | 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
             TIMESTAMP   | 2024-02-30 01:00:00+02           | 2024-02-30 01:00:00+02
             DATE        | 2024-05-01 00:00:00+02           | 2024-05-01 00:00:00+02
             """)
-    void timestampsWithAnOffsetAreStoredInUtc(String type, String written, String stored) throws IOException {
+    void timesAndUuidsGetTheDriversFormOrANote(String type, String written, String stored) throws IOException {
         sql.run("CREATE TABLE t(v " + type + ")");
 
         assertThat(imported("v\n" + written).notes()).hasSize(1);
