@@ -14,10 +14,13 @@ import io.lightraft.jdbc.resend.ResendPolicy;
 import io.lightraft.jdbc.resend.ResendPolicy.Decision;
 import io.lightraft.jdbc.resend.Result;
 import io.lightraft.jdbc.resend.Risk;
+import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.Searches;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -156,14 +159,22 @@ final class Sender {
      *
      * @return the reply, positioned at the first statement
      */
-    ReplyReader send(List<Step> steps, Risk risk, Call call) throws SQLException {
-        for (Step step : steps) {
-            if (!step.isEncodable()) {
-                throw Errors.of(ServerError.UNPAIRED_SURROGATE);
-            }
+    ReplyReader send(List<Step> given, Risk risk, Call call) throws SQLException {
+        List<Step> steps = new ArrayList<>(given.size());
+        for (Step step : given) {
+            steps.add(step.isEncodable() ? step : withoutHalfPairs(step));
         }
         boolean once = risk == Risk.ATOMIC_WRITE && url.isOn(Property.ONCE);
         return new Request(steps, once ? Risk.KEYED_WRITE : risk, call).send();
+    }
+
+    private static Step withoutHalfPairs(Step step) throws SQLException {
+        Searches searches = new Searches(ParsedSql.of(step.sql()));
+        Step encoded = new Step(step.when(), searches.encodableSql(), searches.encodableValues(step.values()));
+        if (!encoded.isEncodable()) {
+            throw Errors.of(ServerError.UNPAIRED_SURROGATE);
+        }
+        return encoded;
     }
 
     /**

@@ -214,6 +214,33 @@ class UpgradeTests {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "http"})
+    void anUnpairedSurrogateMayBeSearchedFor(String protocol) throws Exception {
+        String half = "tea \uD83C%";
+        try (Connection connection = node.connect(ADMIN + "&protocol=" + protocol)) {
+            for (String sql : List.of(
+                    "SELECT x FROM t WHERE x LIKE ?",
+                    "DELETE FROM t WHERE x = ?",
+                    "UPDATE t SET x = (SELECT 1) WHERE x IN (SELECT lower(?))",
+                    "INSERT INTO t SELECT x FROM t WHERE x LIKE ?")) {
+                try (PreparedStatement search = connection.prepareStatement(sql);
+                        PreparedStatement literal = connection.prepareStatement(sql.replace("?", "'" + half + "'"))) {
+                    search.setString(1, half);
+                    for (PreparedStatement one : List.of(search, literal)) {
+                        assertThat(one.execute() ? one.getResultSet().next() : one.getUpdateCount() > 0)
+                                .as(sql)
+                                .isFalse();
+                    }
+                }
+            }
+            try (PreparedStatement both = connection.prepareStatement("UPDATE t SET x = (SELECT ?1) WHERE x <> ?1")) {
+                both.setString(1, half);
+                assertThatThrownBy(both::execute).hasMessageContaining("unpaired surrogate");
+            }
+        }
+    }
+
     @Test
     void thePropertyKeepsTheDriverFromAsking() throws Exception {
         try (LossyProxy proxy = new LossyProxy(node.url);
