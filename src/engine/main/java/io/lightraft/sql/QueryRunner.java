@@ -13,6 +13,7 @@ import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.function.DateFunctions;
 import io.lightraft.sql.guard.LongTexts;
+import io.lightraft.sql.schema.AssumedSchema;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.watchdog.StatementWatch;
@@ -22,8 +23,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /**
  * Runs queries on a reader, in the caller's read transaction. A query's text is examined and prepared once for each
@@ -193,6 +197,10 @@ final class QueryRunner implements AutoCloseable {
             return known;
         }
         String sql = cached.sql();
+        Optional<String> refusal = AssumedSchema.refusal(sql, schema);
+        if (refusal.isPresent()) {
+            throw new SQLiteException(refusal.get(), SQLiteErrorCode.getErrorCode(AssumedSchema.CHANGED));
+        }
         Facts facts = new Facts(cached.head().verb().equals("SELECT"), TableList.mayBeIn(sql), texts.hasSlowCalls(sql));
         cached.attach(facts);
         return facts;

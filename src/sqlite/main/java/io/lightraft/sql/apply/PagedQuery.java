@@ -19,11 +19,15 @@ public final class PagedQuery implements AutoCloseable {
     private final WriteConnection writer;
     private final NodeFunctions ofNode;
     private final Statement statement;
+    private final @Nullable StatementResult refusal;
     private @Nullable Prepared prepared;
     private @Nullable Cursor cursor;
     private boolean finished;
 
-    PagedQuery(WriteConnection writer, NodeFunctions ofNode, Statement statement) throws SQLException {
+    /** @param refusal the answer, if the query must not run */
+    PagedQuery(WriteConnection writer, NodeFunctions ofNode, Statement statement, @Nullable StatementResult refusal)
+            throws SQLException {
+        this.refusal = refusal;
         this.writer = writer;
         this.ofNode = ofNode;
         this.statement = statement;
@@ -33,6 +37,10 @@ public final class PagedQuery implements AutoCloseable {
 
     /** Returns the next rows, up to the one with which they reach that size, or the query's failure. */
     public StatementResult next(long bytes) throws SQLException, CommandExecutor.TransactionLost {
+        if (refusal != null) {
+            finished = true;
+            return refusal;
+        }
         try {
             return fetch(cursor == null ? start() : cursor, bytes);
         } catch (SQLException e) {

@@ -1,12 +1,16 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.CachedStatement;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.guard.LongTexts;
+import io.lightraft.sql.schema.AssumedSchema;
+import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.TableList;
 import java.sql.SQLException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
@@ -19,6 +23,7 @@ final class StatementFacts {
     private final CachedStatement statement;
     private final boolean mayListTables;
     private boolean hasFailed;
+    private boolean fitsSchema;
     private @Nullable Boolean plainWrite;
     private @Nullable Boolean bulkInsert;
     private @Nullable Boolean plainQuery;
@@ -50,6 +55,16 @@ final class StatementFacts {
 
     void markFailed() {
         hasFailed = true;
+    }
+
+    /** Returns the failure of a statement that was rewritten for another schema. */
+    Optional<StatementResult.Failed> staleness(CurrentSchema schema) throws SQLException {
+        if (fitsSchema) {
+            return Optional.empty();
+        }
+        Optional<String> refusal = AssumedSchema.refusal(statement.sql(), schema);
+        fitsSchema = refusal.isEmpty();
+        return refusal.map(message -> new StatementResult.Failed(AssumedSchema.CHANGED, message));
     }
 
     /** Whether it is a short INSERT, UPDATE or DELETE whose text {@linkplain SchemaTraits#isPlain(String) is plain}. */

@@ -187,7 +187,12 @@ final class StatementRunner implements AutoCloseable {
     PagedQuery openQuery(RecordedStatement recorded) throws SQLException {
         counts.prepareForStatement();
         functions.use(recorded.moment().clockMillis(), recorded.moment().seed(), 0);
-        return new PagedQuery(writer, ofNode, recorded.statement());
+        Statement query = recorded.statement();
+        return new PagedQuery(
+                writer,
+                ofNode,
+                query,
+                staleness(writer.cache().get(query.sql())).orElse(null));
     }
 
     private StatementResult readOnly(RecordedStatement recorded) throws SQLException {
@@ -272,7 +277,7 @@ final class StatementRunner implements AutoCloseable {
             if (refusal != null) {
                 return new StatementResult.Failed(SqlErrors.REFUSED, refusal);
             }
-            Optional<StatementResult.Failed> violation = checkBefore(statement, head);
+            Optional<StatementResult.Failed> violation = checkBefore(statement, text, head);
             if (violation.isPresent()) {
                 return violation.get();
             }
@@ -302,12 +307,21 @@ final class StatementRunner implements AutoCloseable {
     }
 
     /** Checks a statement before it runs. Returns the failure to report instead, if any. */
-    private Optional<StatementResult.Failed> checkBefore(Statement statement, SqlHead head) throws SQLException {
+    private Optional<StatementResult.Failed> checkBefore(Statement statement, CachedStatement text, SqlHead head)
+            throws SQLException {
+        Optional<StatementResult.Failed> stale = staleness(text);
+        if (stale.isPresent()) {
+            return stale;
+        }
         Optional<StatementResult.Failed> violation = schema.checkBefore(statement.sql(), head, traits);
         if (violation.isPresent() || largest == null) {
             return violation;
         }
         return largest.before(head, statement).map(message -> new StatementResult.Failed(SqlErrors.REFUSED, message));
+    }
+
+    private Optional<StatementResult.Failed> staleness(CachedStatement text) throws SQLException {
+        return rules.checksAssumedSchema() ? StatementFacts.of(text).staleness(current) : Optional.empty();
     }
 
     private StatementResult runInstead(Statement substitute, SqlHead head) throws SQLException {

@@ -224,6 +224,11 @@ public record Rules(int version) {
         return areAtLeast(7);
     }
 
+    /** Whether a statement fails that the driver has rewritten for other definitions of its tables. */
+    public boolean checksAssumedSchema() {
+        return areAtLeast(8);
+    }
+
     /** Whether every node knows read leases, and the cluster has a setting for them. */
     public boolean hasReadLeases() {
         return areAtLeast(8);
