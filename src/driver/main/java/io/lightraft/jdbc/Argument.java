@@ -1,6 +1,7 @@
 package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.text.Comparisons.Kind;
+import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.Parameters;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Calendar;
+import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,21 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
         return given instanceof UUID ? Kind.UUID : Kind.PLAIN;
     }
 
+    ParameterKind parameterKind() {
+        if (!(value instanceof String text)) {
+            return ParameterKind.OTHER;
+        } else if (kind == Kind.DECIMAL) {
+            return ParameterKind.DECIMAL;
+        } else if (!DateTimes.isDateOrTime(given)) {
+            return isUuid() && text.equals(text.toLowerCase(Locale.ROOT)) ? ParameterKind.UUID : ParameterKind.TEXT;
+        } else if (given instanceof LocalDate || given instanceof java.sql.Date) {
+            return ParameterKind.DATE;
+        } else if (text.indexOf(' ') < 0) {
+            return text.indexOf(':') < 0 ? ParameterKind.TEXT : ParameterKind.TIME;
+        }
+        return kind == Kind.WHOLE_SECOND ? ParameterKind.WHOLE_SECOND : ParameterKind.TIMESTAMP;
+    }
+
     /** Whether it is a UUID, or the text of one. */
     boolean isUuid() {
         return value instanceof String text && UuidForm.isText(text);
@@ -48,7 +65,9 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
      * the driver can't know in which zone the program means it.
      */
     boolean isWrittenFor(DeclaredType column) {
-        if (given instanceof LocalDate || given instanceof java.sql.Date) {
+        if (value instanceof String text && (text.startsWith("+") || text.startsWith("-"))) {
+            return DateTimes.isDateOrTime(given); // no form fits its year
+        } else if (given instanceof LocalDate || given instanceof java.sql.Date) {
             return !column.isTimestamp();
         }
         return given instanceof LocalDateTime ? !column.isDate() : DateTimes.isDateOrTime(given);

@@ -53,6 +53,17 @@ final class Batch {
         kinds = statements.stream().map(BoundStatement::kind).toList();
     }
 
+    /** Returns the outcomes of the statements that have taken effect, also after a failure. */
+    List<Outcome> outcomes() {
+        int control = kinds.subList(0, outcomes.size()).lastIndexOf(SqlKind.CONTROL);
+        // A node runs BEGIN … COMMIT as one write, which a failure undoes as a whole.
+        boolean wasUndone = failure != null
+                && control >= 0
+                && statements.get(control).parsed().firstWord().equals("BEGIN")
+                && !transaction.isOpen();
+        return wasUndone ? outcomes.subList(0, control) : outcomes;
+    }
+
     /** Runs the statements of one SQL string. Outside a transaction, each commits by itself. */
     List<Outcome> runScript() throws SQLException {
         session.enter();

@@ -13,8 +13,19 @@ import org.jspecify.annotations.Nullable;
  * A statement with its parameter values.
  *
  * @param values a Long, Double, String, byte[] or null for each parameter
+ * @param written what it was rewritten from, or null if it doesn't depend on the schema
  */
-record BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
+record BoundStatement(
+        ParsedSql parsed,
+        List<@Nullable Object> values,
+        @Nullable Written written) {
+
+    /** A statement as the program gave it. */
+    record Written(ParsedSql sql, List<Argument> arguments) {}
+
+    BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
+        this(parsed, values, null);
+    }
 
     BoundStatement(String sql, List<@Nullable Object> values) {
         this(ParsedSql.of(sql), values);
@@ -39,7 +50,11 @@ record BoundStatement(ParsedSql parsed, List<@Nullable Object> values) {
 
     /** Returns a statement with the same values, and a text that the driver may have rewritten. */
     BoundStatement withSql(String sql) {
-        return sql.equals(sql()) ? this : new BoundStatement(sql, values);
+        return sql.equals(sql()) ? this : new BoundStatement(ParsedSql.of(sql), values, written);
+    }
+
+    BoundStatement rewrittenFrom(Written original) {
+        return new BoundStatement(parsed, values, original);
     }
 
     BoundStatement withoutLock() {

@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.text.Comparisons.Kind;
+import io.lightraft.jdbc.text.ParameterKind;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.text.TypedSql;
@@ -9,10 +10,12 @@ import io.lightraft.jdbc.text.ValueTarget;
 import io.lightraft.jdbc.text.ValueUse;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.TypeMode;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 final class ColumnForms {
 
     /** What a {@link TypedSql} depends on, besides the schema. */
-    private record Typing(String sql, TypeMode mode, DateTimes dateTimes) implements TableKeys.Derivation<TypedSql> {
+    private record Typing(String sql, List<ParameterKind> kinds, TypeMode mode, DateTimes dateTimes)
+            implements TableKeys.Derivation<TypedSql> {
         @Override
         public TypedSql from(TableColumn.Catalog catalog) throws SQLException {
             return mode == TypeMode.DECLARED
-                    ? TypedSql.declared(ParsedSql.of(sql), catalog, dateTimes)
+                    ? TypedSql.declared(ParsedSql.of(sql), kinds, catalog, dateTimes)
                     : TypedSql.asWritten(ParsedSql.of(sql), catalog);
         }
     }
@@ -51,31 +55,40 @@ final class ColumnForms {
 
     /** Whether the text that is sent for a statement depends on the schema. */
     boolean rewrites(ParsedSql sql) {
-        return mode == TypeMode.DECLARED && sql.isDataStatement();
-    }
-
-    /** Converts the literals and computed values of a statement without parameters. */
-    BoundStatement rewrite(ParsedSql sql, TableKeys.Query query) throws SQLException {
-        return new BoundStatement(typed(sql, query).sql(), List.of());
+        return mode == TypeMode.DECLARED && (sql.isDataStatement() || sql.definesQuery());
     }
 
     OptionalInt declaredScale(String select, TableKeys.Query query) throws SQLException {
         return tables.derive(new Scale(select), query);
     }
 
-    private TypedSql typed(ParsedSql sql, TableKeys.Query query) throws SQLException {
-        return tables.derive(new Typing(sql.text(), mode, dateTimes), query);
-    }
-
     /** Returns a prepared statement as it is sent. One without parameters may be a script, and is left for later. */
     BoundStatement bind(ParsedSql sql, List<Argument> given, TableKeys.Query query) throws SQLException {
-        if (!needsColumns(sql, given)) {
-            return withComparisons(sql, given);
+        return needsColumns(sql, given)
+                ? rewrite(new BoundStatement.Written(sql, given), query)
+                : withComparisons(sql, given);
+    }
+
+    /** Converts the values of a statement for the schema as it is known now. */
+    BoundStatement rewrite(BoundStatement.Written written, TableKeys.Query query) throws SQLException {
+        try {
+            return convert(written, query);
+        } catch (SQLDataException e) {
+            // No node sees this statement, so none can say that the column has had another type for a while.
+            written.sql().tables().forEach(tables::forget);
+            return convert(written, query);
         }
-        TypedSql typed = typed(sql, query);
+    }
+
+    private BoundStatement convert(BoundStatement.Written written, TableKeys.Query query) throws SQLException {
+        List<Argument> given = written.arguments();
+        TypedSql typed = tables.derive(new Typing(written.sql().text(), kinds(written), mode, dateTimes), query);
         TableColumn.Catalog catalog = tables.catalog(query);
-        List<Argument> sent = new ArrayList<>(given);
+        List<Argument> sent = mode == TypeMode.DECLARED ? new ArrayList<>() : new ArrayList<>(given);
         for (TypedSql.Parameter parameter : typed.parameters()) {
+            if (parameter.given() >= given.size()) {
+                break; // a Statement has no values, which the node reports
+            }
             Argument converted = convert(given.get(parameter.given()), parameter.target(), catalog);
             if (parameter.sent() < sent.size()) {
                 sent.set(parameter.sent(), converted);
@@ -83,7 +96,20 @@ final class ColumnForms {
                 sent.add(converted);
             }
         }
-        return withComparisons(typed.sql(), sent);
+        return withComparisons(typed.sql(), sent).rewrittenFrom(written);
+    }
+
+    /** Leaves out the kinds that don't matter, or an INSERT would be rewritten for each combination of NULLs. */
+    private List<ParameterKind> kinds(BoundStatement.Written written) throws SQLException {
+        if (mode != TypeMode.DECLARED || written.arguments().isEmpty()) {
+            return List.of();
+        }
+        Set<Integer> stored = written.sql().storedParameters();
+        List<ParameterKind> kinds = new ArrayList<>(written.arguments().size());
+        for (Argument argument : written.arguments()) {
+            kinds.add(stored.contains(kinds.size()) ? ParameterKind.TEXT : argument.parameterKind());
+        }
+        return kinds;
     }
 
     private boolean needsColumns(ParsedSql sql, List<Argument> arguments) {
@@ -98,14 +124,15 @@ final class ColumnForms {
     private Argument convert(Argument argument, ValueTarget target, TableColumn.Catalog catalog) throws SQLException {
         Object given = argument.given();
         Object value = argument.value();
-        if (value == null || value instanceof Long) {
+        if (value == null || value instanceof Long || target.equals(ValueTarget.NONE)) {
             return argument;
         } else if (given instanceof UUID id) {
             return new Argument(id, catalog.uuidForm(target.column()).write(id), Kind.PLAIN);
         } else if (mode == TypeMode.SQLITE) {
             return argument.isUuid() ? new Argument(given, value, target.kindOf(value)) : argument;
         } else if (argument.isWrittenFor(target.column().type())) {
-            return argument;
+            boolean isSettled = target.column().type().isDateOrTime();
+            return isSettled ? new Argument(given, target.spell(value), Kind.PLAIN) : argument;
         }
         // As a double, 2.675f is 2.67499995.
         boolean keepsFloatDigits = given instanceof Float real

@@ -30,6 +30,7 @@ final class Errors {
 
     static final int BUSY = 5;
     private static final int INTERRUPT = 9;
+    private static final int SCHEMA = 17;
     private static final int TOO_BIG = 18;
     private static final int CONSTRAINT = 19;
 
@@ -61,6 +62,11 @@ final class Errors {
     static boolean isSyntaxError(SQLException e) {
         return e instanceof SQLSyntaxErrorException
                 && String.valueOf(e.getMessage()).contains("syntax error");
+    }
+
+    /** Whether a node has refused a statement because it was rewritten for another schema. */
+    static boolean isSchemaChanged(SQLException e) {
+        return e.getErrorCode() == SCHEMA;
     }
 
     static SQLException of(ServerError error) {
@@ -97,6 +103,7 @@ final class Errors {
             case "READONLY", "AUTH" -> new SQLException(message, SqlStates.READ_ONLY_TRANSACTION, code);
             case "TOOBIG", "REQUEST_TOO_LONG", "HTTP_413" ->
                 new SQLException(message, SqlStates.LIMIT_EXCEEDED, TOO_BIG);
+            case "SCHEMA" -> new SQLTransactionRollbackException(message, SqlStates.SERIALIZATION_FAILURE, code);
             case "MISMATCH" -> new SQLDataException(message, SqlStates.DATA_EXCEPTION, code);
             case "FULL" -> new SQLException(message, SqlStates.DISK_FULL, code);
             case "NOMEM" -> new SQLException(message, SqlStates.OUT_OF_MEMORY, code);

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** One execution of a JDBC statement. Rewrites its SQL for SQLite, and runs it on the connection's session. */
@@ -24,10 +23,16 @@ final class Execution {
 
     private static final Set<String> CHANGING_SCHEMA = Set.of("CREATE", "ALTER", "DROP", "ROLLBACK");
 
+    /** A migration elsewhere may change a table several times in a row. */
+    private static final int MAX_REFUSALS = 10;
+
     private final LightraftConnection connection;
     private final DriverSession session;
     private final GeneratedKeys keys;
     private final Call call;
+
+    /** How often a node has refused a statement because the schema had changed. */
+    private int refusals;
 
     Execution(LightraftConnection connection, GeneratedKeys keys, Call call) {
         this.connection = connection;
@@ -40,11 +45,14 @@ final class Execution {
     Executed runOne(BoundStatement statement, int rows) throws SQLException {
         BoundStatement translated = translate(statement);
         Rewritten rewritten = withKeys(translated);
-        connection.sequences.lockFor(translated.sql(), session, call);
+        connection.sequences.lockFor(statement.sql(), session, call);
         try {
             Outcome outcome = session.execute(translated.withSql(rewritten.sql), rows, call);
             return new Executed(translated.parsed(), rewritten.returnsKeys, outcome);
         } catch (SQLException e) {
+            if (mayRewriteAfter(e)) {
+                return runOne(statement, rows);
+            }
             if (!AddedColumns.needsRebuild(translated.parsed(), e)) {
                 throw e;
             }
@@ -55,6 +63,16 @@ final class Execution {
         } finally {
             noteSchemaChange(translated);
         }
+    }
+
+    /** Whether a statement failed because the schema has changed. If so, the next rewriting looks it up again. */
+    private boolean mayRewriteAfter(SQLException failure) {
+        if (!Errors.isSchemaChanged(failure) || refusals == MAX_REFUSALS) {
+            return false;
+        }
+        refusals++;
+        session.tableKeys.schemaChangedElsewhere();
+        return true;
     }
 
     /** Runs the statements of one SQL string. They get no RETURNING clause. */
@@ -90,14 +108,24 @@ final class Execution {
         for (BoundStatement statement : given) {
             statements.add(translate(statement));
         }
+        Batch batch = new Batch(session, statements, call);
         try {
-            List<Outcome> outcomes = new Batch(session, statements, call).runScript();
-            return IntStream.range(0, outcomes.size())
-                    .mapToObj(i -> new Executed(statements.get(i).parsed(), false, outcomes.get(i)))
-                    .toList();
+            batch.runScript();
+        } catch (SQLException e) {
+            if (!mayRewriteAfter(e)) {
+                throw e;
+            }
         } finally {
             statements.forEach(this::noteSchemaChange);
         }
+        List<Executed> executed = new ArrayList<>();
+        for (Outcome outcome : batch.outcomes()) {
+            executed.add(new Executed(statements.get(executed.size()).parsed(), false, outcome));
+        }
+        if (executed.size() < given.size()) {
+            executed.addAll(runScriptPart(given.subList(executed.size(), given.size())));
+        }
+        return executed;
     }
 
     List<Executed> runBatch(List<BoundStatement> given) throws BatchUpdateException {
@@ -134,31 +162,49 @@ final class Execution {
     }
 
     private List<Executed> runBatchPart(List<BoundStatement> given) throws BatchUpdateException {
+        List<BoundStatement> statements = new ArrayList<>(given.size());
+        List<Rewritten> rewritten = rewriteBatch(given, statements);
+        Batch batch = new Batch(session, statements, call);
         try {
-            List<Rewritten> rewritten = rewriteBatch(given);
-            List<BoundStatement> statements = IntStream.range(0, given.size())
-                    .mapToObj(i -> given.get(i).withSql(rewritten.get(i).sql))
-                    .toList();
-            List<Outcome> outcomes = new Batch(session, statements, call).runBatch();
-            return IntStream.range(0, outcomes.size())
-                    .mapToObj(i -> new Executed(given.get(i).parsed(), rewritten.get(i).returnsKeys, outcomes.get(i)))
-                    .toList();
+            batch.runBatch();
+        } catch (BatchUpdateException e) {
+            if (!mayRewriteAfter(e)) {
+                throw e;
+            }
         } finally {
             given.forEach(this::noteSchemaChange);
         }
+        List<Executed> executed = new ArrayList<>(given.size());
+        for (Outcome outcome : batch.outcomes()) {
+            int index = executed.size();
+            executed.add(new Executed(given.get(index).parsed(), rewritten.get(index).returnsKeys, outcome));
+        }
+        try {
+            if (executed.size() < given.size()) {
+                executed.addAll(runBatchPart(given.subList(executed.size(), given.size())));
+            }
+            return executed;
+        } catch (BatchUpdateException e) {
+            throw new BatchUpdateException(
+                    e.getMessage(), e.getSQLState(), e.getErrorCode(), countsBefore(e, executed), e);
+        }
     }
 
-    private List<Rewritten> rewriteBatch(List<BoundStatement> given) throws BatchUpdateException {
+    /** @param sent gets the statements as they are sent */
+    private List<Rewritten> rewriteBatch(List<BoundStatement> given, List<BoundStatement> sent)
+            throws BatchUpdateException {
         Map<String, Rewritten> known = new HashMap<>(); // a batch has few different statements
         List<Rewritten> all = new ArrayList<>(given.size());
         try {
-            for (BoundStatement statement : given) {
+            for (BoundStatement added : given) {
+                BoundStatement statement = withCurrentValues(added);
                 Rewritten rewritten = known.get(statement.sql());
                 if (rewritten == null) {
-                    rewritten = withKeys(translate(statement));
+                    rewritten = withKeys(translateText(statement));
                     known.put(statement.sql(), rewritten);
                 }
                 all.add(rewritten);
+                sent.add(statement.withSql(rewritten.sql));
             }
         } catch (SQLException e) { // no statement has run, so there are no update counts
             throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), new long[0], e);
@@ -166,11 +212,24 @@ final class Execution {
         return all;
     }
 
+    /** Converts the parameters again if the schema has changed since they were bound. */
+    private BoundStatement withCurrentValues(BoundStatement statement) throws SQLException {
+        BoundStatement.Written written = statement.written();
+        return refusals == 0 || written == null
+                ? statement
+                : connection.forms.rewrite(written, connection.queries(call));
+    }
+
     private BoundStatement translate(BoundStatement statement) throws SQLException {
+        return translateText(withCurrentValues(statement));
+    }
+
+    private BoundStatement translateText(BoundStatement statement) throws SQLException {
         connection.claimTables(statement.parsed());
         // A statement with parameters was rewritten when they were bound.
         if (statement.values().isEmpty() && connection.forms.rewrites(statement.parsed())) {
-            return connection.forms.rewrite(statement.parsed(), connection.queries(call));
+            return connection.forms.rewrite(
+                    new BoundStatement.Written(statement.parsed(), List.of()), connection.queries(call));
         }
         boolean creates = statement.parsed().firstWord().equals("CREATE");
         return creates ? statement.withSql(IdentityColumns.translate(statement.sql())) : statement;

@@ -94,7 +94,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public String nativeSQL(String sql) throws SQLException {
         checkOpen();
-        return Escapes.translate(sql, dateTimes);
+        return Escapes.translate(sql, dateTimes, forms.mode);
     }
 
     @Override

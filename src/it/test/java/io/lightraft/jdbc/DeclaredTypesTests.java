@@ -7,9 +7,14 @@ import io.lightraft.Seeds;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -309,6 +314,168 @@ class DeclaredTypesTests extends StatementFixture {
                 + " DO UPDATE SET id = 3 WHERE v = '9999-12-31T00:00'");
 
         assertThat(query("SELECT id FROM t")).isEqualTo("3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            v = '9999-12-31 00:00:00.000' | ''
+            v = '9999-12-31 00:00:00.000' | ?types=declared
+            v = '9999-12-31'              | ?types=declared
+            v >= '2026-01-01'             | ''
+            v > '2026-01-01T00:00'        | ?types=declared
+            v > other                     | ''
+            """)
+    void aQueryUsesThePartialIndexWhoseConditionItRepeats(String condition, String creator) throws SQLException {
+        create("TIMESTAMP, other TIMESTAMP, item INTEGER");
+        try (Connection other = node.connect(creator)) {
+            other.createStatement().execute("CREATE UNIQUE INDEX latest ON t(item) WHERE " + condition);
+        }
+        String insert = "INSERT INTO t(v, other, item) VALUES ('9999-12-31', '2026-01-01', 7)";
+        statement.execute(insert);
+
+        assertThatThrownBy(() -> statement.execute(insert)).hasMessageContaining("UNIQUE");
+        assertThat(query("SELECT item FROM t INDEXED BY latest WHERE item = 7 AND t." + condition))
+                .isEqualTo("7");
+    }
+
+    @Test
+    void aQueryUsesTheIndexOnAnExpressionThatItRepeats() throws SQLException {
+        create("TIMESTAMP");
+        statement.execute("CREATE INDEX until ON t(coalesce(v, '9999-12-31'))");
+
+        String query = "SELECT id FROM t WHERE coalesce(v, '9999-12-31') = '9999-12-31T00:00'";
+
+        assertThat(query(query)).isEqualTo("1");
+        assertThat(firstRow("EXPLAIN QUERY PLAN " + query).getString("detail")).startsWith("SEARCH");
+    }
+
+    @Test
+    void aTableFromAQueryHasTheRowsThatTheQueryFinds() throws SQLException {
+        create("TIMESTAMP");
+        statement.execute("UPDATE t SET v = '2026-01-01 00:00:00'");
+
+        statement.execute("CREATE TABLE archive AS SELECT * FROM t WHERE v <= '2026-01-01 00:00:00'");
+
+        assertThat(query("SELECT id FROM archive WHERE v = '2026-01-01 00:00:00'"))
+                .isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            TIMESTAMP | CASE WHEN end > 0 THEN '2026-03-01T10:00' END | 2026-03-01 10:00:00.000
+            TIMESTAMP | note                                          | 2026-03-01 10:00:00.000
+            TIMESTAMP | date(note)                                    | 2026-03-01 00:00:00.000
+            TIMESTAMP | datetime(note, '+1 day')                      | 2026-03-02 10:00:00.000
+            TIMESTAMP | coalesce(nullif('none', 'none'), note)        | 2026-03-01 10:00:00.000
+            TIMESTAMP | end                                           | 1
+            DATE      | datetime(note)                                | 2026-03-01
+            TIME      | datetime(note)                                | 10:00:00.000
+            BOOLEAN   | ('off')                                       | 0
+            """)
+    void aComputedValueTakesTheColumnsForm(String type, String expression, String stored) throws SQLException {
+        create(type + ", end INTEGER DEFAULT 1, note TEXT DEFAULT '2026-03-01T10:00'");
+
+        statement.execute("UPDATE t SET v = " + expression);
+
+        assertThat(query("SELECT v FROM t")).isEqualTo(stored);
+    }
+
+    @Test
+    void theManualsStatementConvertsOldRows() throws SQLException {
+        create("TIMESTAMP");
+        try (Connection other = node.connect()) {
+            other.createStatement().execute("UPDATE t SET v = '2026-03-01T10:00:00.5'");
+        }
+
+        assertThat(query("UPDATE t SET v = v || '' RETURNING v")).isEqualTo("2026-03-01 10:00:00.500");
+    }
+
+    @Test
+    void aValueWithSeveralUsesIsConvertedForEach() throws SQLException {
+        create("TIMESTAMP, day DATE, note TEXT");
+
+        run("UPDATE t SET day = x, v = x, note = 'at ' || x FROM (SELECT ? AS x)", "2026-3-1T9:30");
+
+        assertThat(query("SELECT day || ', ' || v || ', ' || note FROM t"))
+                .isEqualTo("2026-03-01, 2026-03-01 09:30:00.000, at 2026-3-1T9:30");
+    }
+
+    @Test
+    void whatIsNoDateIsRefusedAlsoWithinAnExpression() throws SQLException {
+        create("DATE");
+        for (String sql : WAYS_TO_STORE) {
+            assertThatThrownBy(() -> run(sql, "2026-02-30")).as(sql).hasMessageContaining("Cannot store");
+            assertThatThrownBy(() -> run(sql, LocalDate.MAX)).as(sql).hasMessageContaining("years 0 to 9999");
+        }
+        run("UPDATE t SET v = ?", "2026-03-01");
+
+        assertThat(run("SELECT id FROM t WHERE v < ?", LocalDate.MAX)).isEqualTo("1");
+        assertThat(run("SELECT id FROM t WHERE v > ?", LocalDateTime.MIN)).isEqualTo("1");
+    }
+
+    @Test
+    void besideADateATextLosesItsTimeAndATimestampDoesNot() throws SQLException {
+        create("DATE");
+        statement.execute("UPDATE t SET v = '2026-03-01 10:00:00'");
+
+        assertThat(query("SELECT id FROM t WHERE v = '2026-03-01 10:00:00'")).isEqualTo("1");
+        assertThat(query("SELECT id FROM t WHERE v < {ts '2026-03-01 20:00:00'}"))
+                .isEqualTo("1");
+        assertThat(run("SELECT id FROM t WHERE v < ?", LocalDateTime.of(2026, 3, 1, 10, 0)))
+                .isEqualTo("1");
+    }
+
+    @Test
+    void aTextIsComparedWithMillisecondsAndWithText() throws SQLException {
+        create("?types=declared&dates=millis", "TIMESTAMP");
+        run("UPDATE t SET v = ?", Timestamp.valueOf("2026-03-01 10:00:00"));
+        run("INSERT INTO t VALUES (2, ?)", LocalDateTime.of(2026, 3, 1, 10, 0));
+
+        assertThat(query("SELECT id FROM t WHERE v < '2020-01-01' OR v > '2026-03-01 10:00:00'"))
+                .isEmpty();
+        assertThat(run("SELECT id FROM t WHERE v = ?1 AND v BETWEEN ?1 AND ?1", "2026-03-01T10:00"))
+                .isEqualTo("1 2");
+    }
+
+    @Test
+    void bothInstantsOfARepeatedHourAreReadBack() throws SQLException {
+        create("?types=declared&zone=Europe/Berlin", "TIMESTAMP");
+        for (Instant at : List.of(Instant.parse("2026-10-25T00:30:00Z"), Instant.parse("2026-10-25T01:30:00Z"))) {
+            run("UPDATE t SET v = ?", at);
+
+            assertThat(firstRow("SELECT v FROM t").getObject(1, Instant.class)).isEqualTo(at);
+            assertFinds(WAYS_TO_FIND, at);
+        }
+    }
+
+    @Test
+    void aTextStillFindsWhatAClientWithoutTheOptionHasStoredForIt() throws SQLException {
+        create("TIMESTAMP");
+        try (Connection other = node.connect()) {
+            other.createStatement().execute("UPDATE t SET v = '2026-03-01T10:00:00Z'");
+        }
+
+        assertThat(run("SELECT id FROM t WHERE v = ?", "2026-03-01T10:00:00Z")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?types=declared"})
+    void aRewrittenColumnKeepsItsLabel(String properties) throws SQLException {
+        create(properties, "BLOB, price DECIMAL(9, 2), at TIMESTAMP");
+        List<String> labels = List.of("sum(v = ?)", "price / 2", "at = ? AND id", "?", "at > CAST(? AS TIMESTAMP)");
+        for (Object value : List.of(ID, ID.toString(), BigDecimal.ONE, LocalDateTime.of(2026, 3, 1, 0, 0))) {
+            try (PreparedStatement query =
+                    connection.prepareStatement("SELECT " + String.join(", ", labels) + " FROM t")) {
+                for (int i = 1; i <= query.getParameterMetaData().getParameterCount(); i++) {
+                    query.setObject(i, value);
+                }
+                ResultSet row = query.executeQuery();
+
+                for (String label : labels) {
+                    assertThat(row.findColumn(label)).isEqualTo(labels.indexOf(label) + 1);
+                }
+            }
+        }
     }
 
     private static List<BigDecimal> amounts(Random random, int maxDigits) {

@@ -23,13 +23,16 @@ public record TableKey(
 
     /**
      * Every primary key has an index, except for the rowid's alias. Views and virtual tables have no root page. {@code
-     * hidden = 1} marks the hidden columns of a virtual table, and a higher value the generated columns.
+     * hidden = 1} marks the hidden columns of a virtual table, and a higher value the generated columns. The same
+     * query reads the CREATE statements, as rows at position -1, so that both are of one version of the schema.
      */
     static final String QUERY = """
             SELECT name, pk, hidden > 1, EXISTS(SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'),
               EXISTS(SELECT 1 FROM sqlite_schema WHERE name = ?1 COLLATE NOCASE AND type <> 'trigger' AND rootpage = 0),
-              type
-            FROM pragma_table_xinfo(?1) WHERE hidden <> 1 ORDER BY cid""";
+              type, dflt_value IS NOT NULL OR hidden > 1, cid
+            FROM pragma_table_xinfo(?1) WHERE hidden <> 1
+            UNION ALL SELECT sql, 0, 0, 0, 0, NULL, 0, -1 FROM sqlite_schema
+            WHERE tbl_name = ?1 COLLATE NOCASE AND type <> 'trigger' AND sql IS NOT NULL ORDER BY 8""";
 
     // The columns of QUERY. KEY_HAS_INDEX and IS_VIRTUAL are the same in all rows.
     private static final int NAME = 0;
@@ -38,12 +41,26 @@ public record TableKey(
     private static final int KEY_HAS_INDEX = 3;
     private static final int IS_VIRTUAL = 4;
     private static final int DECLARED_TYPE = 5;
+    private static final int HAS_DEFAULT = 6;
+    private static final int POSITION = 7;
+
+    static List<String> definitionsOf(List<@Nullable Object[]> rows) {
+        return rows.stream()
+                .filter(TableKey::isDefinition)
+                .map(row -> String.valueOf(row[NAME]))
+                .toList();
+    }
+
+    static boolean isDefinition(@Nullable Object[] row) {
+        return row[POSITION] instanceof Number position && position.longValue() < 0;
+    }
 
     static List<TableColumn> columnsOf(String table, List<@Nullable Object[]> rows) {
         List<TableColumn> columns = new ArrayList<>();
         for (@Nullable Object[] row : rows) {
             DeclaredType type = DeclaredType.of((String) row[DECLARED_TYPE]);
-            columns.add(new TableColumn(table, String.valueOf(row[NAME]), type, isTrue(row[IS_GENERATED])));
+            columns.add(new TableColumn(
+                    table, String.valueOf(row[NAME]), type, isTrue(row[IS_GENERATED]), isTrue(row[HAS_DEFAULT])));
         }
         return List.copyOf(columns);
     }

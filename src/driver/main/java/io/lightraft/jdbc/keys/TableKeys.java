@@ -9,12 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One connection's view of a cache that all connections share: of tables, and of what is derived from them. A schema
- * change in this JVM invalidates the cache at once. One by another program is noticed when the entry expires.
+ * change in this JVM invalidates the cache at once. One by another program is noticed when the entry expires,
+ * or when a node refuses a statement that was rewritten with it.
  */
 public final class TableKeys {
 
@@ -45,11 +47,13 @@ public final class TableKeys {
     private record Entry(
             TableKey key,
             List<TableColumn> columns,
+            List<String> definitions,
             Map<String, UuidForm> uuidForms,
+            AtomicBoolean isForgotten,
             long generation,
             Deadline expiry) {
         boolean isCurrent() {
-            return generation == GENERATION.get() && !expiry.hasPassed() && !columns.isEmpty();
+            return generation == GENERATION.get() && !isForgotten.get() && !expiry.hasPassed() && !columns.isEmpty();
         }
     }
 
@@ -141,10 +145,15 @@ public final class TableKeys {
             TableKey key = use(table).key;
             // A virtual table has hidden columns too.
             if (!key.isVirtual() && !names.stream().allMatch(key::hasColumn)) {
-                entries.remove(new Name(cluster, table));
+                forget(table);
                 used.remove(table);
             }
             return columns(table);
+        }
+
+        @Override
+        public List<String> definitions(String table) throws SQLException {
+            return use(table).definitions;
         }
 
         @Override
@@ -169,7 +178,9 @@ public final class TableKeys {
         if (known != null && known.isCurrent()) {
             return known;
         }
-        List<@Nullable Object[]> rows = query.run(TableKey.QUERY, table);
+        List<@Nullable Object[]> answer = query.run(TableKey.QUERY, table);
+        List<@Nullable Object[]> rows =
+                answer.stream().filter(row -> !TableKey.isDefinition(row)).toList();
         TableKey key = TableKey.of(rows);
         if (cache.size() >= MAX_ENTRIES) {
             cache.clear();
@@ -177,13 +188,28 @@ public final class TableKeys {
         Entry entry = new Entry(
                 key,
                 TableKey.columnsOf(table, rows),
+                TableKey.definitionsOf(answer),
                 new ConcurrentHashMap<>(),
+                new AtomicBoolean(),
                 generation,
                 Deadline.in(LIFETIME_MILLIS));
         if (!key.columns().isEmpty()) {
             cache.put(name, entry);
         }
         return entry;
+    }
+
+    /** Makes the next use of a table look it up again. */
+    public void forget(String table) {
+        Entry known = entries.remove(new Name(cluster, table));
+        if (known != null) {
+            known.isForgotten.set(true);
+        }
+    }
+
+    /** Records that a node has found a definition to be out of date. */
+    public void schemaChangedElsewhere() {
+        GENERATION.incrementAndGet();
     }
 
     /** Records that the connection has run a statement that may have changed the schema. */

@@ -61,6 +61,11 @@ public final class Comparisons {
             Kind kind = number == 0 || number > parameters.size() ? Kind.PLAIN : parameters.get(number - 1);
             rewrite(tokens, new Range(i, i), "?" + number, kind);
         }
+        if (tokens.isEdited()) {
+            Edits labels = new Edits(tokens);
+            labels.keepLabels();
+            labels.apply();
+        }
         return tokens.output();
     }
 
@@ -235,20 +240,6 @@ public final class Comparisons {
 
     /** Returns the last token of the arithmetic expression that starts here, or -1 if there is none. */
     private int endOfOperand(int first) {
-        int at = first;
-        do {
-            while (OPERATORS.contains(tokens.word(at))) {
-                at++;
-            }
-            if (tokens.is(at, "", "NOT", ")", ",", ";")) {
-                return -1;
-            }
-            boolean blob = tokens.is(at, "X") && tokens.word(at + 1).startsWith("'");
-            at = tokens.skip(blob ? at + 1 : at);
-            while (tokens.is(at, "(", "FILTER", "OVER")) {
-                at = tokens.skip(tokens.is(at, "(") ? at : at + 1);
-            }
-        } while (OPERATORS.contains(tokens.word(at)));
-        return at <= tokens.size() ? at - 1 : -1;
+        return new Operands(tokens).startingAt(first).last();
     }
 }

@@ -2,6 +2,7 @@ package io.lightraft.jdbc.text;
 
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
+import java.util.List;
 
 /** SQLite stores 5.00 as the integer 5, so {@code price / 2} would give 2. This makes such a division a real one. */
 final class DecimalDivisions {
@@ -16,53 +17,39 @@ final class DecimalDivisions {
         operands = new Operands(tokens);
     }
 
-    void rewrite() throws SQLException {
+    void rewrite(Edits edits) throws SQLException {
         for (int at = 0; at < tokens.size(); at++) {
-            if (tokens.is(at, "/") && hasDecimalColumn(new Range(startOfDividend(at), endOfDivisor(at)))) {
-                tokens.replace(at, "* 1.0 /");
+            if (tokens.is(at, "/") && dividesDecimal(at)) {
+                edits.replace(new Range(at, at), () -> "* 1.0 /");
             }
         }
     }
 
-    /** Goes back over the factors before a division. */
-    private int startOfDividend(int slash) {
-        int first = slash;
-        while (first > 0
-                && (tokens.is(first, "*", "/", ".")
-                        || tokens.is(first - 1, "*", "/", ".")
-                        || operands.opensArguments(first))) {
-            int partner = tokens.partner(first - 1);
-            first = partner >= 0 && partner < first ? partner : first - 1;
+    /** Looks at the divisor, and then back over the factors before it. */
+    private boolean dividesDecimal(int slash) throws SQLException {
+        List<Range> following = operands.termsFrom(slash + 1, slash + 1);
+        if (following.isEmpty()) {
+            return false;
         }
-        return first;
-    }
-
-    private int endOfDivisor(int slash) {
-        int last = operands.lastName(slash + 1);
-        return tokens.skip(operands.opensArguments(last + 1) ? last + 1 : last) - 1;
-    }
-
-    /** Looks into parentheses, and into the functions that give a decimal for a decimal. */
-    private boolean hasDecimalColumn(Range range) throws SQLException {
-        for (int at = range.first(); at <= range.last() && at < tokens.size(); at = tokens.skip(at)) {
-            if (tokens.is(at, "(") && !operands.opensQuery(at)) {
-                boolean keepsType = !operands.opensArguments(at)
-                        || tokens.is(at - 1, "SUM", "ABS", "MIN", "MAX", "COALESCE", "IFNULL", "NULLIF");
-                if (keepsType && hasDecimalColumn(operands.inside(at))) {
-                    return true;
-                }
-            } else if (!tokens.is(at + 1, ".")
-                    && !operands.opensArguments(at + 1)
-                    && isDecimalColumn(new Range(at, tokens.skip(at) - 1))) {
+        Range factor = following.get(0);
+        while (!isReal(factor)) {
+            if (sources.isDecimal(factor)) {
                 return true;
             }
+            int operator = factor.first() - 1;
+            while (tokens.is(operator, "+", "-") && !tokens.endsOperand(operator - 1)) { // a sign
+                operator--;
+            }
+            if (!tokens.is(operator, "*", "/") || !tokens.endsOperand(operator - 1)) {
+                return false;
+            }
+            factor = new Range(operands.startOfTerm(operator - 1), operator - 1);
         }
         return false;
     }
 
-    private boolean isDecimalColumn(Range value) throws SQLException {
-        return sources.of(value).stream()
-                .anyMatch(source -> source instanceof ValueSources.FromColumn from
-                        && from.column().type().isDecimal());
+    /** A literal with a decimal point makes the division a real one by itself. */
+    private boolean isReal(Range factor) {
+        return factor.first() < factor.last() && operands.isConstant(factor);
     }
 }

@@ -18,8 +18,16 @@ public final class DecimalSql {
 
     /** Rounds any expression half up. SQLite's {@code round(x, 2)} sees 2.675 as 2.67499…, but 267.5 is exact. */
     static String stored(String value, int scale) {
-        String units = significant("round((" + value + ")*1e" + scale + "," + GUARD_PLACES + ")");
-        return ifBelow("1e" + (Decimals.DIGITS - scale), value, "round(" + units + ")/1e" + scale);
+        return ifBelow("1e" + (Decimals.DIGITS - scale), value, "round(" + units(value, scale) + ")/1e" + scale);
+    }
+
+    /** Removes the error of floating point from an expression, so that it can equal a rounded amount. */
+    static String compared(String value, int scale) {
+        return ifBelow("1e" + (Decimals.DIGITS - scale), value, units(value, scale) + "/1e" + scale);
+    }
+
+    private static String units(String value, int scale) {
+        return significant("round((" + value + ")*1e" + scale + "," + GUARD_PLACES + ")");
     }
 
     /** Rounds a number that is not NULL to 15 digits. */

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.text;
 import io.lightraft.jdbc.base.Unsupported;
 import io.lightraft.jdbc.text.Tokens.Range;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.TypeMode;
 import java.sql.Date;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
@@ -20,24 +21,26 @@ public final class Escapes {
     private Escapes() {}
 
     /** Returns the SQL without escapes. Dates and times are written as {@code moments} writes parameters. */
-    public static String translate(String sql, DateTimes moments) throws SQLException {
+    public static String translate(String sql, DateTimes moments, TypeMode mode) throws SQLException {
         if (sql.indexOf('{') < 0) {
             return sql;
         }
         Tokens tokens = new Tokens(sql);
+        boolean keepsTypes = mode == TypeMode.DECLARED && ParsedSql.of(sql).isDataStatement();
         // Inner escapes close first. SQLite reports braces that don't match.
         for (int close = 0; close < tokens.size(); close++) {
             int open = tokens.partner(close);
             if (tokens.is(close, "}") && open >= 0) {
-                translate(tokens, open, close, moments);
+                translate(tokens, open, close, moments, keepsTypes);
             }
         }
         return tokens.output();
     }
 
-    private static void translate(Tokens tokens, int open, int close, DateTimes moments) throws SQLException {
+    private static void translate(Tokens tokens, int open, int close, DateTimes moments, boolean keepsTypes)
+            throws SQLException {
         switch (tokens.word(open + 1)) {
-            case "D", "T", "TS" -> literal(tokens, open, close, moments);
+            case "D", "T", "TS" -> literal(tokens, open, close, moments, keepsTypes);
             case "FN" -> tokens.replace(open, close, function(tokens, open + 2, close));
             case "OJ" -> tokens.replace(open, close, tokens.output(new Range(open + 2, close - 1)));
             case "ESCAPE", "LIMIT" -> tokens.replace(open, close, tokens.output(new Range(open + 1, close - 1)));
@@ -50,7 +53,9 @@ public final class Escapes {
         return new SQLSyntaxErrorException("Invalid JDBC escape: " + tokens.output(new Range(open, close)), "42000");
     }
 
-    private static void literal(Tokens tokens, int open, int close, DateTimes moments) throws SQLException {
+    /** @param keepsTypes whether to mark a timestamp as one, because a mere text loses its time beside a date */
+    private static void literal(Tokens tokens, int open, int close, DateTimes moments, boolean keepsTypes)
+            throws SQLException {
         if (close != open + 3 || !tokens.word(open + 2).startsWith("'")) {
             throw invalid(tokens, open, close);
         }
@@ -60,6 +65,10 @@ public final class Escapes {
             return;
         }
         String shortest = "'" + text.replaceFirst("\\.000$", "") + "'";
+        if (keepsTypes && tokens.is(open + 1, "TS") && text.matches(".*\\.\\d{3}")) {
+            tokens.replace(open, close, "datetime('" + text + "', 'subsec')");
+            return;
+        }
         tokens.replace(open, close, shortest);
         if (text.endsWith(".000")) {
             Comparisons.rewriteTime(tokens, new Range(open, close), shortest, "'" + text + "'");

@@ -8,17 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Finds where names, literals, calls and lists begin and end. It knows nothing of the operators between them. */
+/** Finds where names, literals, calls, lists and arithmetic expressions begin and end. */
 final class Operands {
 
-    /** Stands for an operand that is part of a computation. */
-    private static final Range COMPUTED = new Range(0, -1);
+    private static final Range NONE = new Range(0, -1);
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
-
-    /** After these words a parenthesis groups, and after other names it holds a function's arguments. */
-    private static final Set<String> BEFORE_GROUP =
-            Set.of("AND OR NOT WHERE HAVING ON CASE WHEN THEN ELSE SELECT DISTINCT ALL BY RETURNING".split(" "));
 
     private static final Set<String> CLAUSES =
             Set.of("FROM WHERE GROUP HAVING ORDER LIMIT UNION INTERSECT EXCEPT ON RETURNING ; )".split(" "));
@@ -29,26 +24,101 @@ final class Operands {
         this.tokens = tokens;
     }
 
-    /** Returns the operand that begins at a token, or an empty range if an operator continues it. */
+    /** Returns the arithmetic expression that begins at a token, or an empty range if there is none. */
     Range startingAt(int first) {
-        int last = isName(first) ? lastName(first) : tokens.skip(first) - 1;
-        if (isName(first) && tokens.is(last + 1, "(")) {
-            last = tokens.skip(last + 1) - 1;
-        }
-        return last >= tokens.size() || isOperator(last + 1) ? COMPUTED : new Range(first, last);
+        List<Range> terms = termsFrom(first, tokens.size());
+        return terms.isEmpty()
+                ? NONE
+                : new Range(first, terms.get(terms.size() - 1).last());
     }
 
-    /** Returns the operand that ends at a token, or an empty range if an operator precedes it. */
+    /**
+     * Returns the terms of the arithmetic expression that begins at a token, without the operators around them.
+     *
+     * @param last no further term is read once this token is reached
+     */
+    List<Range> termsFrom(int first, int last) {
+        List<Range> terms = new ArrayList<>();
+        int at = first;
+        do {
+            while (isOperator(at) && !tokens.is(at, ".")) {
+                at++;
+            }
+            int after = afterTerm(at);
+            if (after == at || after > tokens.size()) {
+                return List.of();
+            }
+            terms.add(new Range(at, after - 1));
+            at = after;
+        } while (at <= last && isOperator(at));
+        return terms;
+    }
+
+    /** Skips a name, constant, call, CASE or parenthesis. */
+    private int afterTerm(int first) {
+        boolean opens = tokens.partner(first) > first;
+        if (!opens && !tokens.is(first, ".") && (!tokens.endsOperand(first) || tokens.partner(first) >= 0)) {
+            return first;
+        }
+        int at = tokens.skip(tokens.is(first, "X") && isText(first + 1) ? first + 1 : first);
+        if (tokens.is(first, ".") || tokens.isDigits(first)) {
+            at += tokens.is(at, ".") ? 1 : 0;
+            return tokens.is(at - 1, ".") && tokens.isDigits(at) ? at + 1 : at;
+        }
+        while (tokens.is(at, ".", "FILTER", "OVER") || opensArguments(at)) {
+            at = tokens.skip(tokens.is(at, "(") ? at : at + 1);
+        }
+        return at;
+    }
+
+    /** Returns the arithmetic expression that ends at a token, or an empty range if there is none. */
     Range endingAt(int last) {
-        int first = tokens.partner(last) >= 0 ? tokens.partner(last) : last;
+        if (!tokens.endsOperand(last)) {
+            return NONE;
+        }
+        int first = startOfTerm(last);
+        while (isOperator(first - 1)) {
+            first--;
+            if (tokens.endsOperand(first - 1)) {
+                first = startOfTerm(first - 1);
+            }
+        }
+        return new Range(first, last);
+    }
+
+    /** Returns the first token of the name, constant, call, CASE or parenthesis that ends at a token. */
+    int startOfTerm(int last) {
+        int first = tokens.partner(last) >= 0 ? Math.min(last, tokens.partner(last)) : last;
+        if (tokens.is(first - 1, "FILTER", "OVER") && tokens.is(first - 2, ")")) {
+            return startOfTerm(first - 2);
+        }
         boolean isBlob = isText(first) && tokens.is(first - 1, "X");
-        if (opensArguments(first) || isBlob) {
+        if (opensArguments(first) || isBlob || (tokens.is(first, ".") && tokens.isDigits(first - 1))) {
             first--;
         }
-        while (tokens.is(first - 1, ".") && isName(first - 2)) {
+        while (tokens.is(first - 1, ".") && (isName(first - 2) || tokens.isDigits(first - 2))) {
             first -= 2;
         }
-        return first < 0 || isOperator(first - 1) ? COMPUTED : new Range(first, last);
+        return first;
+    }
+
+    /** Whether an item of a select list ends with a name for its column. */
+    boolean hasAlias(Range item) {
+        int last = item.last();
+        return last > item.first()
+                && (isName(last) || (isText(last) && !tokens.is(last - 1, "X")))
+                && tokens.endsOperand(last - 1)
+                && !tokens.is(last, "ISNULL", "NOTNULL");
+    }
+
+    /** Whether the tokens are a name, with or without qualifiers. */
+    boolean isQualifiedName(Range range) {
+        return isName(range.first()) && lastName(range.first()) == range.last();
+    }
+
+    /** Returns the items of the list after SELECT, which may begin with DISTINCT. */
+    List<Range> selected(int select) {
+        return listAfter(tokens.is(select + 1, "DISTINCT", "ALL") ? select + 1 : select);
     }
 
     /** Returns the items of the list after SELECT, SET or VALUES, up to the next clause. */
@@ -98,7 +168,7 @@ final class Operands {
     }
 
     boolean opensArguments(int open) {
-        return tokens.is(open, "(") && isName(open - 1) && !BEFORE_GROUP.contains(tokens.word(open - 1));
+        return tokens.is(open, "(") && isName(open - 1) && tokens.endsOperand(open - 1);
     }
 
     boolean opensQuery(int open) {

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,7 @@ public final class ParsedSql {
     private volatile @Nullable List<String> statements;
     private volatile @Nullable InsertOrNot insert;
     private volatile @Nullable Set<String> tables;
+    private volatile @Nullable Set<Integer> storedParameters;
 
     /** The text with its comparisons rewritten, by the kinds of the parameters. */
     private final Map<List<Comparisons.Kind>, String> comparing = new ConcurrentHashMap<>();
@@ -128,6 +130,26 @@ public final class ParsedSql {
             case "SELECT", "VALUES", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE", "EXPLAIN" -> true;
             default -> false;
         };
+    }
+
+    /** Whether it creates a view, a partial index, or a table from a query. */
+    public boolean definesQuery() {
+        if (!firstWord.equals("CREATE")) {
+            return false;
+        }
+        Tokens tokens = new Tokens(text);
+        int object = tokens.is(1, "TEMP", "TEMPORARY", "UNIQUE") ? 2 : 1;
+        return tokens.is(object, "TABLE", "VIEW", "INDEX") && tokens.find(0, tokens.size(), "SELECT", "WHERE") >= 0;
+    }
+
+    /** The parameters, counted from 0, that are only stored as they are. Their kinds don't matter to the text. */
+    public Set<Integer> storedParameters() throws SQLException {
+        Set<Integer> known = storedParameters;
+        if (known == null) {
+            known = ValueTargets.storedParameters(new Tokens(text));
+            storedParameters = known;
+        }
+        return known;
     }
 
     /** The tables and views that the text names. */

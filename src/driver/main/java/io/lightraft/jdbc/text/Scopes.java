@@ -74,10 +74,13 @@ final class Scopes {
         return tables;
     }
 
+    boolean definesIndex() {
+        return tokens.is(0, "CREATE") && tokens.is(tokens.is(1, "UNIQUE") ? 2 : 1, "INDEX");
+    }
+
     private Scope findScope(int token) {
         if (tokens.is(token, "SELECT")) {
-            int beforeItems = tokens.is(token + 1, "DISTINCT", "ALL") ? token + 1 : token;
-            return new Scope(at(tokens.parent(token)), operands.listAfter(beforeItems));
+            return new Scope(at(tokens.parent(token)), operands.selected(token));
         } else if (tokens.is(token, ")")) {
             return at(tokens.partner(token));
         }
@@ -98,6 +101,8 @@ final class Scopes {
             addRelation(at + 1, at(at));
         } else if (tokens.is(at, "INTO") || (tokens.is(at, "UPDATE") && (at == 0 || tokens.is(at - 1, ")", ";")))) {
             addWritten(operands.lastName(tokens.is(at + 1, "OR") ? at + 3 : at + 1));
+        } else if (tokens.is(at, "ON") && definesIndex()) {
+            statement.relations.add(new Relation(tokens.name(at + 1), new Table(tokens.name(at + 1))));
         } else if (tokens.is(at, "AS") && tokens.is(at + 1, "(", "MATERIALIZED", "NOT")) {
             addNamedQuery(at);
         } else if (tokens.is(at, "TABLE", "VIEW") && tokens.is(at - 1, "CREATE", "VIRTUAL", "ALTER", "DROP")) {

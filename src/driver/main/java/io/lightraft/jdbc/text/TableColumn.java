@@ -5,8 +5,12 @@ import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.util.List;
 
-/** A column of a table or view. */
-public record TableColumn(String table, String name, DeclaredType type, boolean isGenerated) {
+/**
+ * A column of a table or view.
+ *
+ * @param hasDefault whether SQLite may fill it by itself, with a value that the driver has not converted
+ */
+public record TableColumn(String table, String name, DeclaredType type, boolean isGenerated, boolean hasDefault) {
 
     /** Looks up tables and views. */
     public interface Catalog {
@@ -19,6 +23,11 @@ public record TableColumn(String table, String name, DeclaredType type, boolean 
             return columns(table);
         }
 
+        /** Returns the CREATE statements of a table or view, and of its indexes. */
+        default List<String> definitions(String table) throws SQLException {
+            return List.of();
+        }
+
         /** Returns the form in which a column holds UUIDs. */
         default UuidForm uuidForm(TableColumn column) throws SQLException {
             return UuidForm.ofDeclaredType(column.type.name());
@@ -26,7 +35,12 @@ public record TableColumn(String table, String name, DeclaredType type, boolean 
     }
 
     static TableColumn undeclared(String table, String name) {
-        return new TableColumn(table, name, DeclaredType.of(null), /* isGenerated= */ false);
+        return new TableColumn(table, name, DeclaredType.of(null), /* isGenerated= */ false, /* hasDefault= */ false);
+    }
+
+    /** Returns this column as if it were declared with another type. */
+    TableColumn as(DeclaredType other) {
+        return new TableColumn(table, name, other, isGenerated, hasDefault);
     }
 
     @Override

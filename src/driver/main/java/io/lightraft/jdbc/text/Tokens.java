@@ -16,6 +16,12 @@ public final class Tokens {
             Set.of("<=", ">=", "<>", "!=", "==", "<<", ">>", "||", "->", "->>");
     private static final Map<String, String> CLOSERS = Map.of("(", ")", "{", "}", "CASE", "END");
 
+    /** The keywords that an operand must follow. */
+    private static final Set<String> BEFORE_OPERAND =
+            Set.of(("AND OR NOT IS IN BETWEEN LIKE GLOB ESCAPE COLLATE OVER CASE WHEN THEN ELSE SELECT DISTINCT ALL"
+                            + " FROM WHERE HAVING ON BY SET RETURNING")
+                    .split(" "));
+
     private static final class Token {
         // What was found. See the methods of the same names.
         String word = "";
@@ -74,7 +80,8 @@ public final class Tokens {
     private int add(Token token, int open) {
         int index = size();
         token.parent = open;
-        if (token.word.equals(CLOSERS.get(word(open)))) {
+        boolean isColumnNamedEnd = token.word.equals("END") && !endsOperand(index - 1);
+        if (token.word.equals(CLOSERS.get(word(open))) && !isColumnNamedEnd) {
             token.partner = open;
             token.parent = parent(open);
             get(open).partner = index;
@@ -104,6 +111,19 @@ public final class Tokens {
             }
         }
         return false;
+    }
+
+    /** Whether an operand may end with this token, so that the next one doesn't continue it. */
+    boolean endsOperand(int index) {
+        String word = word(index);
+        if (word.equals(".")) {
+            return isDigits(index - 1);
+        }
+        return !word.isEmpty() && "(,;=<>!+-*/%|&~{".indexOf(word.charAt(0)) < 0 && !BEFORE_OPERAND.contains(word);
+    }
+
+    boolean isDigits(int index) {
+        return !word(index).isEmpty() && Character.isDigit(word(index).charAt(0));
     }
 
     /** Returns the token without its quotes. */
@@ -220,8 +240,12 @@ public final class Tokens {
         return output.toString();
     }
 
+    boolean isEdited() {
+        return tokens.stream().anyMatch(token -> token.edited);
+    }
+
     /** Returns the rewritten SQL, or the original if nothing was edited. */
     public String output() {
-        return tokens.stream().anyMatch(token -> token.edited) ? output(new Range(0, size() - 1)) : sql;
+        return isEdited() ? output(new Range(0, size() - 1)) : sql;
     }
 }

@@ -8,12 +8,17 @@ import io.lightraft.jdbc.text.Tokens.Range;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Traces an expression to the columns and constants whose values it passes on unchanged: through aliases, subqueries,
@@ -28,20 +33,35 @@ final class ValueSources {
     /** A parameter or a literal. */
     record Constant(Range range) implements Source {}
 
-    record Computed() implements Source {}
+    /** @param type what is known of the result; nameless if nothing is */
+    record Computed(DeclaredType type) implements Source {}
 
-    /** A column of a table or of a query's result. */
-    private record Output(String name, Set<Source> sources) {}
+    /**
+     * A column of a table or of a query's result.
+     *
+     * @param isAlias whether its own query refers to it
+     */
+    private record Output(String name, Set<Source> sources, boolean isAlias) {
+        Output(String name, Set<Source> sources) {
+            this(name, sources, false);
+        }
+    }
 
-    private static final Set<Source> COMPUTED = Set.of(new Computed());
+    static final Set<Source> COMPUTED = computed("");
 
     private final Tokens tokens;
     private final Operands operands;
     private final Scopes scopes;
     private final TableColumn.Catalog catalog;
+    private final List<ParameterKind> parameters;
     private final Map<Scopes.Rows, List<Output>> outputs = new HashMap<>();
 
-    ValueSources(Tokens tokens, Scopes scopes, TableColumn.Catalog catalog) {
+    /** Null until it is needed. */
+    private @Nullable Set<Source> shared;
+
+    /** @param parameters may be empty if their values are not known */
+    ValueSources(Tokens tokens, Scopes scopes, TableColumn.Catalog catalog, List<ParameterKind> parameters) {
+        this.parameters = parameters;
         this.tokens = tokens;
         this.scopes = scopes;
         this.catalog = catalog;
@@ -58,15 +78,119 @@ final class ValueSources {
         } else if (operands.isParenthesized(value)) {
             List<Set<Source>> row = ofRow(value);
             return row.size() == 1 ? row.get(0) : COMPUTED;
-        } else if (operands.isName(first) && operands.lastName(first) == value.last()) {
-            return tokens.is(first, "NULL") ? Set.of() : ofName(value.last());
+        } else if (operands.isQualifiedName(value)) {
+            return switch (tokens.word(first)) {
+                case "NULL" -> Set.of();
+                case "CURRENT_TIMESTAMP" -> computed("TIMESTAMP");
+                case "CURRENT_DATE" -> computed("DATE");
+                case "CURRENT_TIME" -> computed("TIME");
+                default -> ofName(value.last());
+            };
+        }
+        List<Range> terms = operands.termsFrom(first, value.last());
+        if (terms.isEmpty() || terms.get(terms.size() - 1).last() != value.last()) {
+            return COMPUTED;
+        } else if (!terms.get(0).equals(value)) {
+            return ofArithmetic(value, terms);
         }
         List<Range> choices = choices(value);
         Set<Source> sources = new LinkedHashSet<>();
         for (Range choice : choices) {
             sources.addAll(of(choice));
         }
-        return choices.isEmpty() ? COMPUTED : sources;
+        return choices.isEmpty() ? ofCall(first) : sources;
+    }
+
+    private static Set<Source> computed(String type) {
+        return Set.of(new Computed(DeclaredType.of(type)));
+    }
+
+    private Set<Source> ofArithmetic(Range value, List<Range> terms) throws SQLException {
+        boolean isDecimal = false;
+        for (Range term : terms) {
+            if (term.last() < value.last() && !tokens.is(term.last() + 1, "+", "-", "*", "/")) {
+                return COMPUTED;
+            }
+            isDecimal = isDecimal || isDecimal(term);
+        }
+        return isDecimal ? computed("DECIMAL") : COMPUTED;
+    }
+
+    private Set<Source> ofCall(int name) throws SQLException {
+        List<Range> arguments = arguments(name);
+        if (arguments.isEmpty() && !tokens.is(name, "DATE", "TIME", "DATETIME")) {
+            return COMPUTED;
+        }
+        return switch (tokens.word(name)) {
+            case "DATE", "TIME", "DATETIME" -> computed(tokens.word(name));
+            case "SUM", "AVG", "ABS", "ROUND", "CEIL", "CEILING", "FLOOR", "TRUNC" ->
+                isDecimal(arguments.get(0)) ? computed("DECIMAL") : COMPUTED;
+            case "CAST" -> {
+                int as = tokens.find(name + 2, tokens.partner(name + 1), "AS");
+                yield DeclaredType.of(tokens.word(as + 1)).isDecimal() ? computed("DECIMAL") : COMPUTED;
+            }
+            default -> COMPUTED;
+        };
+    }
+
+    private List<Range> arguments(int name) {
+        List<Range> arguments = tokens.is(name + 1, "(") ? tokens.split(name + 1, ",") : List.of();
+        return arguments.size() == 1 && tokens.is(name + 2, "DISTINCT", "ALL")
+                ? List.of(new Range(name + 3, arguments.get(0).last()))
+                : arguments;
+    }
+
+    /** Whether a value is a decimal to a database that has the type. SQLite may hold it as an integer. */
+    boolean isDecimal(Range value) throws SQLException {
+        return of(value).stream().anyMatch(source -> typeOf(source).isDecimal());
+    }
+
+    /** Returns a nameless type if it is not known, as for a text that may spell anything. */
+    DeclaredType typeOf(Source source) {
+        if (source instanceof FromColumn from) {
+            return from.column.type();
+        } else if (source instanceof Constant constant) {
+            return kindOf(constant.range).type;
+        }
+        return ((Computed) source).type;
+    }
+
+    /** Returns the kind of a parameter, or the kind that a literal would have as one. */
+    ParameterKind kindOf(Range constant) {
+        int number = tokens.parameter(constant.first());
+        if (number > 0) {
+            return number <= parameters.size() ? parameters.get(number - 1) : ParameterKind.TEXT;
+        } else if (operands.isText(constant.first())) {
+            return ParameterKind.TEXT;
+        }
+        return tokens.source(constant).contains(".") ? ParameterKind.DECIMAL : ParameterKind.OTHER;
+    }
+
+    /** Whether a constant is in a column of a subquery that is used more than once, maybe for different types. */
+    boolean isShared(Constant constant) throws SQLException {
+        if (shared == null) {
+            shared = sharedSources();
+        }
+        return shared.contains(constant);
+    }
+
+    private Set<Source> sharedSources() throws SQLException {
+        Set<Source> found = new HashSet<>();
+        Set<Output> used = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (int at = 0; at < tokens.size(); at++) {
+            List<Output> meant = List.of();
+            if (tokens.is(at, "*") && tokens.is(at - 1, "SELECT", "DISTINCT", "ALL", ",", ".")) {
+                meant = visibleColumns(scopes.at(at), at);
+            } else if (operands.isName(at) && !tokens.endsOperand(at - 1) && !tokens.is(at + 1, ".", "(")) {
+                meant = resolve(at).stream().toList();
+            }
+            for (Output output : meant) {
+                if (!used.add(output) || output.isAlias) {
+                    found.addAll(output.sources);
+                }
+            }
+        }
+        return found;
     }
 
     /** Returns the sources for each position of a row value or subquery. Any other value is a row of one. */
@@ -96,19 +220,23 @@ final class ValueSources {
             return tokens.split(first, "WHEN", "THEN", "ELSE").stream()
                     .filter(part -> tokens.is(part.first() - 1, "THEN", "ELSE"))
                     .toList();
-        } else if (!operands.isParenthesized(new Range(first + 1, value.last()))) {
-            return List.of();
         }
-        List<Range> arguments = tokens.split(first + 1, ",");
+        List<Range> arguments = arguments(first);
         return switch (tokens.word(first)) {
             case "COALESCE", "IFNULL", "MIN", "MAX" -> arguments;
+            case "LEAD", "LAG" ->
+                IntStream.range(0, arguments.size())
+                        .filter(i -> i != 1)
+                        .mapToObj(arguments::get)
+                        .toList();
             case "CAST" ->
                 operands.castOfConstant(first + 2)
                                 .filter(DeclaredType::hasTextForm)
                                 .isPresent()
                         ? List.of(new Range(first + 2, first + 2))
                         : List.of();
-            case "NULLIF" -> arguments.stream().limit(1).toList();
+            case "NULLIF", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" ->
+                arguments.stream().limit(1).toList();
             case "IIF", "IF" ->
                 IntStream.range(1, arguments.size())
                         .filter(i -> i % 2 == 1 || i == arguments.size() - 1)
@@ -118,23 +246,27 @@ final class ValueSources {
         };
     }
 
-    /** As SQLite does, looks in the tables of the name's own query, then in its aliases, then further out. */
     private Set<Source> ofName(int at) throws SQLException {
+        return resolve(at).map(Output::sources).orElse(COMPUTED);
+    }
+
+    /** As SQLite does, looks in the tables of the name's own query, then in its aliases, then further out. */
+    private Optional<Output> resolve(int at) throws SQLException {
         String name = tokens.name(at);
         for (Scope scope = scopes.at(at); scope != null; scope = scope.outer) {
             for (Output column : visibleColumns(scope, at)) {
                 if (SqlNames.same(column.name, name)) {
-                    return column.sources;
+                    return Optional.of(column);
                 }
             }
             for (Range item : scope.selected) {
-                boolean mayBeMeant = item.last() < at && !tokens.is(at - 1, ".") && hasAlias(item);
+                boolean mayBeMeant = item.last() < at && !tokens.is(at - 1, ".") && operands.hasAlias(item);
                 if (mayBeMeant && SqlNames.same(tokens.name(item.last()), name)) {
-                    return of(withoutAlias(item));
+                    return Optional.of(new Output(name, of(withoutAlias(item)), true));
                 }
             }
         }
-        return COMPUTED;
+        return Optional.empty();
     }
 
     /** Returns the columns that a name or a star may mean, given its qualifier. */
@@ -156,9 +288,7 @@ final class ValueSources {
         List<Output> columns = new ArrayList<>();
         outputs.put(rows, columns); // now, so that a recursive query sees the columns of its first part
         if (rows instanceof Table table) {
-            for (TableColumn column : catalog.columns(table.name())) {
-                columns.add(new Output(column.name(), Set.of(new FromColumn(column))));
-            }
+            columns.addAll(ofTable(table.name()));
         } else if (rows instanceof Subquery subquery) {
             for (int at = subquery.query().first(); at <= subquery.query().last(); at = tokens.skip(at)) {
                 for (List<Output> row : rowsAt(at)) {
@@ -167,6 +297,39 @@ final class ValueSources {
             }
         } else {
             throw new IllegalStateException("unexpected rows: " + rows);
+        }
+        return columns;
+    }
+
+    private List<Output> ofTable(String table) throws SQLException {
+        List<TableColumn> declared = catalog.columns(table);
+        boolean lacksTypes =
+                declared.stream().anyMatch(column -> column.type().name().isEmpty());
+        List<Set<Source>> ofView = lacksTypes ? ofView(table) : List.of();
+        List<Output> columns = new ArrayList<>();
+        for (TableColumn column : declared) {
+            boolean isComputed = column.type().name().isEmpty() && ofView.size() == declared.size();
+            Set<Source> sources = isComputed ? ofView.get(columns.size()) : Set.of(new FromColumn(column));
+            columns.add(new Output(column.name(), sources));
+        }
+        return columns;
+    }
+
+    /** SQLite declares no type for what a view computes, such as {@code max(at)}. A table gives an empty list. */
+    private List<Set<Source>> ofView(String name) throws SQLException {
+        List<Set<Source>> columns = new ArrayList<>();
+        for (String definition : catalog.definitions(name)) {
+            if (definition.startsWith("CREATE VIEW")) {
+                Tokens view = new Tokens(definition);
+                Range query = new Range(view.find(0, view.size(), "AS") + 1, view.size() - 1);
+                for (Set<Source> column : new ValueSources(view, new Scopes(view), catalog, List.of()).ofQuery(query)) {
+                    Set<Source> sources = new LinkedHashSet<>(column);
+                    if (sources.removeIf(Constant.class::isInstance)) {
+                        sources.addAll(COMPUTED); // this statement can't convert them
+                    }
+                    columns.add(sources);
+                }
+            }
         }
         return columns;
     }
@@ -200,21 +363,13 @@ final class ValueSources {
         for (Range item : select.selected) {
             if (tokens.is(item.last(), "*")) {
                 row.addAll(visibleColumns(select, item.last()));
-            } else if (hasAlias(item)) {
+            } else if (operands.hasAlias(item)) {
                 row.add(new Output(tokens.name(item.last()), of(withoutAlias(item))));
             } else {
                 row.add(new Output(tokens.name(operands.lastName(item.first())), of(item)));
             }
         }
         return row;
-    }
-
-    private boolean hasAlias(Range item) {
-        int last = item.last();
-        return last > item.first()
-                && operands.isName(last)
-                && !operands.isOperator(last - 1)
-                && !tokens.is(last, "ISNULL", "NOTNULL");
     }
 
     private Range withoutAlias(Range item) {

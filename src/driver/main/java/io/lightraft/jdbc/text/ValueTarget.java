@@ -10,10 +10,47 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /** The column in which a parameter or literal is stored, or with which it is compared. */
-public record ValueTarget(TableColumn column, ValueUse use) {
+public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling) {
+
+    /** For a value that meets no column. */
+    public static final ValueTarget NONE =
+            new ValueTarget(TableColumn.undeclared("", ""), ValueUse.COMPARED, Spelling.GIVEN);
+
+    ValueTarget(TableColumn column, ValueUse use) {
+        this(column, use, Spelling.STORED);
+    }
+
+    /** Whether a value of this kind may have another form in the column, apart from rounding. */
+    boolean mayChange(ParameterKind kind) {
+        DeclaredType type = column.type();
+        return switch (kind) {
+            case OTHER, DECIMAL -> false;
+            case UUID -> true;
+            case DATE, TIMESTAMP, WHOLE_SECOND, TIME -> type.isDateOrTime() && !type.hasTextFormOf(kind.type);
+            case TEXT -> type.hasTextForm() || type.isBoolean();
+        };
+    }
 
     /** Returns a Long, Double, String or byte[] in the form of the column. */
     public Object convert(Object value, DateTimes dateTimes, TableColumn.Catalog catalog) throws SQLException {
+        return spelling == Spelling.GIVEN ? value : spelling.of(value, storedForm(value, dateTimes, catalog));
+    }
+
+    /** Like {@link #convert}, for a date or time that the driver has written in the form of the column. */
+    public Object spell(Object written) throws SQLException {
+        boolean hasLongYear = written instanceof String text && (text.startsWith("+") || text.startsWith("-"));
+        if (!hasLongYear || !column.type().isDateOrTime()) {
+            return spelling.of(written, written);
+        } else if (use != ValueUse.COMPARED) {
+            throw new SQLDataException(
+                    "Cannot store " + written + " in " + column + ": only the years 0 to 9999 sort correctly."
+                            + " For a date without an end, use 9999-12-31 or NULL.",
+                    "22008");
+        }
+        return written.toString().startsWith("+") ? "infinity" : "-infinity";
+    }
+
+    private Object storedForm(Object value, DateTimes dateTimes, TableColumn.Catalog catalog) throws SQLException {
         DeclaredType type = column.type();
         if (type.isDecimal()) {
             return decimal(value);
@@ -22,8 +59,10 @@ public record ValueTarget(TableColumn column, ValueUse use) {
         }
         String text = (String) value;
         if (type.isTimestamp()) {
-            return orInvalid(dateTimes.timestampForm(text), text, "2026-12-22 10:11:12", "22007");
-        } else if (type.isDate() && (use != ValueUse.COMPARED || DateTimes.isMidnight(text))) {
+            // A comparison asks for the milliseconds separately.
+            DateTimes writer = use == ValueUse.COMPARED ? new DateTimes(dateTimes.zone(), false) : dateTimes;
+            return orInvalid(writer.timestampForm(text), text, "2026-12-22 10:11:12", "22007");
+        } else if (type.isDate()) {
             return orInvalid(DateTimes.dateForm(text), text, "2026-12-22", "22007");
         } else if (type.isTime()) {
             return orInvalid(dateTimes.timeForm(text), text, "10:11:12", "22007");
@@ -31,13 +70,26 @@ public record ValueTarget(TableColumn column, ValueUse use) {
             Optional<Object> id = UuidForm.parse(text).map(catalog.uuidForm(column)::write);
             return orInvalid(id, text, "123e4567-e89b-42d3-a456-426614174000", "22018");
         }
-        return value;
+        return type.isBoolean() ? truthValue(text) : value;
     }
 
-    /** Text of another kind may still be compared, as in {@code at >= '2026-12'}. */
+    private static Object truthValue(String text) {
+        return switch (SqlNames.upper(text.strip())) {
+            case "T", "TRUE", "Y", "YES", "ON" -> 1L;
+            case "F", "FALSE", "N", "NO", "OFF" -> 0L;
+            default -> text;
+        };
+    }
+
+    /**
+     * Text of another kind may still be compared, as in {@code at >= '2026-12'}. An expression may get a word that it
+     * then drops, as in {@code nullif(?, 'none')}, but what begins with a digit was meant as a value.
+     */
     private Object orInvalid(Optional<Object> converted, String text, String example, String state)
             throws SQLException {
-        if (converted.isEmpty() && use == ValueUse.STORED) {
+        boolean isMeantAsValue = use == ValueUse.STORED
+                || (use == ValueUse.PASSED_ON && !text.isEmpty() && Character.isDigit(text.charAt(0)));
+        if (converted.isEmpty() && isMeantAsValue) {
             throw new SQLDataException(
                     "Cannot store '" + text + "' in the " + column.type().name() + " column " + column
                             + ". Write a value such as '" + example + "'.",
@@ -69,14 +121,10 @@ public record ValueTarget(TableColumn column, ValueUse use) {
 
     /** Returns how comparisons must treat a converted value, of which the column may hold another spelling. */
     public Comparisons.Kind kindOf(Object value) {
-        DeclaredType type = column.type();
-        if (use == ValueUse.COMPARED && value instanceof String text) {
-            if (text.endsWith(".000") && (type.isTimestamp() || type.isTime())) {
-                return Comparisons.Kind.WHOLE_SECOND;
-            } else if (UuidForm.isText(text) && UuidForm.ofDeclaredType(type.name()) == UuidForm.BYTES) {
-                return Comparisons.Kind.UUID;
-            }
-        }
-        return Comparisons.Kind.PLAIN;
+        boolean mayBeBytes = use == ValueUse.COMPARED
+                && value instanceof String text
+                && UuidForm.isText(text)
+                && UuidForm.ofDeclaredType(column.type().name()) == UuidForm.BYTES;
+        return mayBeBytes ? Comparisons.Kind.UUID : Comparisons.Kind.PLAIN;
     }
 }

@@ -101,7 +101,10 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
     }
 
     private String moment(Instant instant, @Nullable ZoneId otherZone) {
-        return DATE_TIME.format(instant.atZone(otherZone == null ? zone : otherZone));
+        ZonedDateTime local = instant.atZone(otherZone == null ? zone : otherZone);
+        // In the hour that repeats when summer time ends, a text without an offset is read as the earlier instant.
+        boolean isRepeated = local.getZone().equals(zone) && !local.equals(local.withEarlierOffsetAtOverlap());
+        return DATE_TIME.format(local) + (isRepeated ? local.getOffset() : "");
     }
 
     /** Places a {@code java.sql.Date} or {@code Time} in the given time zone, or in the JVM's if that is null. */
@@ -183,10 +186,15 @@ public record DateTimes(ZoneId zone, boolean asMillis) {
                 .map(parsed -> parsed.local().toLocalDate().toString());
     }
 
-    public static boolean isMidnight(String text) {
-        return parseLeniently(text)
-                .filter(parsed -> parsed.local().toLocalTime().equals(LocalTime.MIDNIGHT))
-                .isPresent();
+    /** Returns what {@code dates=millis} writes for the {@link Timestamp} that a text spells. */
+    public static Optional<Object> millisForm(String text) {
+        return parseLeniently(text).filter(DateTimeText::hasDate).map(parsed -> {
+            ZoneOffset offset = parsed.offset();
+            return parsed.local()
+                    .atZone(offset == null ? ZoneId.systemDefault() : offset)
+                    .toInstant()
+                    .toEpochMilli();
+        });
     }
 
     /** Returns what is written for the time that a text spells. */

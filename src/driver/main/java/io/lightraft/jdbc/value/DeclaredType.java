@@ -150,6 +150,19 @@ public record DeclaredType(String name, int precision, int scale) {
         return name.equals("UUID") || name.startsWith("UUID ");
     }
 
+    public boolean isBoolean() {
+        return name.equals("BOOLEAN") || name.equals("BOOL");
+    }
+
+    public boolean isDateOrTime() {
+        return isTimestamp() || isDate() || isTime();
+    }
+
+    /** Whether it is all that CREATE TABLE AS keeps of a type that is not one of SQLite's. */
+    public boolean isErased() {
+        return name.equals("NUM");
+    }
+
     /** Whether it is a date, time or UUID, which the driver writes as text of one form. */
     public boolean hasTextForm() {
         return hasTextFormOf(this);

@@ -22,7 +22,12 @@ class TypedSqlTests {
 
     private static List<TableColumn> columns(String table) {
         return TABLES.getOrDefault(table, List.of()).stream()
-                .map(name -> new TableColumn(table, name, DeclaredType.of("DECIMAL(9, 2)"), name.equals("generated")))
+                .map(name -> new TableColumn(
+                        table,
+                        name,
+                        DeclaredType.of(name.equals("b") ? "TIMESTAMP" : "DECIMAL(9, 2)"),
+                        name.equals("generated"),
+                        false))
                 .toList();
     }
 
@@ -72,7 +77,7 @@ class TypedSqlTests {
         List<String> starts =
                 List.of("", "SELECT", "INSERT INTO t", "INSERT INTO t VALUES (", "UPDATE t SET", "WITH w AS (");
         String[] words =
-                ("( ( ) ) , , . = = * ; ? ?1 1.555 'x' a b t w AS SELECT FROM WHERE VALUES SET IN IS NOT BETWEEN AND"
+                ("( ( ) ) , , . = = * ; ? ?1 1.555 '2026-03-01' < / a b t w AS SELECT FROM WHERE VALUES SET IN IS NOT BETWEEN AND"
                                 + " CASE WHEN THEN END coalesce nullif JOIN UNION INTO RETURNING")
                         .split(" ");
         DateTimes dateTimes = new DateTimes(ZoneOffset.UTC, /* asMillis= */ false);
@@ -81,7 +86,7 @@ class TypedSqlTests {
                     .mapToObj(word -> words[word])
                     .collect(Collectors.joining(" ", starts.get(i % starts.size()) + " ", ""));
 
-            assertThatCode(() -> TypedSql.declared(ParsedSql.of(sql), TypedSqlTests::columns, dateTimes))
+            assertThatCode(() -> TypedSql.declared(ParsedSql.of(sql), List.of(), TypedSqlTests::columns, dateTimes))
                     .as("seed %d: %s", seed, sql)
                     .doesNotThrowAnyException();
         }

@@ -14,7 +14,6 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -140,11 +139,6 @@ final class ValueReader {
         String written = String.valueOf(dates.write(Objects.requireNonNull(value), null));
         if (!Character.isDigit(written.charAt(0))) {
             throw new SQLDataException("in this zone, the year doesn't have four digits");
-        }
-        if (value instanceof Instant instant) {
-            // In the hour that repeats when summer time ends, the driver would read the earlier instant.
-            ZonedDateTime local = instant.atZone(dates.zone());
-            return local.equals(local.withEarlierOffsetAtOverlap()) ? written : written + local.getOffset();
         }
         return written;
     }

@@ -1,0 +1,72 @@
+package io.lightraft.jdbc.text;
+
+import io.lightraft.jdbc.value.UuidForm;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
+import java.util.zip.CRC32;
+
+/**
+ * Remembers the tables that the rewriting of a statement has looked up, and names them in a comment, each with a
+ * checksum of its definitions. A node refuses the statement if one differs; see docs/driver-protocol.md.
+ */
+final class AssumedSchema implements TableColumn.Catalog {
+
+    private final TableColumn.Catalog catalog;
+    private final Set<String> tables = new TreeSet<>();
+
+    AssumedSchema(TableColumn.Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    @Override
+    public List<TableColumn> columns(String table) throws SQLException {
+        tables.add(table);
+        return catalog.columns(table);
+    }
+
+    @Override
+    public List<TableColumn> columnsIncluding(String table, List<String> names) throws SQLException {
+        tables.add(table);
+        return catalog.columnsIncluding(table, names);
+    }
+
+    @Override
+    public List<String> definitions(String table) throws SQLException {
+        tables.add(table);
+        return catalog.definitions(table);
+    }
+
+    @Override
+    public UuidForm uuidForm(TableColumn column) throws SQLException {
+        return catalog.uuidForm(column);
+    }
+
+    /** Puts the comment behind the first word, where it stays when a node trims or splits the text. */
+    String noteIn(String sql) throws SQLException {
+        StringJoiner comment = new StringJoiner(" ", " /*schema ", " */").setEmptyValue("");
+        for (String table : tables) {
+            List<String> definitions = catalog.definitions(table);
+            if (!definitions.isEmpty()) { // otherwise it is temporary, SQLite's own, or an error
+                comment.add(URLEncoder.encode(table, StandardCharsets.UTF_8) + "=" + checksum(definitions));
+            }
+        }
+        SqlScanner scanner = new SqlScanner(sql);
+        scanner.next();
+        return sql.substring(0, scanner.end()) + comment + sql.substring(scanner.end());
+    }
+
+    private static String checksum(List<String> definitions) {
+        long sum = 0;
+        for (String definition : definitions) {
+            CRC32 crc = new CRC32();
+            crc.update(definition.getBytes(StandardCharsets.UTF_8));
+            sum += crc.getValue();
+        }
+        return Long.toHexString(sum);
+    }
+}

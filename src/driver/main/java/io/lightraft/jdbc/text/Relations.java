@@ -1,0 +1,210 @@
+package io.lightraft.jdbc.text;
+
+import io.lightraft.jdbc.value.DeclaredType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Writes the comparison of two values so that their spellings don't matter. One side stays as it is, so that its index
+ * can be used, and the other is given in the spelling that sorts first, in the one that sorts last, or in all.
+ */
+final class Relations {
+
+    /** How two values are compared. */
+    sealed interface Relation {
+        /** Returns the SQL for one of {@code = < <= > >=}. Call it when the edits within both values are done. */
+        String sql(String operator);
+    }
+
+    /** SQLite's own comparison is right. */
+    record Plain(Function<String, String> comparison) implements Relation {
+        @Override
+        public String sql(String operator) {
+            return comparison.apply(operator);
+        }
+    }
+
+    /** The SQL is a comparison or in parentheses. */
+    record Spelled(Function<String, String> comparison) implements Relation {
+        @Override
+        public String sql(String operator) {
+            return comparison.apply(operator);
+        }
+    }
+
+    /** The SQL for the spellings of a constant. */
+    record Spellings(String first, String last, Optional<String> millis, List<String> all) {}
+
+    private final Tokens tokens;
+    private final Operands operands;
+    private final ValueSources sources;
+    private final Constants constants;
+    private final boolean writesMillis;
+
+    Relations(Tokens tokens, ValueSources sources, Constants constants, boolean writesMillis) {
+        this.tokens = tokens;
+        this.sources = sources;
+        this.constants = constants;
+        this.writesMillis = writesMillis;
+        operands = new Operands(tokens);
+    }
+
+    /** @param shared gives its type to a side that has only constants */
+    Relation between(Side left, Side right, Optional<TableColumn> shared, boolean isEquality) throws SQLException {
+        if (left.isConstant() && !right.isConstant()) {
+            Relation mirrored = between(right, left, shared, isEquality);
+            Function<String, String> sql = operator -> mirrored.sql(mirror(operator));
+            return mirrored instanceof Plain ? new Plain(sql) : new Spelled(sql);
+        }
+        if (right.isConstant() && !left.isConstant()) {
+            return withConstant(left, right, shared, isEquality);
+        }
+        Optional<DeclaredType> type = left.isConstant() ? Optional.empty() : typeIfSpellingsDiffer(left, right, shared);
+        // A join on equal columns must stay one, or SQLite could not build an index for it.
+        if (type.isEmpty() || (isEquality && left.hasOneSpelling(type.get()) && right.hasOneSpelling(type.get()))) {
+            return new Plain(operator -> sql(left) + " " + operator + " " + sql(right));
+        }
+        boolean mayIndexLeft = operands.isQualifiedName(left.range()) && isStored(left);
+        boolean mayIndexRight = operands.isQualifiedName(right.range()) && isStored(right);
+        return new Spelled(operator -> {
+            String forLeft = withExpression(sql(left), operator, sql(right), type.get());
+            String forRight = withExpression(sql(right), mirror(operator), sql(left), type.get());
+            if (mayIndexLeft && mayIndexRight) {
+                return "(" + forLeft + " AND " + forRight + ")";
+            }
+            return mayIndexRight ? forRight : forLeft;
+        });
+    }
+
+    private static boolean isStored(Side side) {
+        return side.sources().stream().anyMatch(ValueSources.FromColumn.class::isInstance);
+    }
+
+    /** Returns TIMESTAMP or TIME if the sides may spell one time differently. A column and itself sort as they are. */
+    Optional<DeclaredType> typeIfSpellingsDiffer(Side left, Side right, Optional<TableColumn> shared) {
+        if (left.sources().isEmpty() || right.sources().isEmpty() || isSameColumn(left, right)) {
+            return Optional.empty();
+        }
+        List<DeclaredType> types = new ArrayList<>(typesOf(left, shared));
+        types.addAll(typesOf(right, shared));
+        boolean isDated = types.stream().anyMatch(DeclaredType::isDate);
+        boolean hasColumn = left.column().isPresent() || right.column().isPresent();
+        if (hasColumn && types.stream().anyMatch(DeclaredType::isTimestamp)) {
+            return Optional.of(Side.TIMESTAMP);
+        }
+        return types.stream()
+                .filter(type -> hasColumn && !isDated && type.isTime())
+                .findFirst();
+    }
+
+    private static boolean isSameColumn(Side left, Side right) {
+        return left.sources().size() == 1 && isStored(left) && left.sources().equals(right.sources());
+    }
+
+    private List<DeclaredType> typesOf(Side side, Optional<TableColumn> shared) {
+        return side.sources().stream()
+                .map(source -> source instanceof ValueSources.Constant constant
+                                && sources.kindOf(constant.range()) == ParameterKind.TEXT
+                                && shared.isPresent()
+                        ? shared.get().type()
+                        : sources.typeOf(source))
+                .toList();
+    }
+
+    private static String withExpression(String kept, String operator, String other, DeclaredType type) {
+        String first = TimeSql.shortest(other, type);
+        String last = TimeSql.longest(other, type);
+        if (operator.equals("=")) {
+            return "(" + kept + " BETWEEN " + first + " AND " + last + ")";
+        }
+        return kept + " " + operator + " " + (needsFirst(operator) ? first : last);
+    }
+
+    private Relation withConstant(Side kept, Side constant, Optional<TableColumn> shared, boolean isEquality)
+            throws SQLException {
+        Spellings spellings = spellings(constant, kept, shared);
+        Function<String, String> sql = operator -> withSpellings(sql(kept), operator, spellings);
+        boolean isPlain = isEquality
+                ? spellings.all.size() == 1
+                : spellings.first.equals(spellings.last) && spellings.millis.isEmpty();
+        return isPlain ? new Plain(sql) : new Spelled(sql);
+    }
+
+    private static String withSpellings(String kept, String operator, Spellings spellings) {
+        if (operator.equals("=")) {
+            return spellings.all.size() == 1
+                    ? kept + " = " + spellings.all.get(0)
+                    : kept + " IN (" + String.join(", ", spellings.all) + ")";
+        }
+        String forText = kept + " " + operator + " " + (needsFirst(operator) ? spellings.first : spellings.last);
+        if (spellings.millis.isEmpty()) {
+            return forText;
+        }
+        // Every number sorts before every text, even the empty one.
+        return "(%1$s < '' AND %1$s %2$s %3$s OR %1$s >= '' AND %4$s)"
+                .formatted(kept, operator, spellings.millis.get(), forText);
+    }
+
+    /** Returns the spellings in which the other side may hold a constant. */
+    Spellings spellings(Side constant, Side other, Optional<TableColumn> shared) throws SQLException {
+        ParameterKind kind = sources.kindOf(constant.range());
+        boolean takesType = other.sources().stream().allMatch(ValueSources.Constant.class::isInstance);
+        Optional<TableColumn> known = takesType ? shared : other.column();
+        if (known.isEmpty()) {
+            String given = constants.sql(constant.range(), ValueTarget.NONE);
+            return new Spellings(given, given, Optional.empty(), List.of(given));
+        }
+        TableColumn column = typeFor(kind, known.get(), other);
+        DeclaredType type = column.type();
+        String stored = sql(constant, column, Spelling.STORED);
+        Set<String> all = new LinkedHashSet<>(List.of(stored));
+        String first = stored;
+        if ((type.isTimestamp() || type.isTime()) && kind.isText() && kind != ParameterKind.TIMESTAMP) {
+            first = sql(constant, column, Spelling.SHORTEST);
+            all.addAll(List.of(sql(constant, column, Spelling.WITHOUT_FRACTION), first));
+        }
+        Optional<String> millis = Optional.empty();
+        if (kind == ParameterKind.TEXT && (type.hasTextForm() || type.isBoolean())) {
+            all.add(sql(constant, column, Spelling.GIVEN)); // as a client without the option has stored it
+            if (writesMillis && (type.isTimestamp() || type.isDate())) {
+                millis = Optional.of(sql(constant, column, Spelling.MILLIS));
+                all.add(millis.get());
+            }
+        }
+        return new Spellings(first, stored, millis, all.stream().sorted().toList());
+    }
+
+    /** A date is compared with a timestamp as its midnight. A copied column may have been either. */
+    private TableColumn typeFor(ParameterKind kind, TableColumn column, Side other) {
+        boolean meetsTimestamp = kind.type.isTimestamp()
+                || other.sources().stream()
+                        .anyMatch(source -> sources.typeOf(source).isTimestamp());
+        DeclaredType type = column.type();
+        return (type.isDate() && meetsTimestamp) || (type.isErased() && kind != ParameterKind.UUID)
+                ? column.as(Side.TIMESTAMP)
+                : column;
+    }
+
+    private String sql(Side constant, TableColumn column, Spelling spelling) throws SQLException {
+        return constants.sql(constant.range(), new ValueTarget(column, ValueUse.COMPARED, spelling));
+    }
+
+    /** An item of a list may be any expression, and must not come apart beside an operator. */
+    String sql(Side side) {
+        String sql = tokens.output(side.range());
+        return operands.startingAt(side.range().first()).last() >= side.range().last() ? sql : "(" + sql + ")";
+    }
+
+    private static boolean needsFirst(String operator) {
+        return operator.equals(">=") || operator.equals("<");
+    }
+
+    private static String mirror(String operator) {
+        return operator.startsWith("<") ? operator.replace('<', '>') : operator.replace('>', '<');
+    }
+}
