@@ -69,6 +69,12 @@ final class AppSession implements AutoCloseable {
         }
     }
 
+    void transactReadOnly(Body body, long seed) throws SQLException {
+        connection.setReadOnly(true);
+        transact(body, seed);
+        connection.setReadOnly(false);
+    }
+
     /** Lets each statement of the current body commit by itself. */
     void useAutoCommit() throws SQLException {
         connection.setAutoCommit(true);

@@ -11,8 +11,11 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Runs workloads against the database at one JDBC URL, and checks that they leave the right data. */
 final class Application implements AutoCloseable {
 
-    private static final int THREADS = 32;
-    private static final int PAUSE_MICROS = 500;
+    /** @param pauseMicros how long each waits before a round trip */
+    record Clients(int threads, int pauseMicros) {}
+
+    private static final Clients USUAL = new Clients(32, 500);
+    private static final Clients TERMINALS = new Clients(Warehouses.TERMINALS, 0);
 
     final String name;
     private final String url;
@@ -45,12 +48,16 @@ final class Application implements AutoCloseable {
 
     /** Returns the commits per second. */
     double perSecond(AppWorkload workload, Load.Timing timing) throws Exception {
+        return perSecond(workload, workload == AppWorkload.TPCC ? TERMINALS : USUAL, timing);
+    }
+
+    double perSecond(AppWorkload workload, Clients clients, Load.Timing timing) throws Exception {
         if (workload.commitCount == null) {
-            return run(workload, timing);
+            return run(workload, clients, timing);
         }
         try (AppSession checker = connect()) {
             long offset = checker.select(workload.commitCount) - commits;
-            double perSecond = run(workload, timing);
+            double perSecond = run(workload, clients, timing);
             checker.checkEqual(workload.commitCount, "SELECT " + (offset + commits));
             return perSecond;
         }
@@ -60,14 +67,13 @@ final class Application implements AutoCloseable {
         return String.format(Locale.ROOT, "%s %,d in %,d transactions", name, retries, commits);
     }
 
-    private double run(AppWorkload workload, Load.Timing timing) throws Exception {
-        boolean isTpcc = workload == AppWorkload.TPCC;
-        while (pool.size() < THREADS) {
+    private double run(AppWorkload workload, Clients clients, Load.Timing timing) throws Exception {
+        while (pool.size() < clients.threads) {
             pool.add(DriverManager.getConnection(url));
         }
         List<AppSession> sessions = new ArrayList<>();
-        for (int thread = 0; thread < (isTpcc ? Warehouses.TERMINALS : THREADS); thread++) {
-            sessions.add(new AppSession(pool.get(thread), thread, isTpcc ? 0 : PAUSE_MICROS));
+        for (int thread = 0; thread < clients.threads; thread++) {
+            sessions.add(new AppSession(pool.get(thread), thread, clients.pauseMicros));
         }
         try {
             return Load.perSecond(

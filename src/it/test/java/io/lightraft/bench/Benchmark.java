@@ -12,6 +12,8 @@ import java.util.List;
 final class Benchmark {
 
     private enum Section {
+        ZONES,
+        REMOTE,
         SQLITE,
         ETCD,
         POSTGRES
@@ -60,6 +62,8 @@ final class Benchmark {
 
     private static List<Table> measure(Section section, Options options) throws Exception {
         return switch (section) {
+            case ZONES -> new ZonesComparison(options).measure();
+            case REMOTE -> new RemoteComparison(options).measure();
             case SQLITE -> new SqliteComparison(options).measure();
             case ETCD -> new EtcdComparison(options).measure();
             case POSTGRES -> new PostgresComparison(options).measure();

@@ -18,13 +18,23 @@ final class LightraftCluster extends MeasuredCluster {
 
     private final String script;
 
+    /** How the other nodes reach a node's port. */
+    interface Route {
+        int to(int port) throws IOException;
+    }
+
     LightraftCluster(Path script, int size) throws IOException {
+        this(script, size, port -> port);
+    }
+
+    LightraftCluster(Path script, int size, Route route) throws IOException {
         super(size);
         this.script = script.toAbsolutePath().toString();
         StringBuilder toml = new StringBuilder("[cluster]\nname = \"benchmark\"\n");
         for (int node = 0; node < size; node++) {
             toml.append("[[nodes]]\nclientBindPort = %d\nrpcBindPort = %d\nhttpBindPort = %d\n"
                     .formatted(16_450 + node, 16_460 + node, 16_470 + node));
+            toml.append("rpcAdvertiseAddress = \"127.0.0.1:%d\"\n".formatted(route.to(16_460 + node)));
         }
         toml.append("[driver]\nname = \"sqlite\"\npathPrefix = \"data/node\"\n");
         Files.writeString(directory.resolve("lightraft.toml"), toml);

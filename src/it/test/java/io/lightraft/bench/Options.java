@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param time the length of one measurement
  * @param warmUp how long a cluster is loaded before the first round, shared among the rows
- * @param rows the constants of {@link EtcdComparison.Row} and {@link AppWorkload} to measure
+ * @param rows the constants of {@link EtcdComparison.Row}, {@link AppWorkload} and {@link WebRequest} to measure
  * @param script the start script of the build to measure
  */
 record Options(int rounds, Duration time, Duration warmUp, List<Enum<?>> rows, Path script) {
@@ -21,7 +21,8 @@ record Options(int rounds, Duration time, Duration warmUp, List<Enum<?>> rows, P
             3,
             Duration.ofSeconds(2),
             Duration.ofSeconds(60),
-            Stream.<Enum<?>>concat(Stream.of(EtcdComparison.Row.values()), Stream.of(AppWorkload.values()))
+            Stream.<Enum<?>[]>of(EtcdComparison.Row.values(), AppWorkload.values(), WebRequest.values())
+                    .<Enum<?>>flatMap(Stream::of)
                     .toList(),
             Path.of("target/lightraft/bin/lightraft"));
 
@@ -60,13 +61,13 @@ record Options(int rounds, Duration time, Duration warmUp, List<Enum<?>> rows, P
     }
 
     static <E extends Enum<?>> List<E> named(List<String> names, List<E> choices) {
-        List<String> known = choices.stream().map(Options::nameOf).toList();
+        List<String> known = choices.stream().map(Options::nameOf).distinct().toList();
         for (String name : names) {
             if (!known.contains(name)) {
                 throw new IllegalArgumentException("unknown name '" + name + "'; choose from " + known);
             }
         }
-        return names.stream().map(name -> choices.get(known.indexOf(name))).toList();
+        return choices.stream().filter(choice -> names.contains(nameOf(choice))).toList();
     }
 
     private static Optional<String> property(String name) {

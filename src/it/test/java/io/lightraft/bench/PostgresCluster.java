@@ -18,8 +18,8 @@ import org.springframework.util.FileSystemUtils;
  */
 final class PostgresCluster implements AutoCloseable {
 
-    private static final int PORT = 16_500;
-    static final String URL = "jdbc:postgresql://127.0.0.1:" + PORT + "/postgres?user=postgres";
+    static final int PORT = 16_500;
+    static final String URL = urlAt(PORT);
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
     /** PostgreSQL refuses to run as root. */
@@ -34,7 +34,12 @@ final class PostgresCluster implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> servers.forEach(ProcessHandle::destroy)));
     }
 
-    void start() throws IOException {
+    static String urlAt(int port) {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
+    }
+
+    /** @param portOfPrimary where the standbys reach the primary */
+    void start(int portOfPrimary) throws IOException {
         if (ROOT) {
             Files.setOwner(
                     directory,
@@ -46,11 +51,11 @@ final class PostgresCluster implements AutoCloseable {
                 unix_socket_directories = ''
                 synchronous_standby_names = 'ANY 1 (*)'
                 """, StandardOpenOption.APPEND);
-        start(0);
+        startServer(0);
         for (int node = 1; node < MeasuredCluster.NODES; node++) {
-            String primary = "--dbname=host=127.0.0.1 user=postgres port=" + PORT;
+            String primary = "--dbname=host=127.0.0.1 user=postgres port=" + portOfPrimary;
             run("pg_basebackup", primary, "--pgdata=node" + node, "--write-recovery-conf", "--checkpoint=fast");
-            start(node);
+            startServer(node);
         }
     }
 
@@ -65,7 +70,7 @@ final class PostgresCluster implements AutoCloseable {
         }
     }
 
-    private void start(int node) throws IOException {
+    private void startServer(int node) throws IOException {
         String data = "node" + node;
         run("pg_ctl", "start", "--pgdata=" + data, "--options=-p " + (PORT + node));
         String pid =

@@ -20,7 +20,7 @@ final class PostgresComparison {
     List<Table> measure() throws Exception {
         try (PostgresCluster postgres = new PostgresCluster();
                 LightraftCluster lightraft = new LightraftCluster(options.script(), MeasuredCluster.NODES)) {
-            postgres.start();
+            postgres.start(PostgresCluster.PORT);
             lightraft.start();
             try (Application theirs = new Application("PostgreSQL " + postgres.version(), PostgresCluster.URL);
                     Application ours = new Application("Lightraft", lightraft.url() + "?isolation=read-committed");

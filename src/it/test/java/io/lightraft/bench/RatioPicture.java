@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Draws the ratios of Lightraft's figures to its peers' as an SVG. */
+/** Draws the ratios of Lightraft's figures to its peers' as an SVG. Each group has its own scale. */
 final class RatioPicture {
 
     private static final int LINE_HEIGHT = 16;
@@ -21,14 +21,11 @@ final class RatioPicture {
     }
 
     String svg() {
-        double scale = LONGEST_BAR
-                / groups.values().stream()
-                        .flatMap(List::stream)
-                        .mapToDouble(Bar::highest)
-                        .reduce(1, Math::max);
         StringBuilder shapes = new StringBuilder();
         int y = 0;
         for (Map.Entry<String, List<Bar>> group : groups.entrySet()) {
+            double scale = LONGEST_BAR
+                    / group.getValue().stream().mapToDouble(Bar::highest).reduce(1, Math::max);
             y += 2 * LINE_HEIGHT;
             int top = y;
             for (Bar bar : group.getValue()) {
@@ -43,7 +40,7 @@ final class RatioPicture {
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" width="760" height="%s" font-family="sans-serif" font-size="12">
                 <rect width="100%%" height="100%%" fill="white"/>
-                %s<text x="380" y="%s" text-anchor="middle">Longer is faster. Medians and ranges; each group includes our worst result.</text>
+                %s<text x="380" y="%s" text-anchor="middle">Medians and ranges. The dashed line is PostgreSQL, whose reads all go to its primary. Each group includes our worst result.</text>
                 </svg>
                 """.formatted(y + 2 * LINE_HEIGHT, shapes, y + 20);
     }

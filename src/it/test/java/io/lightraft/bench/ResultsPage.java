@@ -17,9 +17,14 @@ final class ResultsPage {
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| (?:`[^`]+`: )?([^|]+) \\|.*\\| ([\\d.]+) \\(([\\d.]+) to ([\\d.]+)\\) \\|$");
 
-    /** The picture has these rows, and the one with the lowest ratio in each table. */
-    private static final Pattern HEADLINE =
-            Pattern.compile("\\| (writes,|linearizable reads, 64|`(save|edit|order|queue|tpcc)`)");
+    /** A part of the picture. It has a table's rows that begin with the pattern, and the one with the lowest ratio. */
+    private record Group(String table, String heading, String rows) {}
+
+    private static final List<Group> PICTURE = List.of(
+            new Group("zones", "The starter, three instances 1 ms apart: speed of a request (PostgreSQL = 1)", ".*"),
+            new Group("first-zone", "The same, only in the zone of PostgreSQL's primary", "`(page|buy)`"),
+            new Group("remote", "Remote clients, nodes 2 ms apart: transactions per second", "`\\w+`, 10 "),
+            new Group("transactions", "32 clients, no delay between nodes: transactions per second", "`(edit|tpcc)`"));
 
     private final Path folder;
 
@@ -36,19 +41,18 @@ final class ResultsPage {
         Files.writeString(folder.resolve(PAGE), page);
 
         RatioPicture picture = new RatioPicture();
-        picture.addGroup("Requests per second (etcd = 1)", bars("requests", page));
-        picture.addGroup(
-                "Transactions per second with isolation=read-committed (PostgreSQL = 1)", bars("transactions", page));
+        PICTURE.forEach(group -> picture.addGroup(group.heading, bars(group, page)));
         Files.writeString(folder.resolve("performance.svg"), picture.svg());
     }
 
-    private static List<RatioPicture.Bar> bars(String table, String page) {
+    private static List<RatioPicture.Bar> bars(Group group, String page) {
+        Pattern shown = Pattern.compile("\\| " + group.rows);
         List<MatchResult> rows =
-                ROW.matcher(find(table, page).group(1)).results().toList();
+                ROW.matcher(find(group.table, page).group(1)).results().toList();
         Optional<MatchResult> worst =
                 rows.stream().min(Comparator.comparingDouble(row -> Double.parseDouble(row.group(2))));
         return rows.stream()
-                .filter(row -> HEADLINE.matcher(row.group()).lookingAt() || worst.equals(Optional.of(row)))
+                .filter(row -> shown.matcher(row.group()).lookingAt() || worst.equals(Optional.of(row)))
                 .map(row -> new RatioPicture.Bar(
                         row.group(1).replace("`", ""),
                         Double.parseDouble(row.group(2)),

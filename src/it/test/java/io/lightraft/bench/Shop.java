@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Shop {
 
     static final int CUSTOMERS = 100_000;
-    private static final int ARTICLES = 10_000;
+    static final int ARTICLES = 10_000;
     private static final int TILLS = 100;
     private static final int STORES = 10;
     private static final long REMOTE_CALL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);

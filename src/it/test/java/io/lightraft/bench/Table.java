@@ -10,15 +10,41 @@ final class Table {
 
     record Pair(Sample ours, Sample theirs) {}
 
+    private enum Comparison {
+        RATIO("ratio"),
+        SPEED("times as fast");
+
+        final String heading;
+
+        Comparison(String heading) {
+            this.heading = heading;
+        }
+
+        Sample of(Pair row) {
+            return this == RATIO ? row.ours.relativeTo(row.theirs) : row.theirs.relativeTo(row.ours);
+        }
+    }
+
     /** The name of its place in the {@link ResultsPage}. */
     final String name;
 
     private final String unit;
     private final String peer;
+    private final Comparison comparison;
     private final Map<String, Pair> rows = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
     Table(String name, String unit, String peer) {
+        this(name, unit, peer, Comparison.RATIO);
+    }
+
+    /** Creates a table of times, whose last column says how many times as fast Lightraft is. */
+    static Table ofTimes(String name, String unit, String peer) {
+        return new Table(name, unit, peer, Comparison.SPEED);
+    }
+
+    private Table(String name, String unit, String peer, Comparison comparison) {
+        this.comparison = comparison;
         this.name = name;
         this.unit = unit;
         this.peer = peer;
@@ -43,12 +69,13 @@ final class Table {
     }
 
     String markdown() {
-        StringBuilder text = new StringBuilder(line(unit, "Lightraft", peer, "ratio")).append("|---|---|---|---|\n");
+        StringBuilder text =
+                new StringBuilder(line(unit, "Lightraft", peer, comparison.heading)).append("|---|---|---|---|\n");
         rows.forEach((title, row) -> text.append(line(
                 title,
                 row.ours.medianAndRange("%,.0f"),
                 row.theirs.medianAndRange("%,.0f"),
-                row.ours.relativeTo(row.theirs).medianAndRange("%.2f"))));
+                comparison.of(row).medianAndRange("%.2f"))));
         notes.forEach(note -> text.append('\n').append(note).append('\n'));
         return text.toString();
     }
