@@ -37,10 +37,10 @@ final class OkHttpTransport implements SdkHttpClient {
      * @param silence how long the store may neither read nor write
      */
     OkHttpTransport(Duration silence) {
-        http = HttpClients.builder(CONNECT_TIMEOUT)
+        http = StoreTls.install(HttpClients.builder(CONNECT_TIMEOUT)
                 .readTimeout(silence)
                 .writeTimeout(silence)
-                .build();
+                .build());
     }
 
     @Override
