@@ -6,6 +6,7 @@ import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.apply.DamageCheck;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Column;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -16,6 +17,8 @@ import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.function.OverridingFunction;
+import io.lightraft.sql.function.PreviousSqliteFunctions;
+import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -79,6 +82,9 @@ final class ReadConnection extends ProgressHandler {
     private final StatementWatch watch;
     private final PageCache cache;
 
+    /** Present while the file has the rules of an older SQLite, by whose functions its indexes are built. */
+    private final @Nullable PreviousSqliteFunctions previous;
+
     private @Nullable Session session;
     private Settings sessionSettings = Settings.NONE;
 
@@ -109,6 +115,7 @@ final class ReadConnection extends ProgressHandler {
             cache.applyTo(connection);
             sessionFunction("last_insert_rowid", Session::lastInsertRowid);
             sessionFunction("changes", Session::rowsAffected);
+            previous = needsPreviousFunctions(purpose) ? PreviousSqliteFunctions.onReader(connection) : null;
             queries = new QueryRunner(connection, statements, watch, limits);
         } catch (SQLException e) {
             watch.close();
@@ -117,6 +124,25 @@ final class ReadConnection extends ProgressHandler {
         }
         lease = new ReaderLease(watch);
         setHandler(connection, OPCODES, this);
+    }
+
+    private boolean needsPreviousFunctions(Purpose purpose) throws SQLException {
+        if (new Rules(machine.rules().inForce().getAsInt()).usesFunctionsOfSqlite355()) {
+            return false;
+        }
+        if (purpose == Purpose.INTEGRITY_CHECK) {
+            statements.execute("BEGIN"); // so that it checks the snapshot whose rules it has read
+        }
+        return seesPreviousRules();
+    }
+
+    private boolean seesPreviousRules() {
+        return !new Rules(InternalTables.version(SqliteConnections.jdbc(connection))).usesFunctionsOfSqlite355();
+    }
+
+    /** Whether new rules have replaced this reader's functions. Ask it after {@link #begin}. */
+    boolean isOutdated() {
+        return previous != null && !seesPreviousRules();
     }
 
     private void sessionFunction(String name, ToLongFunction<Session> value) throws SQLException {
@@ -368,7 +394,7 @@ final class ReadConnection extends ProgressHandler {
     }
 
     private void close() throws SQLException {
-        try {
+        try (previous) {
             connection.close();
             queries.close();
         } finally {

@@ -4,6 +4,7 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -166,7 +167,13 @@ public final class ReaderPool implements FileUser, AutoCloseable {
         boolean isLent = false;
         try {
             reader = idleOrNew();
-            reader.begin(call.session(), call.session().settings(limits().settings()));
+            Settings settings = call.session().settings(limits().settings());
+            reader.begin(call.session(), settings);
+            if (reader.isOutdated()) {
+                discard(reader);
+                reader = openReader();
+                reader.begin(call.session(), settings);
+            }
             reader.lease.start(call.work());
             isLent = true;
             return reader;

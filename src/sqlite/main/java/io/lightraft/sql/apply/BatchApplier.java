@@ -5,6 +5,7 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.FailedEntryException;
 import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
@@ -201,7 +202,10 @@ final class BatchApplier {
     }
 
     private void begin(DecodedEntry work) throws SQLException {
-        if (database.writer().needsReopen()) {
+        if (work.command() instanceof Command.RaiseRules raise
+                && EngineChange.replacesFunctions(database, new Rules(raise.version()))) {
+            database.reopenWithFunctionsOf(new Rules(raise.version()));
+        } else if (database.writer().needsReopen()) {
             database.reopen();
         } else if (work.isFresh() && (database.hasVirtualTables() || work.affectsLaterEntries())) {
             database.readSchemaAnew(); // drops the statements that virtual tables keep prepared

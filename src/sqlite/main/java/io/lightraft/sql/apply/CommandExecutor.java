@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,15 +69,18 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Creates an executor whose writes are always rolled back. */
     public CommandExecutor(WriteConnection writer) throws SQLException {
-        this(writer, false);
+        this(writer, false, UnaryOperator.identity());
     }
 
-    /** @param applies whether its writes are committed, so that the change feed must record them */
-    CommandExecutor(WriteConnection writer, boolean applies) throws SQLException {
+    /**
+     * @param applies whether its writes are committed, so that the change feed must record them
+     * @param functions given the rules in force, returns those whose SQL functions it uses
+     */
+    CommandExecutor(WriteConnection writer, boolean applies, UnaryOperator<Rules> functions) throws SQLException {
         this.writer = writer;
         counts = new SessionCounts(writer);
         rules = new Rules(InternalTables.version(writer.jdbc()));
-        runner = new StatementRunner(writer, counts, rules);
+        runner = new StatementRunner(writer, counts, rules, functions.apply(rules));
         savepoint = new EntrySavepoint(counts, rules);
         known = new KnownFailures(writer);
         rebuild = new TableRebuild(writer, counts);

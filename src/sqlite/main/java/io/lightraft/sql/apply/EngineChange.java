@@ -59,15 +59,26 @@ final class EngineChange {
     static void apply(OpenDatabase database, int rules, String engines, EntryHeader header) throws SQLException {
         String description = description(rules, engines);
         boolean hasChanged = !engines.isEmpty() && !description.equals(recorded(database));
-        if (!hasChanged || !canRebuildNow(database, new Rules(rules))) {
+        boolean isUrgent = replacesFunctions(database, new Rules(rules));
+        if (!isUrgent && !(hasChanged && canRebuildNow(database, new Rules(rules)))) {
             return;
         }
-        InternalTables.register(database.writer(), REGISTRY_NAME, description);
+        if (hasChanged) {
+            InternalTables.register(database.writer(), REGISTRY_NAME, description);
+        }
         Rowids.lowerInSystemTables(database.writer().connection()); // older rules allowed any rowid there
         database.executor().start(SessionValues.NONE, 0);
         for (String index : computedIndexes(SchemaReader.of(database.writer().connection()))) {
             rebuild(database.executor(), Token.quoted(index), new Moment(header.clockMillis(), header.seed()));
         }
+    }
+
+    /**
+     * Whether the entry that raises the rules must run with their functions, and rebuild the indexes even if the engines
+     * are unknown. Until a later entry did it, queries would use the new functions on the old indexes.
+     */
+    static boolean replacesFunctions(OpenDatabase database, Rules raised) {
+        return raised.rebuildsIndexesAtOnce() && !canRebuildNow(database, raised);
     }
 
     private static Set<String> computedIndexes(SchemaReader schema) throws SQLException {

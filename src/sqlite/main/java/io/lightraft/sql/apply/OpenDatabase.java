@@ -36,6 +36,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
@@ -72,7 +73,7 @@ final class OpenDatabase {
 
     private OpenDatabase(WriteConnection first) throws SQLException {
         file = first.file();
-        use(first);
+        use(first, UnaryOperator.identity());
     }
 
     /** Opens the file; see {@link SqliteStateMachine#open}. */
@@ -95,17 +96,21 @@ final class OpenDatabase {
     }
 
     private void connect() throws SQLException {
-        use(new WriteConnection(file, limits));
+        use(new WriteConnection(file, limits), UnaryOperator.identity());
     }
 
-    /** Takes a new connection, and reads the state through it. */
-    private void use(WriteConnection opened) throws SQLException {
+    /**
+     * Takes a new connection, and reads the state through it.
+     *
+     * @param functions given the rules in force, returns those whose SQL functions the connection gets
+     */
+    private void use(WriteConnection opened, UnaryOperator<Rules> functions) throws SQLException {
         writer = opened;
         writer.number("PRAGMA wal_autocheckpoint = 0"); // see WriteAheadLog
         InternalTables.prepare(writer, writer.limits());
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);
-        executor = new CommandExecutor(writer, true);
+        executor = new CommandExecutor(writer, true, functions);
         writer.onRowWritten((table, rowid) -> onRowWritten.accept(table, rowid));
         writer.requireRowsOf(table -> needsRows.test(table));
         keys = new IdempotencyStore(writer);
@@ -307,6 +312,13 @@ final class OpenDatabase {
     void reopen() throws SQLException {
         closeConnection();
         connect();
+    }
+
+    /** Reopens the file for one transaction, with the SQL functions of rules that are not in force yet. */
+    void reopenWithFunctionsOf(Rules raised) throws SQLException {
+        closeConnection();
+        use(new WriteConnection(file, limits), inForce -> raised);
+        writer.markForReopen();
     }
 
     /**

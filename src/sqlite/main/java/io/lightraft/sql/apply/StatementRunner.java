@@ -94,7 +94,7 @@ final class StatementRunner implements AutoCloseable {
 
     private boolean isReading;
 
-    StatementRunner(WriteConnection writer, SessionCounts counts, Rules rules) throws SQLException {
+    StatementRunner(WriteConnection writer, SessionCounts counts, Rules rules, Rules ofFunctions) throws SQLException {
         this.writer = writer;
         limits = writer.limits();
         this.counts = counts;
@@ -106,7 +106,7 @@ final class StatementRunner implements AutoCloseable {
         bulkInserts = current.fact(HashMap::new);
         errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
-        functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), rules);
+        functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), ofFunctions);
         ofNode = new NodeFunctions(writer.connection(), rules);
         budget.attach(writer.connection());
         textLimits = new TextLimits(writer, current, rules);

@@ -219,6 +219,11 @@ public record Rules(int version) {
         return areAtLeast(7);
     }
 
+    /** Whether the entry that puts these rules in force also rebuilds the indexes that older functions have built. */
+    public boolean rebuildsIndexesAtOnce() {
+        return areAtLeast(8);
+    }
+
     /** Whether every node can lead READ COMMITTED transactions. Their entries are like any others. */
     public boolean hasRowLocks() {
         return areAtLeast(7);

@@ -10,7 +10,7 @@ import org.sqlite.SQLiteConnection;
  * Functions that behave as in SQLite 3.54, where 3.55 behaves differently. They are used as long as nodes of the
  * previous release, which has 3.54, may apply the same entries.
  */
-final class PreviousSqliteFunctions {
+public final class PreviousSqliteFunctions implements AutoCloseable {
 
     private final BuiltInFunctions builtIn;
 
@@ -18,28 +18,34 @@ final class PreviousSqliteFunctions {
         this.builtIn = builtIn;
     }
 
+    /** Installs the functions on a reader, so that it finds what they have put into indexes. Close them after it. */
+    public static PreviousSqliteFunctions onReader(SQLiteConnection reader) throws SQLException {
+        return define(reader, new BuiltInFunctions());
+    }
+
     /**
-     * Installs the functions on a writer.
+     * Installs the functions.
      *
      * @param builtIn the functions of SQLite 3.55; the caller closes them
      */
-    static void define(SQLiteConnection writer, BuiltInFunctions builtIn) throws SQLException {
+    static PreviousSqliteFunctions define(SQLiteConnection connection, BuiltInFunctions builtIn) throws SQLException {
         PreviousSqliteFunctions functions = new PreviousSqliteFunctions(builtIn);
         for (String name : List.of("cot", "coth")) {
-            OverridingFunction.define(writer, name, 1, 0, given -> functions.quotient(name, given));
+            OverridingFunction.define(connection, name, 1, 0, given -> functions.quotient(name, given));
         }
-        OverridingFunction.define(writer, "square", 1, 0, functions::square);
-        OverridingFunction.define(writer, "log", 2, OverridingFunction.DETERMINISTIC, functions::log);
+        OverridingFunction.define(connection, "square", 1, 0, functions::square);
+        OverridingFunction.define(connection, "log", 2, OverridingFunction.DETERMINISTIC, functions::log);
         for (String name : List.of("substr", "substring")) {
             for (int arguments = 2; arguments <= 3; arguments++) {
                 OverridingFunction.define(
-                        writer,
+                        connection,
                         name,
                         arguments,
                         OverridingFunction.DETERMINISTIC,
                         given -> functions.substring(name, given));
             }
         }
+        return functions;
     }
 
     /** cot() and coth(): in 3.54 they are infinite at zero, in 3.55 they are NULL. */
@@ -65,5 +71,10 @@ final class PreviousSqliteFunctions {
     /** substr(): in 3.54 it returns NULL for an empty blob. */
     private @Nullable Object substring(String name, OverridingFunction.Arguments given) throws SQLException {
         return given.get(0) instanceof byte[] blob && blob.length == 0 ? null : builtIn.call(name, given.all());
+    }
+
+    @Override
+    public void close() throws SQLException {
+        builtIn.close();
     }
 }

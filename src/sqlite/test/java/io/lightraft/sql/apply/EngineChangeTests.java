@@ -14,6 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules 3 answer {@code substr(x'', 1, 4)} with NULL, and later ones with an empty blob. */
 class EngineChangeTests {
@@ -91,6 +93,18 @@ class EngineChangeTests {
         raise(5, NEW);
         assertThat(machine.rules().isPreparedFor().test(NEW)).isTrue();
         assertThat(integrity()).isEqualTo("ok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NEW, ""})
+    void fromVersion8OneCommandRebuildsThemEvenIfTheEnginesAreUnknown(String engines) {
+        beginWithIndexesOfRules3();
+
+        raise(8, engines);
+
+        assertThat(integrity()).isEqualTo("ok");
+        assertThat(machine.rules().isPreparedFor().test(NEW)).isEqualTo(!engines.isEmpty());
+        assertThat(Log.run(machine, "DELETE FROM f")).noneMatch(StatementResult.Failed.class::isInstance);
     }
 
     @Test
