@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.text;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * Finds {@code FOR UPDATE} and its variants as the server does, to know which queries take the write lock, and to leave
@@ -22,10 +23,14 @@ public final class LockingClause {
     private static final List<List<String>> STRENGTHS =
             List.of(List.of("UPDATE"), List.of("NO", "KEY", "UPDATE"), List.of("SHARE"), List.of("KEY", "SHARE"));
 
-    private static final String[] VERBS = {"SELECT", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE", "EXPLAIN"};
+    private static final Set<String> VERBS =
+            Set.of("SELECT", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE", "EXPLAIN");
 
     /** After these tokens, "for" is a name. */
-    private static final String[] BEFORE_NAME = {",", ".", "SELECT", "DISTINCT", "ALL", "FROM", "JOIN"};
+    private static final Set<String> BEFORE_NAME = Set.of(",", ".", "SELECT", "DISTINCT", "ALL", "FROM", "JOIN");
+
+    private static final Set<String> CLAUSE_WORDS =
+            Set.of("UPDATE", "NO", "KEY", "SHARE", "OF", ",", ".", "NOWAIT", "SKIP", "LOCKED", "WAIT");
 
     private static final int NO_CLAUSE = -1;
 
@@ -45,35 +50,56 @@ public final class LockingClause {
     }
 
     private static Parsed parse(String sql) {
-        if (!mayContainFor(sql) || !SqlKind.hasWord(sql, "FOR")) {
+        SqlScanner scanner = new SqlScanner(sql);
+        if (!mayContainFor(sql) || !scanner.next() || !VERBS.contains(scanner.word())) {
             return new Parsed(sql, Lock.NONE);
         }
-        Tokens tokens = new Tokens(sql);
-        if (!tokens.is(0, VERBS)) {
-            return new Parsed(sql, Lock.NONE);
-        }
+        String verb = scanner.word();
         StringBuilder rest = new StringBuilder();
         Lock lock = Lock.NONE;
         int copied = 0;
-        for (int i = 1; i < tokens.size(); i++) {
-            int end = tokens.is(i, "FOR") && !tokens.is(i - 1, BEFORE_NAME) ? end(tokens, i + 1) : NO_CLAUSE;
-            if (end != NO_CLAUSE) {
-                rest.append(sql, copied, tokens.end(i - 1));
-                copied = tokens.end(end - 1);
-                lock = tokens.is(end - 1, "NOWAIT") ? Lock.NOWAIT : Lock.WAIT;
+        String previous = verb;
+        int previousEnd = scanner.end();
+        while (scanner.next()) {
+            String word = scanner.word();
+            if (word.equals("FOR") && !BEFORE_NAME.contains(previous) && previousEnd >= copied) {
+                Tokens clause = tokensAfterFor(sql, scanner.end());
+                int end = end(clause);
+                if (end != NO_CLAUSE) {
+                    rest.append(sql, copied, previousEnd);
+                    copied = scanner.end() + clause.end(end - 1);
+                    lock = clause.is(end - 1, "NOWAIT") ? Lock.NOWAIT : Lock.WAIT;
+                }
             }
+            previous = word;
+            previousEnd = scanner.end();
         }
-        rest.append(sql, copied, sql.length());
-        return new Parsed(rest.toString(), tokens.is(0, "EXPLAIN") ? Lock.NONE : lock);
+        String without =
+                copied == 0 ? sql : rest.append(sql, copied, sql.length()).toString();
+        return new Parsed(without, verb.equals("EXPLAIN") ? Lock.NONE : lock);
     }
 
-    /** Returns the position after the clause whose strength begins here. */
-    private static int end(Tokens tokens, int start) {
-        int at = start;
-        for (List<String> strength : STRENGTHS) {
-            at = Math.max(at, skip(tokens, start, strength));
+    /** Returns the tokens that may be a clause, and the next one. Those of a whole long text could fill the heap. */
+    private static Tokens tokensAfterFor(String sql, int start) {
+        SqlScanner scanner = new SqlScanner(sql, start);
+        boolean goesOn = scanner.next()
+                && STRENGTHS.stream().anyMatch(words -> words.get(0).equals(scanner.word()));
+        while (goesOn) {
+            String word = scanner.word();
+            boolean nameFollows = word.equals("OF") || word.equals(",") || word.equals(".");
+            goesOn = scanner.next()
+                    && (nameFollows || CLAUSE_WORDS.contains(scanner.word()) || Character.isDigit(scanner.first()));
         }
-        if (at == start) {
+        return new Tokens(sql.substring(start, scanner.end()));
+    }
+
+    /** Returns the position after the clause whose strength is the first token. */
+    private static int end(Tokens tokens) {
+        int at = 0;
+        for (List<String> strength : STRENGTHS) {
+            at = Math.max(at, skip(tokens, 0, strength));
+        }
+        if (at == 0) {
             return NO_CLAUSE;
         }
         if (tokens.is(at, "OF")) {

@@ -14,7 +14,13 @@ public final class SqlScanner {
     private int end;
 
     public SqlScanner(String sql) {
+        this(sql, 0);
+    }
+
+    /** Creates a scanner that begins at a position between two tokens. */
+    SqlScanner(String sql, int from) {
         this.sql = sql;
+        end = from;
     }
 
     /** Moves to the next token, and returns whether there is one. */
