@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /** Splits the arguments of a dot command into words, as sqlite3 does. */
 final class CommandWords {
 
-    /** Matches a word or a quoted string. Backslash escapes work only in double quotes. */
-    private static final Pattern WORD = Pattern.compile("\"((?:\\\\.|[^\"])*)\"?|'([^']*)'?|(\\S+)", Pattern.DOTALL);
+    /** Matches a word or a quoted string. Backslash escapes work only in double quotes. Without its {@code +}, the repeated group would take stack for each character. */
+    private static final Pattern WORD = Pattern.compile("\"((?:\\\\.|[^\"])*+)\"?|'([^']*)'?|(\\S+)", Pattern.DOTALL);
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
     private static final String ESCAPED = "abtnvfr";

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.QueuedStatement;
+import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
 import java.util.List;
@@ -21,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * answered as if they had come one by one. Confined to its session.
  */
 public final class QueryShell implements StatementReader.Receiver {
+
+    private static final String VACUUM_DOES_NOTHING = "VACUUM did nothing: later rows reuse the free space."
+            + " To shrink the files, call POST /admin/vacuum on each node.\n";
 
     private static final Logger LOG = LoggerFactory.getLogger(QueryShell.class);
 
@@ -302,6 +306,9 @@ public final class QueryShell implements StatementReader.Receiver {
         @Override
         public void endOfRows() throws IOException {
             printer.endOfRows();
+            if (!hasRows && SqlHead.of(typed.given().sql()).verb().equals("VACUUM")) {
+                out.confirm(VACUUM_DOES_NOTHING);
+            }
             succeeded();
             if (hasRows) {
                 out.flush(); // the next statement may take long

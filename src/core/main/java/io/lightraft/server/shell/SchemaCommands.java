@@ -25,7 +25,7 @@ record SchemaCommands(ShellBackend backend, Writer out) {
             + " ORDER BY tbl_name, type NOT IN ('table', 'view'), rowid";
 
     /** The options of sqlite3's {@code .schema}. They only change how it prints, and are ignored here. */
-    private static final Pattern OPTIONS = Pattern.compile("^(--?(indent|nosys)\\b\\s*)+");
+    private static final Pattern OPTIONS = Pattern.compile("^(--?(indent|nosys)\\b\\s*)++");
 
     /**
      * @param pattern a LIKE pattern for the names; empty for all tables

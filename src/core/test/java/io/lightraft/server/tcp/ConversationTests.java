@@ -149,4 +149,13 @@ class ConversationTests extends ListenerTestSupport {
             }
         }
     }
+
+    @Test
+    void vacuumSaysThatItDidNothingAndWhatToCall() throws IOException {
+        try (NcClient client = connect()) {
+            assertThat(client.ask("/* tidy */ vacuum main;"))
+                    .startsWith("OK\n")
+                    .contains("did nothing", "POST /admin/vacuum");
+        }
+    }
 }
