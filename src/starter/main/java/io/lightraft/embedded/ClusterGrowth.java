@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -144,11 +145,28 @@ final class ClusterGrowth implements AutoCloseable {
 
     private void add(Member wanted) {
         try {
-            admin.changeMembers(MemberRequest.add(NodeAddresses.of(wanted)), TIMEOUT);
+            admin.changeMembers(MemberRequest.add(addressesOf(wanted, configured)), TIMEOUT);
             log.info("added node {} at {} to the cluster", wanted.nodeId(), wanted.rpcAddress());
         } catch (ReplicaException e) {
             log.info("node {} can't be added yet: {}", wanted.nodeId(), e.getMessage());
         }
+    }
+
+    /**
+     * Returns the addresses at which to add a node. An instance assumes that the others have its own http-port and
+     * nc-port. Where that gives two nodes one address, as on loopback, the address is unknown and stays empty.
+     */
+    static NodeAddresses addressesOf(Member node, List<Member> configured) {
+        return new NodeAddresses(
+                node.nodeId(),
+                ifUnique(node, configured, Member::clientAddress),
+                node.rpcAddress(),
+                ifUnique(node, configured, Member::httpAddress));
+    }
+
+    private static String ifUnique(Member node, List<Member> configured, Function<Member, String> address) {
+        String own = address.apply(node);
+        return configured.stream().map(address).filter(own::equals).count() > 1 ? "" : own;
     }
 
     @Override

@@ -179,11 +179,18 @@ public final class EmbeddedAdmin {
         return JsonMapper.shared().writeValueAsBytes(route(call));
     }
 
+    private NodeAddresses addressesOf(NodeId added) {
+        return members.stream()
+                .filter(member -> member.nodeId().equals(added))
+                .findAny()
+                .map(member -> ClusterGrowth.addressesOf(member, members))
+                .orElse(NodeAddresses.unsaid(added));
+    }
+
     private @Nullable Object runHere(ClusterAdmin admin, Call call) {
         Duration timeout = Duration.ofMillis(call.timeoutMillis);
         return switch (call.kind) {
-            case ADD ->
-                admin.changeMembers(MemberRequest.add(NodeAddresses.unsaid(requireNonNull(call.nodeId))), timeout);
+            case ADD -> admin.changeMembers(MemberRequest.add(addressesOf(requireNonNull(call.nodeId))), timeout);
             case REMOVE -> admin.changeMembers(MemberRequest.remove(requireNonNull(call.nodeId)), timeout);
             case LEAD -> admin.transferLeadership(requireNonNull(call.nodeId), timeout);
             case TRANSACTIONS -> admin.transactions();

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -45,14 +47,18 @@ class SeveralInstancesTests {
     }
 
     private EmbeddedNode node(int index, List<String> addresses) {
+        return node(index, addresses, null, null);
+    }
+
+    private EmbeddedNode node(int index, List<String> addresses, Integer httpPort, Integer ncPort) {
         EmbeddedNode node = new EmbeddedNode(
                 new LightraftProperties(
                         directory,
                         addresses,
                         Integer.toString(index),
                         null,
-                        null,
-                        null,
+                        httpPort,
+                        ncPort,
                         null,
                         TIMEOUT,
                         null,
@@ -84,17 +90,20 @@ class SeveralInstancesTests {
         return jdbc(node).queryForList("SELECT a FROM t ORDER BY a", Long.class);
     }
 
-    @Test
-    void anApplicationThatWasAloneBecomesTheFirstOfThreeAndAnyMayGo() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anApplicationThatWasAloneBecomesTheFirstOfThreeAndAnyMayGo(boolean hasClientPorts) throws Exception {
         EmbeddedNode alone = node(0, List.of());
         alone.start();
         jdbc(alone).execute("CREATE TABLE t(a INTEGER)");
         jdbc(alone).update("INSERT INTO t VALUES(1)");
         alone.stop();
         nodes.clear();
-        List<String> addresses = addresses();
+        List<Integer> ports = Ports.free(9);
+        List<String> addresses =
+                ports.subList(0, 3).stream().map(port -> "localhost:" + port).toList();
         for (int i = 0; i < 3; i++) {
-            node(i, addresses);
+            node(i, addresses, hasClientPorts ? ports.get(3 + i) : null, hasClientPorts ? ports.get(6 + i) : null);
         }
         startAll();
         nodes.forEach(node -> assertThat(rows(node)).containsExactly(1L));
