@@ -52,6 +52,9 @@ final class ServedTransaction {
     private volatile String firstStatement = "";
     private volatile long usedNanos;
 
+    /** Like {@link #usedNanos}, but without the renewals of a lease, which the client's program knows nothing of. */
+    private volatile long workedNanos;
+
     ServedTransaction(NodeId origin, LeaderTransaction transaction, RowLocking rowLocking, LeaderServices leader) {
         this.rowLocking = rowLocking;
         this.origin = origin;
@@ -60,10 +63,23 @@ final class ServedTransaction {
         runner = new RequestRunner(transaction, leader);
         startNanos = leader.time().nanoTime();
         usedNanos = startNanos;
+        workedNanos = startNanos;
     }
 
     /** Answers a request. A repeated request is not run again, but gets the same reply. */
-    synchronized TransactionReply answer(TransactionRequest request) {
+    TransactionReply answer(TransactionRequest request) {
+        TransactionRequest current = running;
+        if (current != null
+                && current.kind() == TransactionRequest.Kind.COMMIT
+                && current.sequence() == request.sequence()) {
+            // Preparing a large COMMIT can take minutes, and the session's node must hear that it goes on.
+            return TransactionReply.of(Status.UNKNOWN, "it is still being committed")
+                    .whileCommitting();
+        }
+        return answerInTurn(request);
+    }
+
+    private synchronized TransactionReply answerInTurn(TransactionRequest request) {
         noteUse(request); // asking again for the outcome of a COMMIT counts as use, too
         boolean repeatsCommit = request.sequence() == sequence && commit != null;
         if (request.sequence() == sequence + 1 || repeatsCommit) {
@@ -93,10 +109,17 @@ final class ServedTransaction {
 
     /** A lease doesn't extend to the write lock, for which everybody waits. */
     private void noteUse(TransactionRequest request) {
-        if (request.options().locking() != TransactionRequest.Locking.RENEW
-                || transaction.state().writeLock().isEmpty()) {
-            usedNanos = leader.time().nanoTime();
+        long now = leader.time().nanoTime();
+        if (!isRenewal(request)) {
+            workedNanos = now;
         }
+        if (!isRenewal(request) || transaction.state().writeLock().isEmpty()) {
+            usedNanos = now;
+        }
+    }
+
+    private static boolean isRenewal(TransactionRequest request) {
+        return request.options().locking() == TransactionRequest.Locking.RENEW;
     }
 
     /** Whether a lease limits how long it may be idle. */
@@ -183,10 +206,10 @@ final class ServedTransaction {
 
     /** Describes the transaction for operators. */
     Transaction describe(WaitGraph waits) {
-        State activity = activity();
+        State activity = request().filter(ServedTransaction::isRenewal).isPresent() ? State.IDLE : activity();
         Optional<HeldLock> held =
                 transaction.state().writeLock().filter(one -> !one.lock().isOver());
-        long idleSinceNanos = usedNanos;
+        long idleSinceNanos = workedNanos;
         long now = leader.time().nanoTime();
         return new Transaction(
                 transaction.id(),

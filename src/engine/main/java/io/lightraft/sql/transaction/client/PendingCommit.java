@@ -24,6 +24,9 @@ final class PendingCommit {
     /** How long to wait for each answer from a leader that is still committing after the deadline. */
     private static final long ANSWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** How long a leader that is committing may leave questions unanswered, as a large COMMIT keeps it busy. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** The time reserved for an answer to arrive before the deadline is a tenth of the timeout, but at most this. */
     private static final long MAX_DELIVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -47,6 +50,12 @@ final class PendingCommit {
     /** The last term in which the COMMIT may be appended. */
     private long lastTerm;
 
+    /** Until when the leader's silence after the {@link #deadline} means only that its answer is late. */
+    private Deadline answerDeadline;
+
+    /** False if the leader's last answer was that it doesn't know the outcome either. */
+    private boolean mayBeUnderWay = true;
+
     private boolean interrupted;
 
     /** @param term the term of the transaction's first write */
@@ -61,6 +70,7 @@ final class PendingCommit {
         sinceMillis = environment.fates().clockMillis();
         workDeadline = environment.deadlineIn(
                 Math.max(environment.remainingNanos(deadline), request.work().toNanos()));
+        answerDeadline = environment.deadlineIn(environment.remainingNanos(deadline) + SILENCE_NANOS);
         lastTerm = term;
     }
 
@@ -92,7 +102,9 @@ final class PendingCommit {
             if (local != null) {
                 return local;
             }
-            boolean isUnderWay = reply.committing() && environment.leadsStill(host, term);
+            boolean isUnderWay = mayBeUnderWay
+                    && environment.remainingNanos(answerDeadline) > 0
+                    && environment.leadsStill(host, term);
             environment.time().pause(ClientTransaction.RETRY_NANOS);
             if (environment.remainingNanos(isUnderWay ? workDeadline : deadline) == 0) {
                 onTimeout.run();
@@ -107,11 +119,14 @@ final class PendingCommit {
         long answerTimeout = left > 0 ? left : Math.min(ANSWER_TIMEOUT_NANOS, environment.remainingNanos(workDeadline));
         long timeout = answerTimeout - Math.min(MAX_DELIVERY_NANOS, answerTimeout / 10);
         try {
-            return environment.ask(
+            TransactionReply reply = environment.ask(
                     host,
                     request.within(Duration.ofNanos(timeout)),
                     Duration.ofNanos(answerTimeout),
                     this::replyFromLocalState);
+            mayBeUnderWay = reply.committing();
+            answerDeadline = environment.deadlineIn(environment.remainingNanos(deadline) + SILENCE_NANOS);
+            return reply;
         } catch (IOException e) {
             return TransactionReply.of(Status.UNKNOWN, ClientTransaction.NO_ANSWER);
         } catch (ReplicaException.Stopped e) {
