@@ -26,6 +26,7 @@ import io.lightraft.server.http.HttpApi;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.transaction.Contention;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,12 +76,17 @@ class HttpConfiguration {
 
     @Bean
     HranaApi.Node hranaNode(
-            ClusterConfig cluster, NodeConfig node, Supplier<ReplicaStatus> status, Replicator<?> replicator) {
+            ClusterConfig cluster,
+            NodeConfig node,
+            Supplier<ReplicaStatus> status,
+            Replicator<?> replicator,
+            Contention contention) {
         return new HranaApi.Node(
                 node.id(),
                 status,
                 replicator::leadership,
-                Duration.ofMillis(cluster.limits().transactionIdleContendedMs()));
+                Duration.ofMillis(cluster.limits().transactionIdleContendedMs()),
+                contention::isAwaited);
     }
 
     @Bean

@@ -10,6 +10,7 @@ import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.console.NodeQuestions;
 import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.Claims;
+import io.lightraft.sql.transaction.Contention;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.util.List;
@@ -38,6 +39,11 @@ class RpcConfiguration {
     @Bean
     Question claimQuestion(ChangeFeed feed) {
         return new Question(Claims.PATH, (from, question) -> feed.claims().handle(question));
+    }
+
+    @Bean
+    Question contentionQuestion(Contention contention) {
+        return new Question(Contention.PATH, contention::handle);
     }
 
     @Bean

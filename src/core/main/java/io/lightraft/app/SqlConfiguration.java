@@ -16,6 +16,7 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.Claims;
+import io.lightraft.sql.transaction.Contention;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.watchdog.Watchdog;
@@ -78,6 +79,16 @@ class SqlConfiguration {
         PeerCalls peers = (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
         return new TransactionClient(
                 node.id(), replica, server, peers, transactionThreads, new LocalTransactionFates(node.id(), readers));
+    }
+
+    @Bean
+    Contention contention(
+            NodeConfig node,
+            Replica<List<StatementResult>> replica,
+            TransactionServer server,
+            HttpTransport transport) {
+        PeerCalls peers = (peer, json, timeout) -> transport.call(peer, Contention.PATH, json, timeout);
+        return new Contention(node.id(), replica, server, peers);
     }
 
     @Bean

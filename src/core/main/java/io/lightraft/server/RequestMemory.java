@@ -114,6 +114,11 @@ public final class RequestMemory {
             return heap;
         }
 
+        /** Decodes the request, and waits while others have the heap for that; see {@link HeapBudget.Claim#decode}. */
+        public <T, E extends Exception> T decode(HeapBudget.Decoding<T, E> decoding) throws E {
+            return heap.decode(patience, decoding);
+        }
+
         /**
          * Claims a buffer for a request whose length is not known yet. If there are too many of those, it waits for the
          * whole limit, so that it never has to wait again while it holds some.

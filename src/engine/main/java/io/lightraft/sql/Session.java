@@ -155,7 +155,7 @@ public final class Session {
         user = newUser;
     }
 
-    String user() {
+    public String user() {
         return user.get();
     }
 

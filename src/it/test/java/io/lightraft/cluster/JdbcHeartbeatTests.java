@@ -11,6 +11,9 @@ import io.lightraft.jdbc.Driver;
 import io.lightraft.jdbc.OneNode;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -197,6 +200,28 @@ class JdbcHeartbeatTests {
         // Five seconds for each waiter of either protocol would be more than this.
         assertThat(run(open(node.connect("?socketTimeout=20s")), "INSERT INTO t VALUES(1)"))
                 .isOne();
+    }
+
+    @Test
+    void aClientThatIsSilentDuringAStatementKeepsItsTransactionIfNobodyWaits() throws Exception {
+        OneNode node = nodeWithTable();
+        URI address = URI.create(node.url.substring("jdbc:".length()));
+        Connection holder = open(node.connect());
+        run(holder, "BEGIN IMMEDIATE");
+        // It names its request as the driver does, but never sends a heartbeat.
+        String begin = "{\"requests\":[{\"type\":\"execute\",\"stmt\":{\"sql\":\"BEGIN IMMEDIATE\"}}]}";
+        HttpRequest silent = HttpRequest.newBuilder(URI.create("http://" + address.getAuthority() + "/v3/pipeline"))
+                .header("Lightraft-Request", "paused")
+                .POST(HttpRequest.BodyPublishers.ofString(begin))
+                .build();
+        HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Future<HttpResponse<String>> answer = http.sendAsync(silent, HttpResponse.BodyHandlers.ofString());
+        soon().during(Duration.ofSeconds(5)).until(() -> run(holder, "SELECT 1") == 1 && !answer.isDone());
+
+        run(holder, "ROLLBACK");
+
+        assertThat(answer.get().body()).contains("\"baton\":\"", "\"type\":\"ok\"");
     }
 
     @Test

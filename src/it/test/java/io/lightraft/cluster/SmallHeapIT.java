@@ -177,7 +177,7 @@ class SmallHeapIT {
         ExecutorService clients = Executors.newCachedThreadPool();
         try {
             for (Future<String> answer : clients.invokeAll(Collections.nCopies(40, request))) {
-                assertThat(answer.get()).containsAnyOf("syntax error", "no memory left");
+                assertThat(answer.get()).contains("syntax error");
             }
         } finally {
             clients.shutdownNow();
@@ -186,11 +186,30 @@ class SmallHeapIT {
     }
 
     @Test
+    void batchesThatEachFitRunOneAfterTheOther() throws Exception {
+        HttpSql node = cluster.http(follower());
+        String stored = "{\"type\":\"store_sql\",\"sql_id\":1,\"sql\":\"SELECT 1 /*" + " ".repeat(100_000) + "*/\"}";
+        String body = pipeline(stored + "," + batch(list("{\"stmt\":{\"sql_id\":1}}", 100)));
+        Callable<String> request = () -> node.post(PIPELINE, body).text();
+        ExecutorService clients = Executors.newCachedThreadPool();
+        try {
+            for (Future<String> answer : clients.invokeAll(Collections.nCopies(8, request))) {
+                assertThat(answer.get()).contains("\"step_errors\":[" + list("null", 100) + "]");
+            }
+        } finally {
+            clients.shutdownNow();
+        }
+    }
+
+    @Test
     void aTransactionThatOutgrowsTheHeapIsRolledBackAndFreesIt() throws Exception {
         try (Connection connection =
                 DriverManager.getConnection("jdbc:lightraft://127.0.0.1:" + cluster.files.http(follower()))) {
             connection.setAutoCommit(false);
-            assertThatThrownBy(() -> insertMegabytes(connection, 100)).hasMessageContaining("memory");
+            assertThatThrownBy(() -> insertMegabytes(connection, 100))
+                    .hasMessageContaining("needs more memory")
+                    .isInstanceOfSatisfying(
+                            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("54000"));
             connection.rollback();
 
             insertMegabytes(connection, 10);

@@ -10,7 +10,6 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.springframework.web.HttpRequestHandler;
@@ -27,14 +26,14 @@ final class FrameEndpoint implements HttpRequestHandler {
     final ClientWatch clients;
     final Login login;
     final FrameHeartbeats heartbeats;
-    final Duration maxClientSilence;
+    final HranaApi.Node node;
     private final AtomicInteger openSessions = new AtomicInteger();
 
     FrameEndpoint(ClientStreams streams, HranaApi.Node node, BodyReader bodies, ClientWatch clients, Login login) {
         this.streams = streams;
         status = node.status();
         readiness = new CachedReadiness(node);
-        maxClientSilence = node.maxClientSilence();
+        this.node = node;
         heartbeats = new FrameHeartbeats(node.id(), status, readiness);
         this.bodies = bodies;
         this.clients = clients;

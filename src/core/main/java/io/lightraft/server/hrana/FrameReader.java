@@ -7,6 +7,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,15 +31,22 @@ final class FrameReader {
         return new HranaException("invalid frame: " + reason + ". Nothing was done.", "REQUEST_INVALID");
     }
 
-    List<DriverStep> steps(RequestMemory.Share memory) {
+    /** @param timeout how long to wait while other requests have the heap */
+    List<DriverStep> steps(RequestMemory.Share memory, Duration timeout) {
         int count = length();
         memory.growTo(body.length + (long) BYTES_PER_STEP * count);
+        int first = at;
+        return memory.heap().decode(timeout, () -> stepsAt(first, count, memory.heap()));
+    }
+
+    private List<DriverStep> stepsAt(int first, int count, HeapBudget.Claim heap) {
+        at = first;
         List<DriverStep> steps = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             When when = when();
             String sql = text();
-            memory.heap().add(HeapCost.ofSql(sql));
-            steps.add(new DriverStep(when, new Statement(sql, values(memory.heap()), Map.of())));
+            heap.add(HeapCost.ofSql(sql));
+            steps.add(new DriverStep(when, new Statement(sql, values(heap), Map.of())));
         }
         return steps;
     }

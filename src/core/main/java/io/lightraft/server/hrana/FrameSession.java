@@ -181,11 +181,11 @@ final class FrameSession implements UpgradedConnection.Handler {
         ReadOptions reading = reading(request.number());
         if (type == Frames.RUN) {
             String key = request.optionalText();
-            List<DriverStep> steps = request.steps(memory);
+            List<DriverStep> steps = request.steps(memory, reading.timeout());
             run(opened, () -> opened.run(steps, reading, key, reply));
         } else {
             String sql = request.text();
-            memory.heap().add(HeapCost.ofSql(sql));
+            memory.heap().add(HeapCost.ofSql(sql), reading.timeout());
             run(opened, () -> opened.describe(sql, reading, reply));
         }
     }
@@ -234,12 +234,11 @@ final class FrameSession implements UpgradedConnection.Handler {
     }
 
     private boolean hasClientVanished(RunningRequest request) {
-        if (!request.leavesLocksToSilentClient(endpoint.maxClientSilence) || !sendsHeartbeats) {
+        if (!sendsHeartbeats || !request.isClientSilent(endpoint.node)) {
             return false;
         }
         // If this node has paused, the client's heartbeats are still unread.
-        return connection.isClientGone(request::heardFromClient)
-                || request.leavesLocksToSilentClient(endpoint.maxClientSilence);
+        return connection.isClientGone(request::heardFromClient) || request.blocksOthersForSilentClient(endpoint.node);
     }
 
     private void ping(ClientStream opened) throws IOException {

@@ -13,6 +13,7 @@ import io.lightraft.sql.SqlEngine;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.springframework.web.HttpRequestHandler;
 
@@ -32,15 +33,20 @@ public final class HranaApi implements AutoCloseable {
      *
      * @param leadership called after every transaction, so unlike {@code status} it must be cheap
      * @param contendedIdle how long a transaction may be idle while others wait for it
+     * @param isAwaited whether others wait for a transaction of a client. It may have to ask the leader
      */
     public record Node(
-            NodeId id, Supplier<ReplicaStatus> status, Supplier<Leadership> leadership, Duration contendedIdle) {
+            NodeId id,
+            Supplier<ReplicaStatus> status,
+            Supplier<Leadership> leadership,
+            Duration contendedIdle,
+            Predicate<String> isAwaited) {
 
         private static final Duration HEARTBEAT = Duration.ofSeconds(1);
         private static final int MISSED_HEARTBEATS = 4;
 
         /**
-         * How long a client may have been silent when its request gets a lock. It is a little less than the limit of a
+         * How long a client may have been silent when its request ends with a lock that others want. It is a little less than the limit of a
          * holder, so that a vanished client's waiters end together with its holder.
          */
         Duration maxClientSilence() {

@@ -82,8 +82,8 @@ final class HttpHeartbeats {
             return name != null && request.hasLeaseExpired();
         }
 
-        boolean leavesLocksToSilentClient() {
-            return name != null && request.leavesLocksToSilentClient(node.maxClientSilence());
+        boolean blocksOthersForSilentClient() {
+            return name != null && request.blocksOthersForSilentClient(node);
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.lightraft.server.hrana;
 
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.transaction.TransactionLimits;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A request that is being answered, as the heartbeats of both sides see it. Thread-safe. */
@@ -29,10 +28,17 @@ final class RunningRequest {
         return (node.ready() && node.failure() == null) || (now != null && now.isReading());
     }
 
-    /** Whether the request leaves locks to a client that has been silent for longer than given. */
-    boolean leavesLocksToSilentClient(Duration limit) {
+    boolean isClientSilent(HranaApi.Node node) {
+        return System.nanoTime() - heardNanos > node.maxClientSilence().toNanos();
+    }
+
+    /** Whether others wait for locks that the request leaves to a silent client. Otherwise that may merely be paused. */
+    boolean blocksOthersForSilentClient(HranaApi.Node node) {
         ClientStream now = stream;
-        return now != null && System.nanoTime() - heardNanos > limit.toNanos() && now.mayBlockOthers();
+        return now != null
+                && isClientSilent(node)
+                && now.mayBlockOthers()
+                && node.isAwaited().test(now.session.user());
     }
 
     /** While a statement waits or runs, only the client's heartbeats renew the lease on its row locks. */

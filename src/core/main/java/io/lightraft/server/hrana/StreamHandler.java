@@ -70,7 +70,12 @@ final class StreamHandler implements HttpRequestHandler {
     public void handleRequest(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try (Registration running = heartbeats.register(request);
                 RequestMemory.Share memory = bodies.share(ReadOptions.DEFAULT.timeout())) {
-            serve(running, bodies.read(request, memory), memory.heap(), request, response);
+            byte[] bytes = bodies.read(request, memory);
+            // A request that lacks memory has left its stream as it was, so it can begin again.
+            memory.heap().decode(RequestOptions.of(request).reading().timeout(), () -> {
+                serve(running, bytes, memory.heap(), request, response);
+                return response;
+            });
         } catch (JacksonIOException e) {
             throw e.getCause(); // the client is gone
         } catch (BodyReader.BodyTooLongException e) {
@@ -171,7 +176,7 @@ final class StreamHandler implements HttpRequestHandler {
             reply.writeResults();
             stopWatching.run(); // before another request can use the stream
             if (stream.session.isInTransaction()
-                    && (running.leavesLocksToSilentClient() || hasClientLeft(request, startNanos))) {
+                    && (running.blocksOthersForSilentClient() || hasClientLeft(request, startNanos))) {
                 throw new IOException("the client disconnected, and its open transaction would block other writers");
             }
             boolean transactionGoesOn = body.closesStatement() && stream.isInTransaction();

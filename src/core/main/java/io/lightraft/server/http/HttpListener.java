@@ -9,6 +9,8 @@ import io.lightraft.common.tomcat.TomcatPort;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.access.Route;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,11 +42,13 @@ public final class HttpListener implements AutoCloseable {
     private static final int MAX_DRAIN_POLLS = 10;
     private static final int POLL_MILLIS = 100;
     private static final int HEAP_BYTES_PER_CONNECTION = 256 << 10;
+    private static final int IDLE_CONNECTION_BYTES = 32 << 10;
 
     private final ManagementHandler management = new ManagementHandler();
     private final List<Route> routes;
     private final FrontServlet front;
     private final TomcatPort server;
+    private final Runnable stopCounting;
 
     /**
      * Where to listen.
@@ -76,6 +80,9 @@ public final class HttpListener implements AutoCloseable {
         DrainBodyValve.install(server); // before ErrorReplies, so that it reads the body after an error reply, too
         ErrorReplies.install(server.context());
         server.add("/", front);
+        long bytesEach = tls == null ? IDLE_CONNECTION_BYTES : IDLE_CONNECTION_BYTES + HeapCost.TLS_BYTES;
+        stopCounting = HeapBudget.OF_PROCESS.countClients(
+                () -> bytesEach * Math.max(0, server.protocol().getConnectionCount()));
     }
 
     private static void configure(StayingProtocol protocol) {
@@ -144,6 +151,7 @@ public final class HttpListener implements AutoCloseable {
 
     @Override
     public void close() {
+        stopCounting.run();
         server.close();
         management.stop();
     }

@@ -68,7 +68,7 @@ final class RequestBody {
         String type = request.getContentType();
         boolean text = type != null && type.toLowerCase(Locale.ROOT).startsWith("text/plain");
         if (!text || isArray(body)) {
-            List<Statement> statements = parse(body, share.heap(), mayBeEmpty);
+            List<Statement> statements = share.decode(() -> parse(body, share.heap(), mayBeEmpty));
             share.growTo(body.length + (long) BYTES_PER_STATEMENT * statements.size());
             return statements;
         }
@@ -76,8 +76,10 @@ final class RequestBody {
         if (sql.isBlank()) {
             throw HttpError.badRequest("no statements");
         }
-        share.heap().add(HeapCost.ofSql(sql));
-        return List.of(Statement.of(sql));
+        return share.decode(() -> {
+            share.heap().add(HeapCost.ofSql(sql));
+            return List.of(Statement.of(sql));
+        });
     }
 
     /**

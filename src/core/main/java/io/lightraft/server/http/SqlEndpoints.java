@@ -82,7 +82,7 @@ final class SqlEndpoints {
     void query(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         try (RequestMemory.Share memory = body.share(query.timeout())) {
             String sql = query.get("q");
-            memory.heap().add(sql == null ? 0 : HeapCost.ofSql(sql));
+            memory.heap().add(sql == null ? 0 : HeapCost.ofSql(sql), query.timeout());
             List<Statement> statements = request.getMethod().equals("POST")
                     ? body.statements(request, memory, false)
                     : Stream.ofNullable(sql).map(Statement::of).toList();

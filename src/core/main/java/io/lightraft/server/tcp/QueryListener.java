@@ -9,6 +9,8 @@ import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Login;
 import io.lightraft.server.format.Ansi;
 import io.lightraft.sql.SqlEngine;
+import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.memory.HeapCost;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -34,6 +36,7 @@ public final class QueryListener {
     private static final Logger LOG = LoggerFactory.getLogger(QueryListener.class);
 
     private static final int BACKLOG = 1024;
+    private static final int IDLE_SESSION_BYTES = 48 << 10;
     private static final long ACCEPT_PAUSE_MILLIS = 100;
     /**
      * The longest pause between two checks for lost clients. A lost client's statement may keep others from writing.
@@ -58,6 +61,7 @@ public final class QueryListener {
     private final Set<QuerySession> sessions = ConcurrentHashMap.newKeySet();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private @Nullable Thread acceptor;
+    private Runnable stopCounting = () -> {};
 
     /**
      * Where to listen.
@@ -95,6 +99,8 @@ public final class QueryListener {
     public void start() throws IOException {
         server.setReuseAddress(true);
         server.bind(new InetSocketAddress(bindAddress, bindPort), BACKLOG);
+        long bytesEach = tls == null ? IDLE_SESSION_BYTES : IDLE_SESSION_BYTES + HeapCost.TLS_BYTES;
+        stopCounting = HeapBudget.OF_PROCESS.countClients(() -> bytesEach * sessions.size());
         NodeId nodeId = status.get().nodeId();
         SessionThreads threads = new SessionThreads(nodeId);
         QuerySession.Shared shared =
@@ -218,6 +224,7 @@ public final class QueryListener {
             return;
         }
         stopped.countDown();
+        stopCounting.run();
         server.close();
         sessions.forEach(QuerySession::stop);
         Deadline deadline = Deadline.in(Duration.ofMillis(options.shutdownGraceMillis()));

@@ -46,7 +46,8 @@ class CrowdedNodeTests {
         try (SingleNode node = new SingleNode(directory, 4);
                 ClientWatch clients = new ClientWatch(WAITING);
                 HranaApi hrana = new HranaApi(
-                        new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN, Duration.ofSeconds(5)),
+                        new HranaApi.Node(
+                                NodeId.of(0), status, () -> Leadership.UNKNOWN, Duration.ofSeconds(5), client -> false),
                         node.database,
                         bodies,
                         clients,

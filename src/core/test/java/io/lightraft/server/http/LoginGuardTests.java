@@ -53,7 +53,8 @@ class LoginGuardTests extends HttpApiTestBase {
         }
         BrowserGuard guard = new BrowserGuard(List.of(), List.of("n"), status);
         hrana = new HranaApi(
-                new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN, Duration.ofSeconds(5)),
+                new HranaApi.Node(
+                        NodeId.of(0), status, () -> Leadership.UNKNOWN, Duration.ofSeconds(5), client -> false),
                 node.database,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,

@@ -56,7 +56,8 @@ class StreamForwardingTests {
         hungUp = CompletableFuture.runAsync(this::answerHalf);
         reachable(true);
         HranaApi hrana = new HranaApi(
-                new HranaApi.Node(NodeId.of(0), status, () -> Leadership.UNKNOWN, Duration.ofSeconds(5)),
+                new HranaApi.Node(
+                        NodeId.of(0), status, () -> Leadership.UNKNOWN, Duration.ofSeconds(5), client -> false),
                 node.database,
                 new BodyReader(100_000, new RequestMemory(150_000)),
                 clients,

@@ -4,6 +4,7 @@ import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.TransactionState;
@@ -96,6 +97,8 @@ final class OverdueTransactions {
             obstacle = Optional.of(EndReason.LEADER_CHANGED);
         } else if (state instanceof Exclusive && machine.writeGate().isApplierWaiting()) {
             obstacle = Optional.of(EndReason.ENTRY_WAITING);
+        } else if (state instanceof Exclusive && HeapBudget.OF_PROCESS.isOverdrawnByOneTransaction()) {
+            obstacle = Optional.of(EndReason.HEAP_TOO_SMALL); // only the holder of the lock can be that large
         }
         return transaction.state() == state ? obstacle : Optional.empty(); // it may just have released its lock
     }
@@ -154,7 +157,7 @@ final class OverdueTransactions {
         return isLongGone ? isAwaited(served) : holdsOthersUp(served);
     }
 
-    private boolean isAwaited(ServedTransaction served) {
+    boolean isAwaited(ServedTransaction served) {
         return holdsOthersUp(served)
                 || (!served.transaction.state().isCommitting() && served.transaction.blocksOthers());
     }

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.LargeJson;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
@@ -90,6 +91,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private static final int MAX_OUTCOMES = 5_000;
 
+    /** The heap that an open transaction takes besides its statements, mostly for its connection. */
+    private static final long IDLE_TRANSACTION_BYTES = 32 << 10;
+
     private final Replicator<List<StatementResult>> replicator;
     private final SqliteStateMachine machine;
     private final TransactionCodec codec = new TransactionCodec();
@@ -104,6 +108,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     });
 
     private final TransactionSlots slots = new TransactionSlots();
+    private final Runnable stopCounting =
+            HeapBudget.OF_PROCESS.countClients(() -> IDLE_TRANSACTION_BYTES * slots.taken());
     private final RowidReservations reservations = new RowidReservations();
     private final RowLocks rowLocks = new RowLocks();
     private final TransactionStats stats;
@@ -213,14 +219,35 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             try {
                 heap.add(HeapCost.ofBytes(request.length));
                 decoded = codec.request(request);
-                heap.growTo(HeapCost.of(decoded.command().statements()));
+                heap.add(Math.max(0, HeapCost.of(decoded.command().statements()) - HeapCost.ofBytes(request.length)));
             } catch (
                     ReplicaException refusal) { // never of a COMMIT, which is small. The session closes the transaction
                 return codec.encode(TransactionReply.ofRollback(
-                        EndReason.ofRefusedHeap(refusal).ending(), List.of(), 0));
+                        reasonOfRefused(request, refusal).ending(), List.of(), 0));
             }
             return codec.encode(handle(from, decoded));
         }
+    }
+
+    /** The part of an encoded request that can be read without memory for its statements. */
+    private record Named(UUID transaction) {}
+
+    /** A transaction that fills the heap holds the write lock, and a retry of it would get no further. */
+    private EndReason reasonOfRefused(byte[] request, ReplicaException refusal) {
+        ServedTransaction served =
+                open.get(LargeJson.MAPPER.readValue(request, Named.class).transaction());
+        boolean isToBlame = served != null
+                && served.transaction.state().writeLock().isPresent()
+                && HeapBudget.OF_PROCESS.isFilledByOneTransaction();
+        return isToBlame ? EndReason.HEAP_TOO_SMALL : EndReason.ofRefusedHeap(refusal);
+    }
+
+    /** Whether somebody waits for a transaction of this client, as {@link TransactionReport} names it, at that node. */
+    boolean isAwaited(NodeId origin, String client) {
+        return open.values().stream()
+                .filter(served -> served.origin.equals(origin)
+                        && served.transaction.client().equals(client))
+                .anyMatch(overdue::isAwaited);
     }
 
     /**
@@ -474,6 +501,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         if (!clock.isShutdown()) {
             endAll(EndReason.LEADER_STOPPING.ending());
             clock.shutdownNow();
+            stopCounting.run();
             appenders.shutdown();
             services.writer().close();
         }

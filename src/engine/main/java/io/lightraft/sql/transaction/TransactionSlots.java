@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.common.OpenFiles;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.transaction.leader.Slot;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
@@ -14,7 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class TransactionSlots {
 
-    private static final int MAX_INTERACTIVE = 256;
+    /** Each may have a connection of its own, which opens the database and its write-ahead log. */
+    private static final int MAX_INTERACTIVE = OpenFiles.allow(256, 2);
+
     private static final int MAX_HEAVY_WRITES = 64;
     private static final int MAX_AUTO_COMMITS = 256;
 

@@ -1,17 +1,14 @@
 package io.lightraft.common.tomcat;
 
+import io.lightraft.common.OpenFiles;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletRegistration;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.LifecycleState;
@@ -36,12 +33,8 @@ public final class TomcatPort implements AutoCloseable {
     private static final int KEEP_ALIVE_MILLIS = 60_000;
     private static final int MAX_CONNECTIONS = 8192;
 
-    /** Connections get a quarter of the file limit, as the log and the database must always be able to open a file. */
-    private static final int OPEN_FILES_PER_CONNECTION = 4;
-
     private static final int UNLIMITED_REQUESTS = -1;
     private static final int BACKLOG = 1024;
-    private static final Pattern OPEN_FILES = Pattern.compile("Max open files +(\\d+)");
     private static final int POLL_MILLIS = 50;
     private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -85,8 +78,7 @@ public final class TomcatPort implements AutoCloseable {
 
     private void configureConnections(int heapBytesPerConnection) {
         long fitInHeap = Runtime.getRuntime().maxMemory() / heapBytesPerConnection;
-        long fitInFileLimit = maxOpenFiles() / OPEN_FILES_PER_CONNECTION;
-        protocol.setMaxConnections((int) Math.min(MAX_CONNECTIONS, Math.min(fitInHeap, fitInFileLimit)));
+        protocol.setMaxConnections(OpenFiles.allow((int) Math.min(MAX_CONNECTIONS, fitInHeap), 1));
         protocol.setAcceptCount(BACKLOG);
         // A client may keep its connection for as long as it likes; the default hangs up after 100 requests.
         protocol.setMaxKeepAliveRequests(UNLIMITED_REQUESTS);
@@ -111,16 +103,6 @@ public final class TomcatPort implements AutoCloseable {
         sessions.setSessionIdGenerator(new NoSessions());
         root.setManager(sessions);
         return root;
-    }
-
-    /** Returns how many files this process may open, where the system tells. */
-    private static long maxOpenFiles() {
-        try {
-            Matcher limit = OPEN_FILES.matcher(Files.readString(Path.of("/proc/self/limits")));
-            return limit.find() ? Long.parseLong(limit.group(1)) : Long.MAX_VALUE;
-        } catch (IOException e) {
-            return Long.MAX_VALUE;
-        }
     }
 
     /**

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * decoded, parsed, encoded for the log or the leader, and decoded again to be applied.
  */
 public final class HeapCost {
+    /** The buffers that encryption adds to a connection. */
+    public static final int TLS_BYTES = 48 << 10;
+
     /** How often the bytes of a request are in memory at once. */
     private static final int COPIES = 4;
 
