@@ -22,6 +22,10 @@ groups:
       - alert: LightraftWriteLockHeld
         expr: lightraft_sql_lock_held_seconds > 10 and lightraft_sql_lock_waiting > 0
         annotations: {summary: "a transaction is blocking all writes; GET /admin/transactions shows which"}
+      - alert: LightraftDiskFillingUp
+        expr: predict_linear(lightraft_disk_free_bytes[6h], 86400) < 0
+        for: 30m
+        annotations: {summary: "at this rate the disk of {{ $labels.instance }} is full within a day; delete data or enlarge it"}
       - alert: LightraftDiskFull
         expr: lightraft_disk_free_bytes < 1e9
         annotations: {summary: "less than 1 GB of a node's disk is free"}

@@ -78,10 +78,20 @@ class ReplicaConfiguration {
     }
 
     @Bean(initMethod = "start")
-    DiskSpaceMonitor diskSpaceWatch(ClusterConfig cluster, NodeConfig node, Replica<List<StatementResult>> replica) {
+    DiskSpaceMonitor diskSpaceWatch(
+            ClusterConfig cluster,
+            NodeConfig node,
+            Replica<List<StatementResult>> replica,
+            SqliteStateMachine stateMachine) {
         DriverConfig driver = cluster.driver();
         List<Path> disks = List.of(driver.log(node.index()), driver.directory());
-        return new DiskSpaceMonitor(node.id(), disks, driver.minFreeBytes(), replica::lost, replica::lowOnDisk);
+        return new DiskSpaceMonitor(
+                node.id(),
+                disks,
+                driver.minFreeBytes(),
+                stateMachine::reusableBytes,
+                replica::lost,
+                replica::lowOnDisk);
     }
 
     /** Supplies this node's status to the HTTP interface and the actuator. */

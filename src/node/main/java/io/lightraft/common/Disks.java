@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /** Makes files durable, and checks free disk space. */
 public final class Disks {
@@ -63,6 +64,16 @@ public final class Disks {
     /** Like {@link #freeBytesOrZero}, for the directory of a file that may not exist yet. */
     public static long freeBytesBeside(Path file) {
         return freeBytesOrZero(directoryOf(file));
+    }
+
+    /**
+     * Whether a disk has too little space left for writes. Free pages in the database count as space, but only while half
+     * of the minimum is really free, as the logs can't use them.
+     *
+     * @param reusableBytes the size of those pages; asked only if it matters
+     */
+    public static boolean isShort(long freeBytes, long minFreeBytes, LongSupplier reusableBytes) {
+        return freeBytes < minFreeBytes && (freeBytes < minFreeBytes / 2 || reusableBytes.getAsLong() < minFreeBytes);
     }
 
     /** Returns whether a directory has space for a file, and the reserve on top. */

@@ -138,6 +138,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
                 durableLog.firstIndex() - 1,
                 effects::keptLogIndex,
                 this::compactLog);
+        compaction.keepForAbsent(core.health::leastAppliedElsewhere);
         EntryAttempts attempts =
                 new EntryAttempts(new AttemptFiles(snapshots.files(), durableLog.lastIndex()), durableLog.lastIndex());
         ApplyWorker.Callbacks<R> callbacks =

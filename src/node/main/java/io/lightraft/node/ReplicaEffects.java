@@ -101,6 +101,11 @@ final class ReplicaEffects implements Effects {
     }
 
     @Override
+    public boolean onlyDeletes(byte[] command) {
+        return workers().apply().stateMachine.onlyDeletes(command);
+    }
+
+    @Override
     public boolean isReplacingFile() {
         return workers().apply().isBetweenBatches();
     }

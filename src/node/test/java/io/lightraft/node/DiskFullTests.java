@@ -84,6 +84,22 @@ class DiskFullTests {
     }
 
     @Test
+    void whenAllAreAlmostFullADeletionPassesAmongRefusedWrites() {
+        SimulatedCluster cluster = new SimulatedCluster(3, 2);
+        cluster.leader();
+        Node follower = cluster.follower();
+        cluster.nodes.values().forEach(node -> node.core.health.shortage("full", false));
+        cluster.run(TIMEOUT_TICKS);
+
+        for (int i = 0; i < 200; i++) {
+            follower.propose(i == 150 ? "delete" : "insert", 1000);
+        }
+        cluster.run(TIMEOUT_TICKS);
+
+        cluster.nodes.values().forEach(node -> assertThat(node.state).containsExactly("delete"));
+    }
+
+    @Test
     void aNodeThatStandsStillUntilThereIsRoomIsNotReady() {
         SimulatedCluster cluster = new SimulatedCluster(3, 4);
         cluster.leader();

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Simulates machines that half work, with the default timings. Progress must resume while the fault lasts. Each episode
@@ -404,5 +405,30 @@ class GrayFailureTests {
 
     private static SimulationNode anyOther(Simulation world, SimulationNode node) {
         return others(world, node).get(world.random.nextInt(world.nodes().size() - 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void withOneNodeDownAHungDiskOnAnotherEndsTheLeadershipUntilItRecovers(boolean ofLeader) {
+        forEachSeed(3, world -> {
+            SimulationNode leader = leader(world);
+            List<SimulationNode> others = others(world, leader);
+            others.get(0).crash(false);
+            SimulationNode hung = ofLeader ? leader : others.get(1);
+            hung.logDisk.slowDown(FOR_EVER);
+
+            write(world, leader, 60 * SECOND);
+            world.runFor(25 * SECOND);
+
+            assertThat(hung.status().condition().fault()).isEqualTo(Fault.LOG_STALLED);
+            assertThat(List.of(leader, others.get(1)))
+                    .noneMatch(node -> node.status().ready() || node.status().leaderId() != null);
+
+            hung.logDisk.heal();
+            world.runFor(20 * SECOND);
+
+            assertThat(List.of(leader, others.get(1)))
+                    .allMatch(node -> node.status().ready());
+        });
     }
 }

@@ -255,6 +255,11 @@ public final class SimulatedCluster {
         }
 
         @Override
+        public boolean onlyDeletes(byte[] command) {
+            return new String(command, StandardCharsets.UTF_8).equals("delete");
+        }
+
+        @Override
         public void keepLogAfter(long index) {
             keptLogIndex = index;
         }

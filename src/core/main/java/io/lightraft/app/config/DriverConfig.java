@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param name the database engine; SQLite is the only one
  * @param pathPrefix the path prefix of a node's files, relative to the working directory
- * @param minFreeBytes with less free disk space than this, a leader takes no writes; 0 turns this off
+ * @param minFreeBytes with less free disk space than this, a leader takes only deletions; 0 turns this off
  * @param foreignKeys whether a new cluster enforces foreign keys
  */
 public record DriverConfig(

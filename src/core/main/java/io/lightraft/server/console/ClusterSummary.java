@@ -84,6 +84,10 @@ record ClusterSummary(State state, String words, @Nullable Leader leader) {
                 .map(report -> name(report.nodeId())
                         + (report.problems().isEmpty() ? " is not serving requests" : " says: " + firstProblem(report)))
                 .findFirst()
+                .or(() -> nodes.stream()
+                        .filter(node -> node.fault() != null)
+                        .map(node -> name(node.nodeId()) + " says: " + node.fault())
+                        .findFirst())
                 .orElse("an election is in progress");
     }
 

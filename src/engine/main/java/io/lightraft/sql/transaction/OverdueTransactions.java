@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import io.lightraft.common.Disks;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Replicator;
+import io.lightraft.sql.apply.Deletions;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.transaction.leader.LeaderServices;
@@ -37,6 +38,18 @@ final class OverdueTransactions {
 
     private static final long LEASE_MILLIS = TransactionLimits.LEASE.toMillis();
 
+    /** What the disk still has space for. */
+    private enum DiskRoom {
+        ALL,
+        DELETIONS,
+        NONE;
+
+        boolean allows(TransactionRequest request) {
+            boolean runsNothing = request.command().statements().isEmpty();
+            return this == ALL || (this == DELETIONS && (runsNothing || Deletions.isOnly(request.command())));
+        }
+    }
+
     private final Replicator<?> replicator;
     private final SqliteStateMachine machine;
     private final SharedWriter writer;
@@ -58,23 +71,23 @@ final class OverdueTransactions {
             goneSinceNanos.clear();
             return;
         }
-        boolean isDiskShort = isDiskShort();
+        DiskRoom room = diskRoom();
         Set<NodeId> gone = open.stream().anyMatch(this::isAwaited) ? unreachable() : Set.of();
         goneSinceNanos.keySet().retainAll(gone);
         gone.forEach(node -> goneSinceNanos.putIfAbsent(node, nowNanos));
         for (ServedTransaction served : open) {
             try {
-                reasonToEnd(served, nowNanos, isDiskShort).ifPresent(served.transaction::abort);
+                reasonToEnd(served, nowNanos, room).ifPresent(served.transaction::abort);
             } catch (RuntimeException e) { // the others must still be checked
                 log.error("a transaction could not be ended", e);
             }
         }
     }
 
-    private Optional<Ending> reasonToEnd(ServedTransaction served, long nowNanos, boolean isDiskShort) {
+    private Optional<Ending> reasonToEnd(ServedTransaction served, long nowNanos, DiskRoom room) {
         Optional<TransactionRequest> request =
                 served.request().filter(one -> one.options().locking() != TransactionRequest.Locking.RENEW);
-        if (isDiskShort && request.isPresent() && served.activity() != State.COMMITTING) {
+        if (request.isPresent() && !room.allows(request.get()) && served.activity() != State.COMMITTING) {
             return Optional.of(EndReason.DISK_FULL.ending());
         } else if (hasLostItsNode(served, nowNanos)) {
             return Optional.of(EndReason.CLIENT_NODE_UNREACHABLE.ending());
@@ -175,12 +188,15 @@ final class OverdueTransactions {
     }
 
     /**
-     * Whether the disk is nearly full. This is the only limit on what one statement writes, and it keeps space free for
+     * Measures the disk. This is the only limit on what one statement writes, and it keeps space free for
      * the log and for others.
      */
-    private boolean isDiskShort() {
+    private DiskRoom diskRoom() {
         long freeBytes = Disks.freeBytesBeside(machine.file());
         boolean isKnown = freeBytes > 0;
-        return isKnown && freeBytes < minFreeBytes;
+        if (!isKnown || !Disks.isShort(freeBytes, minFreeBytes, machine::reusableBytes)) {
+            return DiskRoom.ALL;
+        }
+        return freeBytes < minFreeBytes / 4 ? DiskRoom.NONE : DiskRoom.DELETIONS;
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class DiskSpaceMonitor implements AutoCloseable {
     private final ScheduledExecutorService thread;
     private final List<Path> directories;
     private final long minFreeBytes;
+    private final LongSupplier reusableBytes;
     private final Consumer<Throwable> lost;
     private final Consumer<@Nullable String> lowOnDisk;
     private boolean low;
@@ -38,6 +40,7 @@ public final class DiskSpaceMonitor implements AutoCloseable {
      *
      * @param directories existing directories, on one disk or several; the fullest disk counts
      * @param minFreeBytes how much space should be free; 0 for no check
+     * @param reusableBytes the free space within the database; see {@link Disks#isShort}
      * @param lost called when a directory has disappeared
      * @param lowOnDisk called with a description when less space is free, and with null when there is enough again
      */
@@ -45,11 +48,13 @@ public final class DiskSpaceMonitor implements AutoCloseable {
             NodeId nodeId,
             List<Path> directories,
             long minFreeBytes,
+            LongSupplier reusableBytes,
             Consumer<Throwable> lost,
             Consumer<@Nullable String> lowOnDisk) {
         this.thread = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(nodeId, "disk-space"));
         this.directories = List.copyOf(directories);
         this.minFreeBytes = minFreeBytes;
+        this.reusableBytes = reusableBytes;
         this.lost = lost;
         this.lowOnDisk = lowOnDisk;
     }
@@ -85,10 +90,11 @@ public final class DiskSpaceMonitor implements AutoCloseable {
                 return;
             }
         }
-        if (free < minFreeBytes == low) {
+        boolean isShort = Disks.isShort(free, minFreeBytes, reusableBytes);
+        if (isShort == low) {
             return;
         }
-        low = free < minFreeBytes;
+        low = isShort;
         String shortage =
                 "disk full: less than " + minFreeBytes / MIB + " MiB (minFreeBytes) are free on the disk of " + fullest;
         lowOnDisk.accept(low ? shortage : null);

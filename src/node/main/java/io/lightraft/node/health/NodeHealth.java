@@ -41,6 +41,11 @@ public final class NodeHealth {
             return OptionalLong.empty();
         }
 
+        /** See {@link io.lightraft.node.api.state.StateMachine#onlyDeletes}. */
+        default boolean onlyDeletes(byte[] command) {
+            return false;
+        }
+
         /** Whether applying is suspended on purpose, for a vacuum or to install a snapshot. */
         default boolean isReplacingFile() {
             return false;
@@ -87,6 +92,7 @@ public final class NodeHealth {
     private long nextTransferMillis;
     private int transfers;
     private long appliedIndex;
+    private volatile long leastAppliedElsewhere;
 
     /** On a leader, how long writes have been waiting without any being applied. */
     private long writesWaitMillis;
@@ -195,11 +201,20 @@ public final class NodeHealth {
                 && (raft.lastIndex() > appliedIndex || waitingWriters > 0);
         appliedIndex = raft.appliedIndex();
         writesWaitMillis = writesWait ? writesWaitMillis + config.tickMillis() : 0;
+        if (writesWaitMillis > patience.hungMillis() && peers.needsHungDisks()) {
+            raft.stepDown("followers' disk-stall"); // clients then get the errors of a lost majority
+        }
         standstillMillis = standstill() == null ? 0 : standstillMillis + config.tickMillis();
         leaderlessMillis = raft.leaderId() == 0 ? leaderlessMillis + config.tickMillis() : 0;
         if (ticks % config.heartbeatTicks() == 0) {
             report();
+            leastAppliedElsewhere = peers.leastApplied();
         }
+    }
+
+    /** Returns how far the last of the other members has applied the log, as far as is known. Thread-safe. */
+    public long leastAppliedElsewhere() {
+        return leastAppliedElsewhere;
     }
 
     private long nowMillis() {
@@ -333,6 +348,15 @@ public final class NodeHealth {
     /** Whether this node takes no writes as a leader: its disk is full, it is stuck, or its data is wrong. */
     public boolean refusesWrites() {
         return whatIsMissing() != null || verdict.fault() == Fault.QUARANTINE;
+    }
+
+    /** Whether a leader refuses this write. One that is merely low on disk space takes those that free some. */
+    public boolean refuses(byte[] command) {
+        return refusesWrites() && !(takesOnlyDeletions() && effects.onlyDeletes(command));
+    }
+
+    public boolean takesOnlyDeletions() {
+        return diskShortage != null && !isBlocked() && verdict.fault() != Fault.QUARANTINE;
     }
 
     /** A node that would take no writes doesn't take over from a leader. */

@@ -54,6 +54,9 @@ final class OwnProgress {
 
     private long silentSinceMillis;
 
+    /** Whether the disk has long been silent while another has finished. With a node down, nothing else shows it. */
+    private boolean isDiskHung;
+
     /** Only a leader sends, so this fault has to outlast the leadership: until another leader commits something. */
     private long sendFaultEndMillis;
 
@@ -101,6 +104,7 @@ final class OwnProgress {
         boolean hasCaughtUp = running.isPresent() && running.getAsLong() > othersApplied;
         executedIndex = Math.max(executedIndex, hasCaughtUp ? running.getAsLong() - 1 : raft.appliedIndex());
         apply.observe(millis, Math.min(committed, storedIndex), othersApplied, executedIndex);
+        isDiskHung = diskSilentMillis() > patience.hungMillis() && (isDiskHung || peers.hasAnyStoredAll());
         observeSending();
         if (peers.leaderLacks(unansweredProposal) && raft.term() == term) {
             forward.observe(millis, unansweredProposal, unansweredProposal, unansweredProposal - 1);
@@ -150,7 +154,7 @@ final class OwnProgress {
 
     Set<Fault> faults() {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
-        if (log.stalledMillis() > patience.electionMillis()) {
+        if (isDiskHung || log.stalledMillis() > patience.electionMillis()) {
             faults.add(Fault.LOG_STALLED);
         }
         if (apply.stalledMillis() > patience.stalledMillis()) {

@@ -39,6 +39,11 @@ record Patience(long electionMillis) {
         return 10 * hiccupMillis();
     }
 
+    /** A disk that is silent for this long hangs, even if no majority can show it by going on without it. */
+    long hungMillis() {
+        return 15 * hiccupMillis();
+    }
+
     /** For this long a node that was a slow leader doesn't take over from another slow leader. */
     long probationMillis() {
         return 300 * hiccupMillis();

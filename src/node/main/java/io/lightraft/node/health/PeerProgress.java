@@ -27,6 +27,10 @@ final class PeerProgress {
     private final Map<Long, Report> reports = new TreeMap<>();
     private final Map<Long, Long> heardMillis = new HashMap<>();
     private final Map<Long, Long> probationEndMillis = new HashMap<>();
+
+    /** Unlike a report, this is kept while a node is absent. */
+    private final Map<Long, Long> lastApplied = new HashMap<>();
+
     private long nowMillis;
 
     PeerProgress(Raft raft, PeerContacts contacts, Patience patience) {
@@ -46,6 +50,7 @@ final class PeerProgress {
     }
 
     void received(long peer, Frame.Progress progress) {
+        lastApplied.put(peer, progress.applied());
         Fault fault = Fault.ofLabel(progress.fault());
         Report before = reports.put(peer, new Report(progress, fault, nowMillis));
         if (fault.isSlow() && peer == raft.leaderId()) {
@@ -85,6 +90,32 @@ final class PeerProgress {
             count += report != null && report.fault() == fault ? 1 : 0;
         }
         return count > raft.confState().voters().size() / 2;
+    }
+
+    /** Whether the disk of another voter has stored all that it was given. */
+    boolean hasAnyStoredAll() {
+        return raft.confState().voters().stream()
+                .map(reports::get)
+                .anyMatch(report -> report != null && !report.progress().storing());
+    }
+
+    /** On a leader, whether it has its majority only with voters whose disks hang. */
+    boolean needsHungDisks() {
+        List<HealthRule.Voter> others = voters();
+        long storing = others.stream()
+                .filter(other -> other.fault() != Fault.LOG_STALLED)
+                .count();
+        return storing < others.size()
+                && storing + 1 <= raft.confState().voters().size() / 2;
+    }
+
+    /** Returns the least index that another member was last known to have applied; 0 for one that never reported. */
+    long leastApplied() {
+        long least = Long.MAX_VALUE;
+        for (long id : raft.otherMembers()) {
+            least = Math.min(least, lastApplied.getOrDefault(id, 0L));
+        }
+        return least;
     }
 
     boolean hasAnyApplied(long index) {

@@ -14,7 +14,7 @@
  * <li><b>Only the state of a node in quarantine is replaced</b> ({@code Healing}), not its log. A snapshot in Raft's sense
  *     replaces both, and would delete entries that the node has acknowledged.
  * <li><b>A leader that falls behind the others hands over ({@code OwnProgress}); a node whose disk fails stops</b>.
- * <li><b>A leader takes no writes when less than {@code minFreeBytes} is free</b> ({@code NodeHealth}). So there is still
+ * <li><b>A leader takes only deletions when less than {@code minFreeBytes} is free</b> ({@code NodeHealth}). So there is still
  *     space for votes, elections and writes that have begun. If the disk fills up completely, a write fails either when a log
  *     segment is allocated, before anything is written to it, or in SQLite, which rolls the whole transaction back. Both are
  *     tried again until there is space, so a full disk never becomes the result of an entry.

@@ -19,8 +19,13 @@ public record CommandAppender(Raft raft, NodeHealth health, LongSupplier wallClo
         implements ProposalIntake.Appender {
 
     @Override
+    public boolean judgesEachCommand() {
+        return health.takesOnlyDeletions();
+    }
+
+    @Override
     public ProposalReply append(UUID source, long firstNumber, List<byte[]> commands) {
-        if (health.refusesWrites()) {
+        if (health.refusesWrites() && commands.stream().anyMatch(health::refuses)) {
             // While another node may be taking over, the writes wait for the successor.
             return raft.leadTransferPending() || raft.isLeaving()
                     ? ProposalReply.TRANSFERRING

@@ -22,6 +22,11 @@ final class ProposalIntake {
     /** Appends commands to the leader's log, all or none, and returns the outcome. */
     interface Appender {
         ProposalReply append(UUID incarnation, long firstNumber, List<byte[]> commands);
+
+        /** Whether it refuses some commands and takes others, so that they must be offered one by one. */
+        default boolean judgesEachCommand() {
+            return false;
+        }
     }
 
     private final Map<UUID, Source> sources = new HashMap<>();
@@ -50,7 +55,7 @@ final class ProposalIntake {
         while (frame.firstNumber() <= source.next && end > source.next) {
             long first = source.next;
             int from = (int) (first - frame.firstNumber());
-            int to = (int) (source.endOfRun(end) - frame.firstNumber());
+            int to = appender.judgesEachCommand() ? from + 1 : (int) (source.endOfRun(end) - frame.firstNumber());
             List<byte[]> fresh = frame.commands().subList(from, to);
             source.record(appender.append(frame.incarnation(), first, fresh), fresh.size());
         }

@@ -43,6 +43,8 @@ public final class LogCompaction {
     /** Entries after this index are kept for the backup. */
     private volatile long savedIndex = Long.MAX_VALUE;
 
+    private volatile LongSupplier leastAppliedElsewhere = () -> Long.MAX_VALUE;
+
     /**
      * Starts from the log's current compaction point.
      *
@@ -108,6 +110,14 @@ public final class LogCompaction {
         savedIndex = index;
     }
 
+    /**
+     * Keeps the entries that another member lacks, as long as they are {@linkplain StateFile#bytesWorthACopy cheaper than
+     * a snapshot}. Followers do it too, as any of them may lead when that member returns.
+     */
+    public void keepForAbsent(LongSupplier leastAppliedIndex) {
+        leastAppliedElsewhere = leastAppliedIndex;
+    }
+
     /** Returns the total size of the commands applied since startup. Thread-safe. */
     public long appliedBytes() {
         return appliedBytes.get();
@@ -122,12 +132,24 @@ public final class LogCompaction {
                 || appliedBytes.get() - marks.getFirst().bytes() > retention.bytes() * 3 / 2;
         if (due && appliedIndex >= nextTryIndex) {
             nextTryIndex = appliedIndex + Math.min(MAX_ENTRIES_PER_TRY, retention.entries());
-            compact(saved(Math.max(appliedIndex - retention.entries(), indexOfKept(retention.bytes()))));
+            long wanted = Math.max(appliedIndex - retention.entries(), indexOfKept(retention.bytes()));
+            compact(Math.min(saved(wanted), replicated(wanted)));
         }
     }
 
     private long saved(long wanted) {
         return Math.min(wanted, Math.max(savedIndex, indexOfKept(retention.unsavedBytes())));
+    }
+
+    private long replicated(long wanted) {
+        long elsewhere = leastAppliedElsewhere.getAsLong();
+        long allowedBytes = elsewhere < wanted ? Math.min(state.bytesWorthACopy(), retention.pinnedBytes()) : 0;
+        if (allowedBytes == 0) {
+            return wanted;
+        }
+        long oldest = Math.max(appliedIndex - retention.pinnedEntries(), indexOfKept(allowedBytes));
+        // After a loss of power, a node's log may end a little before the entry that it has applied.
+        return Math.min(wanted, Math.max(elsewhere - retention.entries(), oldest));
     }
 
     private long indexOfKept(long bytes) {

@@ -1,5 +1,8 @@
 package io.lightraft.sql.apply;
 
+import static java.util.Objects.requireNonNull;
+
+import io.lightraft.common.Disks;
 import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.state.ApplyActivity;
 import io.lightraft.node.api.state.CommittedEntry;
@@ -31,6 +34,7 @@ import io.lightraft.sql.function.MathFingerprint;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -46,6 +50,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.SQLiteConnection;
 
 /**
  * The replicated database: a SQLite file to which {@link BatchApplier} applies each committed entry exactly once. The
@@ -54,6 +60,9 @@ import org.springframework.dao.DataAccessException;
 public final class SqliteStateMachine implements StateMachine<List<StatementResult>>, StateFile, AutoCloseable {
 
     private static final Duration SYNC_TIMEOUT = Duration.ofMinutes(1);
+
+    /** A file of this size is copied within a second or so. */
+    private static final long QUICK_COPY_BYTES = 64L << 20;
 
     private final OpenDatabase database;
     private final SqliteHashes hashes;
@@ -410,6 +419,36 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         } catch (IOException e) {
             damage().notice(e);
             throw e;
+        }
+    }
+
+    /** A quarter of what makes the copy slow, as replaying takes longer than copying; less if the disk is getting full. */
+    @Override
+    public long bytesWorthACopy() {
+        long slowBytes = Math.max(0, file().toFile().length() - QUICK_COPY_BYTES);
+        return Math.min(slowBytes, Disks.freeBytesBeside(file())) / 4;
+    }
+
+    @Override
+    public boolean onlyDeletes(byte[] command) {
+        try {
+            return Deletions.isOnly(CommandCodec.decode(ByteBuffer.wrap(command)));
+        } catch (IllegalArgumentException ofALaterRelease) {
+            return false;
+        }
+    }
+
+    /** Returns the size of the file's free pages, which later rows reuse; 0 if it can't be read. Thread-safe. */
+    public long reusableBytes() {
+        openingLock().lock();
+        try (SQLiteConnection connection = SqliteConnections.openReadOnly(file())) {
+            JdbcTemplate jdbc = SqliteConnections.jdbc(connection);
+            long pages = requireNonNull(jdbc.queryForObject("PRAGMA freelist_count", Long.class));
+            return pages * requireNonNull(jdbc.queryForObject("PRAGMA page_size", Long.class));
+        } catch (SQLException | DataAccessException e) {
+            return 0;
+        } finally {
+            openingLock().unlock();
         }
     }
 

@@ -49,4 +49,9 @@ public interface StateFile {
      * @return false when an open read transaction, or a full or stalled disk, prevented it; try again later
      */
     boolean makeDurable();
+
+    /** Returns how many bytes of log are worth keeping so that an absent follower needs no copy of this file. */
+    default long bytesWorthACopy() {
+        return 0;
+    }
 }

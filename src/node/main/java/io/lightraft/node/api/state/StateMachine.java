@@ -94,6 +94,11 @@ public interface StateMachine<R> {
      */
     default void onFullDisk(DiskSpaceWaiter waiter) {}
 
+    /** Whether a command only deletes data, so that a leader takes it even if its disk is almost full. Thread-safe. */
+    default boolean onlyDeletes(byte[] command) {
+        return false;
+    }
+
     /** Lets the apply worker wait until a full disk has free space again. */
     interface DiskSpaceWaiter {
 
