@@ -51,13 +51,17 @@ public record TableKey(
                 .toList();
     }
 
-    static boolean isDefinition(@Nullable Object[] row) {
+    private static List<@Nullable Object[]> columnRows(List<@Nullable Object[]> rows) {
+        return rows.stream().filter(row -> !isDefinition(row)).toList();
+    }
+
+    private static boolean isDefinition(@Nullable Object[] row) {
         return row[POSITION] instanceof Number position && position.longValue() < 0;
     }
 
     static List<TableColumn> columnsOf(String table, List<@Nullable Object[]> rows) {
         List<TableColumn> columns = new ArrayList<>();
-        for (@Nullable Object[] row : rows) {
+        for (@Nullable Object[] row : columnRows(rows)) {
             DeclaredType type = DeclaredType.of((String) row[DECLARED_TYPE]);
             columns.add(new TableColumn(
                     table, String.valueOf(row[NAME]), type, isTrue(row[IS_GENERATED]), isTrue(row[HAS_DEFAULT])));
@@ -65,7 +69,8 @@ public record TableKey(
         return List.copyOf(columns);
     }
 
-    static TableKey of(List<@Nullable Object[]> rows) {
+    static TableKey of(List<@Nullable Object[]> answer) {
+        List<@Nullable Object[]> rows = columnRows(answer);
         List<String> columns = new ArrayList<>();
         Set<String> generated = new HashSet<>();
         List<String> primaryKey = new ArrayList<>();

@@ -178,9 +178,7 @@ public final class TableKeys {
         if (known != null && known.isCurrent()) {
             return known;
         }
-        List<@Nullable Object[]> answer = query.run(TableKey.QUERY, table);
-        List<@Nullable Object[]> rows =
-                answer.stream().filter(row -> !TableKey.isDefinition(row)).toList();
+        List<@Nullable Object[]> rows = query.run(TableKey.QUERY, table);
         TableKey key = TableKey.of(rows);
         if (cache.size() >= MAX_ENTRIES) {
             cache.clear();
@@ -188,7 +186,7 @@ public final class TableKeys {
         Entry entry = new Entry(
                 key,
                 TableKey.columnsOf(table, rows),
-                TableKey.definitionsOf(answer),
+                TableKey.definitionsOf(rows),
                 new ConcurrentHashMap<>(),
                 new AtomicBoolean(),
                 generation,
