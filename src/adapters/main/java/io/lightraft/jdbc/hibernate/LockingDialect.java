@@ -122,6 +122,12 @@ abstract class LockingDialect extends Dialect {
         return clause(NO_KEY_UPDATE, ALL_TABLES, timeoutMillis);
     }
 
+    /** Hibernate 7.1 calls this one, and later releases the one with a {@link Timeout}. */
+    @Override
+    public String getWriteLockString(String aliases, int timeoutMillis) {
+        return clause(NO_KEY_UPDATE, aliases, timeoutMillis);
+    }
+
     @Override
     public String getWriteLockString(Timeout timeout) {
         return clause(NO_KEY_UPDATE, ALL_TABLES, timeout.milliseconds());
@@ -135,6 +141,11 @@ abstract class LockingDialect extends Dialect {
     @Override
     public String getReadLockString(int timeoutMillis) {
         return clause(SHARE, ALL_TABLES, timeoutMillis);
+    }
+
+    @Override
+    public String getReadLockString(String aliases, int timeoutMillis) {
+        return clause(SHARE, aliases, timeoutMillis);
     }
 
     @Override

@@ -27,6 +27,7 @@ import org.hibernate.LockMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.exception.LockAcquisitionException;
 import org.junit.jupiter.api.AfterAll;
@@ -184,6 +185,16 @@ class RowLockTests {
                         .getDialect()
                         .supportsOuterJoinForUpdate())
                 .isTrue();
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void hibernate71IsGivenTheTablesToLock() {
+        Dialect dialect =
+                db.unwrap(SessionFactoryImplementor.class).getJdbcServices().getDialect();
+
+        assertThat(dialect.getWriteLockString("a,b", 0)).isEqualTo(" for no key update of a,b nowait");
+        assertThat(dialect.getReadLockString("a", -1)).isEqualTo(" for share of a");
     }
 
     @Test
