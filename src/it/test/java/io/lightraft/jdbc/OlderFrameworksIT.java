@@ -32,6 +32,12 @@ class OlderFrameworksIT {
                     java.math.BigDecimal fee = new java.math.BigDecimal("0.695");
                 }
 
+                public static class OwnDialect extends io.lightraft.jdbc.hibernate.LightraftDialect {
+                    public OwnDialect(org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo info) { super(info); }
+
+                    @Override public String getWriteLockString(int timeout) { return super.getWriteLockString(timeout); }
+                }
+
                 public static void main(String[] url) throws Exception {
                     Thread.currentThread().setContextClassLoader(Main.class.getClassLoader());
                     org.flywaydb.core.Flyway.configure().dataSource(url[0], null, null).load().migrate();
@@ -51,6 +57,7 @@ class OlderFrameworksIT {
                     }
                     try (var db = new org.hibernate.cfg.Configuration().addAnnotatedClass(Visit.class)
                             .setProperty("hibernate.connection.url", url[0] + "?isolation=read-committed&types=declared")
+                            .setProperty("hibernate.dialect", OwnDialect.class.getName())
                             .buildSessionFactory()) {
                         Visit second = new Visit();
                         second.t = null;

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.hibernate;
 import io.lightraft.jdbc.text.ColumnDefaults;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Set;
 import org.hibernate.ScrollMode;
 import org.hibernate.boot.model.FunctionContributions;
@@ -29,13 +30,14 @@ import org.hibernate.mapping.Table;
 import org.hibernate.query.sqm.CastType;
 import org.hibernate.query.sqm.TrimSpec;
 import org.hibernate.service.ServiceRegistry;
+import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
 import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.tool.schema.spi.Exporter;
-import org.hibernate.tool.schema.spi.TableMigrator;
+import org.hibernate.tool.schema.spi.SchemaManagementTool;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
@@ -258,8 +260,9 @@ public class LightraftDialect extends LockingDialect {
     }
 
     @Override
-    public TableMigrator getTableMigrator() {
-        return SchemaExporters.Migrator.of(this, columnDefaults());
+    public SchemaManagementTool getFallbackSchemaManagementTool(
+            Map<String, Object> settings, ServiceRegistryImplementor services) {
+        return new SchemaTool(columnDefaults());
     }
 
     @Override

@@ -91,7 +91,7 @@ final class SchemaExporters {
             this.defaults = defaults;
         }
 
-        /** Returns the interface, so that the dialect can be loaded by Hibernate 6, which has it elsewhere. */
+        /** Returns the interface, so that its caller can be loaded by Hibernate 6, which has it elsewhere. */
         static TableMigrator of(Dialect dialect, ColumnDefaults defaults) {
             return new Migrator(dialect, defaults);
         }
