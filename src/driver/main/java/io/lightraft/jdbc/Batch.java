@@ -306,7 +306,7 @@ final class Batch {
 
     private void throwFailure() throws SQLException {
         if (failure != null) {
-            throw Errors.of(failure);
+            throw Errors.of(failure, call);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.ErrorCause;
 import io.lightraft.jdbc.hrana.NodeException;
 import io.lightraft.jdbc.hrana.RefusedException;
@@ -76,6 +77,13 @@ final class Errors {
             cause.attachTo(exception);
         }
         return exception;
+    }
+
+    /** Like {@link #of(ServerError)}, but a wait for a lock that the call's own deadline has ended is a timeout. */
+    static SQLException of(ServerError error, Call call) {
+        return error.isLockNotAvailable() && call.deadline().hasPassed()
+                ? new SQLTimeoutException(error.message(), SqlStates.QUERY_CANCELLED, INTERRUPT)
+                : of(error);
     }
 
     private static SQLException classify(ServerError error) {

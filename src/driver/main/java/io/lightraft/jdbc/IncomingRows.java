@@ -1,5 +1,6 @@
 package io.lightraft.jdbc;
 
+import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.ServerError;
 import io.lightraft.jdbc.resend.Risk;
@@ -19,6 +20,7 @@ final class IncomingRows implements Rows.Source {
     private final ReplyReader reply;
     private final @Nullable SqlKind change;
     private final Risk risk;
+    private final Call call;
     private final boolean inTransaction;
     private boolean finished;
     private @Nullable ServerError error;
@@ -31,11 +33,12 @@ final class IncomingRows implements Rows.Source {
      * @param reply the reply, positioned at that statement
      * @param change the kind of the statement if it may begin or end a transaction, otherwise null
      */
-    IncomingRows(DriverSession session, ReplyReader reply, @Nullable SqlKind change, Risk risk) {
+    IncomingRows(DriverSession session, ReplyReader reply, @Nullable SqlKind change, Risk risk, Call call) {
         this.session = session;
         this.reply = reply;
         this.change = change;
         this.risk = risk;
+        this.call = call;
         this.inTransaction = session.transaction.isOpen();
     }
 
@@ -49,7 +52,7 @@ final class IncomingRows implements Rows.Source {
                 if (row == null) {
                     finish();
                     if (error != null) {
-                        throw Errors.of(error);
+                        throw Errors.of(error, call);
                     }
                     return false;
                 }

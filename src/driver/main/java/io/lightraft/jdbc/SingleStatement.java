@@ -69,7 +69,7 @@ final class SingleStatement {
         Risk risk = risk();
         try {
             ReplyReader reply = send(framing, risk);
-            IncomingRows incoming = new IncomingRows(session, reply, mayBeginOrEnd ? kind : null, risk);
+            IncomingRows incoming = new IncomingRows(session, reply, mayBeginOrEnd ? kind : null, risk, call);
             if (reply.columns().isEmpty()) {
                 return withoutRows(incoming);
             }
@@ -136,7 +136,7 @@ final class SingleStatement {
         incoming.finish();
         ServerError error = incoming.error();
         if (error != null) {
-            throw Errors.of(error);
+            throw Errors.of(error, call);
         }
         if (kind == SqlKind.PRAGMA) {
             session.sender.settings.remember(List.of(statement.sql()), transaction.isOpen());

@@ -13,6 +13,7 @@ import io.lightraft.jdbc.transaction.BeginMode;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.PessimisticLockingFailureException;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -119,9 +121,9 @@ class IsolationPropertyTests {
         writer.setQueryTimeout(1);
         String update = "UPDATE t SET n = 1 WHERE id = ?";
 
-        assertThatThrownBy(() -> writer.update(update, 1)).isInstanceOf(PessimisticLockingFailureException.class);
+        assertThatThrownBy(() -> writer.update(update, 1)).isInstanceOf(QueryTimeoutException.class);
         assertThatThrownBy(() -> writer.batchUpdate(update, List.of(new Object[] {2}, new Object[] {1})))
-                .isInstanceOf(PessimisticLockingFailureException.class);
+                .isInstanceOf(QueryTimeoutException.class);
 
         holder.commit();
         assertThat(number(connection, "SELECT sum(n) FROM t")).isZero();
@@ -236,6 +238,40 @@ class IsolationPropertyTests {
             assertThat(on(worker).update("DELETE FROM t WHERE id = ?", job.getInt(1)))
                     .isOne();
             worker.commit();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aQueryTimeoutEndsAWaitForARowAndTheTransactionContinues(Way way) throws Exception {
+        number(transaction(way), LOCK);
+        Connection connection = transaction(way);
+        JdbcTemplate waiter = on(connection);
+        waiter.update("UPDATE t SET n = 7 WHERE id = 2");
+        waiter.setQueryTimeout(1);
+
+        assertThatThrownBy(() -> waiter.queryForList(LOCK + " WAIT 30"))
+                .isInstanceOf(QueryTimeoutException.class)
+                .satisfies(e -> hasState(e, "57014"));
+        waiter.setQueryTimeout(60);
+        assertThatThrownBy(() -> waiter.queryForList(LOCK + " WAIT 0.01")).satisfies(e -> hasState(e, "55P03"));
+
+        connection.commit();
+        assertThat(number(connection, "SELECT sum(n) FROM t")).isEqualTo(7);
+    }
+
+    @Test
+    void theMetadataSupportsTheLevelsThatTheUrlAllows() throws SQLException {
+        DatabaseMetaData about = autoCommit(Way.FRAMES).getMetaData();
+        assertThat(about.supportsTransactionIsolationLevel(about.getDefaultTransactionIsolation()))
+                .isTrue();
+        assertThat(about.supportsTransactionIsolationLevel(Connection.TRANSACTION_SERIALIZABLE))
+                .isTrue();
+        assertThat(about.supportsTransactionIsolationLevel(Connection.TRANSACTION_NONE))
+                .isFalse();
+        try (Connection plain = server.connect()) {
+            assertThat(plain.getMetaData().supportsTransactionIsolationLevel(Connection.TRANSACTION_READ_COMMITTED))
+                    .isFalse();
         }
     }
 

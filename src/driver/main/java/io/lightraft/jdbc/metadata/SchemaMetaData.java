@@ -97,6 +97,11 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
     }
 
     @Override
+    public boolean supportsTransactionIsolationLevel(int level) {
+        return level == Connection.TRANSACTION_SERIALIZABLE || level == schema.defaultIsolation();
+    }
+
+    @Override
     public Connection getConnection() {
         return connection;
     }

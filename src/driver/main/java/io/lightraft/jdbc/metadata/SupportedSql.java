@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.metadata;
 
-import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 
@@ -323,11 +322,6 @@ abstract class SupportedSql implements DatabaseMetaData {
     @Override
     public boolean supportsTableCorrelationNames() {
         return false;
-    }
-
-    @Override
-    public boolean supportsTransactionIsolationLevel(int level) {
-        return level == Connection.TRANSACTION_SERIALIZABLE;
     }
 
     @Override
