@@ -23,6 +23,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,8 @@ final class SessionTransactions {
     private static final String ROLLED_BACK = "the transaction was rolled back: ";
     private static final String AGAIN = ". Retry it from BEGIN.";
     private static final String ROLLBACK_NOTE = " (the transaction was rolled back)";
+    private static final String TOO_MANY_SAVEPOINTS =
+            "too many savepoints for a user who may only read. RELEASE those that you no longer need";
 
     private final TransactionClient client;
     private final ClusterCommands commands;
@@ -94,6 +97,8 @@ final class SessionTransactions {
             answers.nothing();
         } else if (open.failure == null && open.savepoints.isEndedBy(control)) {
             commit(call, open, answers);
+        } else if (isDemotedWriter(session)) {
+            within(call, step, answers);
         } else if (open.failure == null && control.kind() == Kind.SET_CONCURRENT) {
             answerControl(open.client.becomeConcurrent(call.deadline(), call.work()), open, answers);
         } else if (open.failure == null && control.kind() == Kind.RENEW_LEASE && !open.isLocal()) {
@@ -187,7 +192,12 @@ final class SessionTransactions {
             throw new IllegalStateException("no transaction is open");
         }
         Optional<String> exceededLimit = local.exceededLimit(open, System.nanoTime());
-        if (open.failure == null && exceededLimit.isPresent()) {
+        if (isDemotedWriter(call.session())) {
+            open.client.rollback();
+            open.failure = "this user may only read";
+            open.failureCode = ErrorCode.READ_ONLY_USER.refine(SqlErrors.READONLY);
+            answers.failed(open.failureCode, ROLLED_BACK + open.failure);
+        } else if (open.failure == null && exceededLimit.isPresent()) {
             fail(open, exceededLimit.get(), answers);
         } else if (open.failure == null && LocalTransactions.canRun(open, step)) {
             try {
@@ -195,6 +205,8 @@ final class SessionTransactions {
             } catch (ReplicaException.Stopped e) { // its retry finds another node
                 fail(open, "its node is stopping, or can't read its database file", answers);
             }
+        } else if (open.failure == null && open.isLocal() && call.session().isReadOnly()) {
+            answers.failed(SqlErrors.TOO_BIG, TOO_MANY_SAVEPOINTS); // on the leader they could take the write lock
         } else if (open.failure == null && readOnly.tryRunLocally(open)) {
             readOnly.run(call, open, step, answers);
             if (open.failure != null) {
@@ -210,6 +222,12 @@ final class SessionTransactions {
                     open.failureCode,
                     "not run: " + ROLLED_BACK + open.failure + ". Send ROLLBACK or COMMIT to end it.");
         }
+    }
+
+    /** Whether the user has lost the right to write while the transaction holds locks or writes, which it must not keep. */
+    private static boolean isDemotedWriter(Session session) {
+        TransactionStatus status = session.transactionStatus();
+        return session.isReadOnly() && (status == TransactionStatus.WRITING || status == TransactionStatus.LOCKED);
     }
 
     private static void fail(OpenTransaction open, String why, AnswerCounter answers) throws IOException {

@@ -8,6 +8,7 @@ import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +98,9 @@ final class StatementRouter {
     }
 
     private void control(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
-        boolean takesLock = !call.session().isInTransaction()
-                && statement.control().kind() == TransactionControl.Kind.BEGIN_IMMEDIATE;
+        TransactionStatus status = call.session().transactionStatus();
+        boolean begins = status == TransactionStatus.NONE || status == TransactionStatus.FAILED;
+        boolean takesLock = begins && statement.control().kind() == TransactionControl.Kind.BEGIN_IMMEDIATE;
         String readOnly = takesLock ? whyReadOnly(call.session()) : null;
         if (readOnly != null) {
             answers.failed(readOnlyCode(call.session()), READ_ONLY + readOnly);
@@ -149,7 +151,7 @@ final class StatementRouter {
         if (session.isReadOnly()) {
             return "this user may only read";
         }
-        if (open != null && open.readOnly) {
+        if (open != null && open.readOnly && open.failure == null) {
             return "the transaction is READONLY";
         }
         return reads.settings(session).has(Setting.QUERY_ONLY) ? "PRAGMA query_only is on" : null;

@@ -56,6 +56,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     private final Deque<Waiter> waiters = new ArrayDeque<>();
     private @Nullable Lock holder;
     private int applied;
+    private int lockRequests;
     private int awaitedEntries;
     private boolean locksPaused;
     private boolean applyPaused;
@@ -107,6 +108,11 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         }
         late.forEach(waiter -> waiter.answer()
                 .completeExceptionally(new ReplicaException.Busy("busy: timed out waiting for other writers")));
+    }
+
+    /** How often the write lock was asked for. */
+    synchronized int lockRequests() {
+        return lockRequests;
     }
 
     synchronized boolean isLocked() {
@@ -224,6 +230,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     @Override
     public synchronized CompletableFuture<WriteLock<List<StatementResult>>> lockWrites(Duration timeout) {
         CompletableFuture<WriteLock<List<StatementResult>>> request = new CompletableFuture<>();
+        lockRequests++;
         waiters.add(new LockRequest(RequestDeadline.in(timeout, time), request));
         advanceLater();
         return request;
