@@ -355,7 +355,10 @@ class DeclaredTypesTests extends StatementFixture {
         statement.execute("UPDATE t SET v = '2026-01-01 00:00:00'");
 
         statement.execute("CREATE TABLE archive AS SELECT * FROM t WHERE v <= '2026-01-01 00:00:00'");
+        statement.execute("CREATE TABLE summary AS SELECT max(+v) AS latest FROM t WHERE +v <= '2026-01-01'");
 
+        assertThat(query("SELECT count(*) FROM summary WHERE latest <= '2026-01-01 00:00:00'"))
+                .isEqualTo("1");
         assertThat(query("SELECT id FROM archive WHERE v = '2026-01-01 00:00:00'"))
                 .isEqualTo("1");
     }
@@ -388,6 +391,24 @@ class DeclaredTypesTests extends StatementFixture {
         }
 
         assertThat(query("UPDATE t SET v = v || '' RETURNING v")).isEqualTo("2026-03-01 10:00:00.500");
+    }
+
+    @Test
+    void aTriggersConditionsFindWhatTheDriverStores() throws SQLException {
+        create("TIMESTAMP");
+        statement.execute("""
+                CREATE TABLE history(v TEXT);
+                INSERT INTO history VALUES ('9999-12-31T00:00');
+                CREATE TRIGGER closes AFTER INSERT ON t WHEN new.v = '9999-12-31' BEGIN
+                  UPDATE t SET v = '2026-03-01' WHERE v = '9999-12-31T00:00' AND id <> new.id;
+                  UPDATE history SET v = 'closed' WHERE v >= '9999-12-31T00:00';
+                END""");
+        statement.execute("UPDATE t SET v = '9999-12-31'");
+
+        statement.execute("INSERT INTO t VALUES (2, '9999-12-31')");
+
+        assertThat(query("SELECT id FROM t WHERE v = '2026-03-01' UNION ALL SELECT v FROM history"))
+                .isEqualTo("1 closed");
     }
 
     @Test

@@ -132,14 +132,16 @@ public final class ParsedSql {
         };
     }
 
-    /** Whether it creates a view, a partial index, or a table from a query. */
+    /** Whether it creates a view, a trigger, a partial index, or a table from a query. */
     public boolean definesQuery() {
         if (!firstWord.equals("CREATE")) {
             return false;
         }
         Tokens tokens = new Tokens(text);
         int object = tokens.is(1, "TEMP", "TEMPORARY", "UNIQUE") ? 2 : 1;
-        return tokens.is(object, "TABLE", "VIEW", "INDEX") && tokens.find(0, tokens.size(), "SELECT", "WHERE") >= 0;
+        return tokens.is(object, "TRIGGER")
+                || (tokens.is(object, "TABLE", "VIEW", "INDEX")
+                        && tokens.find(0, tokens.size(), "SELECT", "WHERE") >= 0);
     }
 
     /** The parameters, counted from 0, that are only stored as they are. Their kinds don't matter to the text. */

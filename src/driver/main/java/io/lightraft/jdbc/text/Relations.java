@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Writes the comparison of two values so that their spellings don't matter. One side stays as it is, so that its index
@@ -39,6 +40,8 @@ final class Relations {
 
     /** The SQL for the spellings of a constant. */
     record Spellings(String first, String last, Optional<String> millis, List<String> all) {}
+
+    private static final Pattern SQLITE_TIMESTAMP = Pattern.compile("'\\d{4}-\\d\\d-\\d\\d( \\d\\d:\\d\\d:\\d\\d)?'");
 
     private final Tokens tokens;
     private final Operands operands;
@@ -159,7 +162,9 @@ final class Relations {
             String given = constants.sql(constant.range(), ValueTarget.NONE);
             return new Spellings(given, given, Optional.empty(), List.of(given));
         }
-        TableColumn column = typeFor(kind, known.get(), other);
+        TableColumn column = isUntypedTime(constant, known.get())
+                ? known.get().as(Side.TIMESTAMP)
+                : typeFor(kind, known.get(), other);
         DeclaredType type = column.type();
         String stored = sql(constant, column, Spelling.STORED);
         Set<String> all = new LinkedHashSet<>(List.of(stored));
@@ -177,6 +182,12 @@ final class Relations {
             }
         }
         return new Spellings(first, stored, millis, all.stream().sorted().toList());
+    }
+
+    /** CREATE TABLE AS gives no type to what it computes, so only the literal tells that it may be a timestamp. */
+    private boolean isUntypedTime(Side constant, TableColumn column) {
+        return column.type().name().isEmpty()
+                && SQLITE_TIMESTAMP.matcher(tokens.source(constant.range())).matches();
     }
 
     /** A date is compared with a timestamp as its midnight. A copied column may have been either. */

@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,6 @@ final class Scopes {
 
     private final Tokens tokens;
     private final Operands operands;
-    private final Scope statement = new Scope(null, List.of());
     private final List<Scope> byToken = new ArrayList<>();
     private final Deque<NamedQuery> namedQueries = new ArrayDeque<>();
     private final Set<String> tables = new LinkedHashSet<>();
@@ -49,7 +47,13 @@ final class Scopes {
     /** The parentheses, or -1 for none, in which a comma is followed by a table. */
     private final Set<Integer> levelsInFrom = new HashSet<>();
 
-    private OptionalInt written = OptionalInt.empty();
+    private final List<Integer> written = new ArrayList<>();
+
+    /** Has the rows {@code new} and {@code old} of a trigger. */
+    private final Scope trigger = new Scope(null, List.of());
+
+    /** The statement that is being read. A trigger has several. */
+    private Scope statement = new Scope(trigger, List.of());
 
     Scopes(Tokens tokens) {
         this.tokens = tokens;
@@ -64,8 +68,8 @@ final class Scopes {
         return token < 0 ? statement : byToken.get(token);
     }
 
-    /** Returns the token that names the table of an INSERT or UPDATE. */
-    OptionalInt written() {
+    /** Returns the tokens that name the table of an INSERT or UPDATE. */
+    List<Integer> written() {
         return written;
     }
 
@@ -74,11 +78,15 @@ final class Scopes {
         return tables;
     }
 
-    boolean definesIndex() {
-        return tokens.is(0, "CREATE") && tokens.is(tokens.is(1, "UNIQUE") ? 2 : 1, "INDEX");
+    /** Whether the statement creates an object of such a type. */
+    boolean creates(String... types) {
+        return tokens.is(0, "CREATE") && tokens.is(tokens.is(1, "UNIQUE", "TEMP", "TEMPORARY") ? 2 : 1, types);
     }
 
     private Scope findScope(int token) {
+        if (tokens.is(token, ";") && creates("TRIGGER")) {
+            statement = new Scope(trigger, List.of());
+        }
         if (tokens.is(token, "SELECT")) {
             return new Scope(at(tokens.parent(token)), operands.selected(token));
         } else if (tokens.is(token, ")")) {
@@ -99,9 +107,13 @@ final class Scopes {
             addRelation(at + 1, at(at));
         } else if (tokens.is(at, "JOIN") || (tokens.is(at, ",") && levelsInFrom.contains(level))) {
             addRelation(at + 1, at(at));
-        } else if (tokens.is(at, "INTO") || (tokens.is(at, "UPDATE") && (at == 0 || tokens.is(at - 1, ")", ";")))) {
+        } else if (tokens.is(at, "INTO")
+                || (tokens.is(at, "UPDATE") && (at == 0 || tokens.is(at - 1, ")", ";", "BEGIN")))) {
             addWritten(operands.lastName(tokens.is(at + 1, "OR") ? at + 3 : at + 1));
-        } else if (tokens.is(at, "ON") && definesIndex()) {
+        } else if (tokens.is(at, "ON") && creates("TRIGGER") && trigger.relations.isEmpty()) {
+            Table table = new Table(tokens.name(operands.lastName(at + 1)));
+            trigger.relations.addAll(List.of(new Relation("new", table), new Relation("old", table)));
+        } else if (tokens.is(at, "ON") && creates("INDEX")) {
             statement.relations.add(new Relation(tokens.name(at + 1), new Table(tokens.name(at + 1))));
         } else if (tokens.is(at, "AS") && tokens.is(at + 1, "(", "MATERIALIZED", "NOT")) {
             addNamedQuery(at);
@@ -114,7 +126,7 @@ final class Scopes {
     }
 
     private void addWritten(int name) {
-        written = OptionalInt.of(name);
+        written.add(name);
         Table table = new Table(tokens.name(name));
         tables.add(table.name);
         statement.relations.add(new Relation(aliasAfter(name), table));

@@ -60,20 +60,23 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
         TypedComparisons compared =
                 new TypedComparisons(tokens, sources, constants, indexed, edits, dateTimes.asMillis());
 
-        stored.convertConstants(targets);
-        for (Comparison comparison : targets.comparisons) {
-            // An index is created again whenever its table is rebuilt, and only simple comparisons don't grow each
-            // time.
-            if (!scopes.definesIndex() || compared.isOfColumnWithLiterals(comparison)) {
+        if (scopes.creates("INDEX", "TRIGGER")) {
+            // These are created again whenever their table is rebuilt. Other rewritings would grow each time.
+            for (Comparison comparison : targets.comparisons) {
+                if (compared.isOfColumnWithLiterals(comparison)) {
+                    compared.rewrite(comparison);
+                }
+            }
+        } else {
+            stored.convertConstants(targets);
+            for (Comparison comparison : targets.comparisons) {
                 compared.rewrite(comparison);
             }
-        }
-        if (!scopes.definesIndex()) {
             compared.convertAlternatives();
             new DecimalDivisions(tokens, sources).rewrite(edits);
+            stored.convertResults();
+            edits.keepLabels();
         }
-        stored.convertResults();
-        edits.keepLabels();
         edits.apply();
         TypedSql typed = constants.statement();
         return new TypedSql(ParsedSql.of(catalog.noteIn(typed.sql.text())), typed.parameters);

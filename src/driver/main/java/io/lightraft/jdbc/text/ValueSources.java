@@ -106,6 +106,13 @@ final class ValueSources {
     }
 
     private Set<Source> ofArithmetic(Range value, List<Range> terms) throws SQLException {
+        Range only = terms.get(0);
+        boolean hasPlus = terms.size() == 1 && only.first() == value.first() + 1 && tokens.is(value.first(), "+");
+        boolean hasCollation =
+                terms.size() == 2 && only.first() == value.first() && tokens.is(only.last() + 1, "COLLATE");
+        if (hasPlus || hasCollation) { // neither changes the value
+            return of(only);
+        }
         boolean isDecimal = false;
         for (Range term : terms) {
             if (term.last() < value.last() && !tokens.is(term.last() + 1, "+", "-", "*", "/")) {

@@ -46,8 +46,8 @@ final class ValueTargets {
         this.scopes = scopes;
         this.catalog = catalog;
         operands = new Operands(tokens);
-        if (scopes.written().isPresent()) {
-            readWrite(scopes.written().getAsInt());
+        for (int name : scopes.written()) {
+            readWrite(name);
         }
         for (int at = 0; at < tokens.size(); at++) {
             if (tokens.is(at, "ON") && scopes.endsInsertedRows(at)) {
@@ -119,10 +119,10 @@ final class ValueTargets {
 
     private void readWrite(int name) throws SQLException {
         String table = tokens.name(name);
-        if (tokens.find(0, name, "INTO") >= 0) {
+        if (tokens.is(tokens.is(name - 1, ".") ? name - 3 : name - 1, "INTO")) {
             readInsert(table, tokens.is(name + 1, "AS") ? name + 3 : name + 1);
         }
-        for (int at = name; at < tokens.size(); at = tokens.skip(at)) {
+        for (int at = name; at < tokens.size() && !tokens.is(at, ";"); at = tokens.skip(at)) {
             if (tokens.is(at, "SET")) {
                 for (Range assignment : operands.listAfter(at)) {
                     readAssignment(table, assignment);
