@@ -43,14 +43,22 @@ class PendingWritesTests {
         node.catchUp();
     }
 
+    /** Also checks that the verdict for an application's thread, which only looks into the caches, is never bolder. */
     private boolean waits(String query) throws IOException {
         List<ReadPoint.Pending> entries = node.unapplied.stream()
                 .map(entry -> new ReadPoint.Pending(entry.index(), entry.term(), entry.command()))
                 .toList();
-        return pending.mayAffect(
-                RequestContext.ofNode(TIMEOUT, TIMEOUT),
-                new ReadPoint(entries.get(entries.size() - 1).index(), entries),
-                ParsedStatement.parse(Statement.of(query)));
+        ReadPoint point = new ReadPoint(entries.get(entries.size() - 1).index(), entries);
+        List<ParsedStatement> statements = ParsedStatement.parse(Statement.of(query));
+        boolean wasKnownNotTo = pending.isKnownNotToAffect(point, statements.get(0));
+
+        boolean waits = pending.mayAffect(RequestContext.ofNode(TIMEOUT, TIMEOUT), point, statements);
+
+        assertThat(wasKnownNotTo && waits).as(query).isFalse();
+        assertThat(pending.isKnownNotToAffect(point, statements.get(0)))
+                .as(query)
+                .isEqualTo(!waits);
+        return waits;
     }
 
     @Test

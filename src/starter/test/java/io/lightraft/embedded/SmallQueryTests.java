@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.Seeds;
+import io.lightraft.cluster.Ports;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,8 +16,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -137,6 +140,51 @@ class SmallQueryTests {
             assertThatThrownBy(endless::executeQuery).hasMessageContaining("timeout");
         }
         assertThat(run(connection, sql, 3)).containsExactly("count(*)=3");
+    }
+
+    @Test
+    void everyInstanceSeesAWriteAsSoonAsAnotherHasItsAnswer(@TempDir Path directory) throws Exception {
+        List<String> addresses =
+                Ports.free(3).stream().map(port -> "127.0.0.1:" + port).toList();
+        try (EmbeddedNode first = instance(directory, addresses, 0);
+                EmbeddedNode second = instance(directory, addresses, 1);
+                EmbeddedNode third = instance(directory, addresses, 2)) {
+            Stream.of(first, second, third)
+                    .map(each -> CompletableFuture.runAsync(each::start, task -> new Thread(task).start()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            try (Connection a = first.dataSource().getConnection();
+                    Connection b = second.dataSource().getConnection();
+                    Connection c = third.dataSource().getConnection()) {
+                List<Connection> all = List.of(a, b, c);
+                run(a, "CREATE TABLE counter AS SELECT 0 AS n");
+                for (int n = 1; n <= 200; n++) {
+                    run(all.get(n % all.size()), "UPDATE counter SET n = ?", n);
+
+                    for (Connection each : all) {
+                        assertThat(run(each, "SELECT n FROM counter")).containsExactly("n=" + n);
+                    }
+                }
+            }
+        }
+    }
+
+    private static EmbeddedNode instance(Path directory, List<String> addresses, int index) {
+        LightraftProperties properties = new LightraftProperties(
+                directory.resolve("data" + index),
+                addresses,
+                Integer.toString(index),
+                /* secretFile= */ null,
+                /* httpPort= */ null,
+                /* ncPort= */ null,
+                /* adminPasswordFile= */ null,
+                /* startTimeout= */ Duration.ofMinutes(1),
+                /* memory= */ null,
+                /* upgradeAfter= */ Duration.ofDays(7),
+                Map.of(),
+                /* backup= */ null,
+                /* limits= */ null);
+        return new EmbeddedNode(properties, failure -> {});
     }
 
     /** Queries that are nested ever deeper, from the deepest that count as small to those that no small stack has room for. */
