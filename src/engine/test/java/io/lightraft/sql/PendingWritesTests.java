@@ -3,9 +3,11 @@ package io.lightraft.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.ReadPoint;
+import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +71,20 @@ class PendingWritesTests {
         assertThat(waits("SELECT * FROM a")).isTrue();
         assertThat(waits("SELECT * FROM b")).isFalse();
         assertThat(waits("PRAGMA index_list(b)")).isTrue();
+    }
+
+    @Test
+    void anEntryThatReplacesAnUncommittedOneIsJudgedByItself() throws IOException {
+        node.commitElsewhere("INSERT INTO a VALUES(1)");
+        assertThat(waits("SELECT * FROM b")).isFalse();
+        CommittedEntry replaced = node.unapplied.get(0);
+        node.commitElsewhere("INSERT INTO b VALUES(1)");
+        ByteBuffer command = node.unapplied.get(1).command();
+
+        node.unapplied.clear();
+        node.unapplied.add(new CommittedEntry(replaced.index(), replaced.term() + 1, replaced.header(), command, null));
+
+        assertThat(waits("SELECT * FROM b")).isTrue();
     }
 
     @Test

@@ -85,6 +85,12 @@ class RollingUpgradeIT {
 
         restart(2, newJar);
         awaitNewestRules();
+        assertThat(cluster.http(0).get("/admin/settings").text()).contains("\"readLeases\":\"none\"");
+        assertThat(cluster.http(0)
+                        .post("/admin/settings", "{\"readLeases\":\"all\"}")
+                        .status())
+                .isEqualTo(200);
+        lead(1);
         assertNothingLostAndFilesEqual();
     }
 

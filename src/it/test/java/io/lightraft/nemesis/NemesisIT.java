@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.opentest4j.TestAbortedException;
 import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs real processes, each in its own network namespace, under faults that a seed chooses. Meanwhile clients write and
@@ -96,6 +97,7 @@ class NemesisIT {
         schema().forEach(statement -> untilDone(() -> anywhere.write(statement).fate() == Sql.Fate.DONE));
         Clients clients = new Clients(workloads, EPOCH_MILLIS, epochs);
         Counting counting = new Counting();
+        FreshReads fresh = new FreshReads();
         Ledger ledger = new Ledger(transfersOnly ? Duration.ZERO : TELLER_PAUSE);
         for (int teller = 0; teller < pooledTellers; teller++) {
             ledger.start("HikariCP", Tellers.jdbc(pool, ""), random.nextLong());
@@ -108,6 +110,7 @@ class NemesisIT {
         if (!transfersOnly) {
             startClients(cluster, clients, random);
             startOtherTellers(cluster, ledger, pool, random);
+            startFreshReads(cluster, fresh, random);
             for (int client = 0; client < COUNTING_CLIENTS; client++) {
                 counting.start(cluster.httpAnywhere(new Random(random.nextLong())));
             }
@@ -127,11 +130,17 @@ class NemesisIT {
             assertNoSurprise(counting.surprises());
             assertNoSurprise(ledger.surprises());
             assertNoSurprise(jobs.surprises());
+            assertNoSurprise(fresh.surprises());
             assertNoSurprise(admin.surprises());
         });
         nemesis.heal();
         members.awaitAllIn();
         cluster.awaitReady();
+        if (!transfersOnly) {
+            awaitLeases(admin);
+        }
+        log.add(fresh.finish());
+        assertNoSurprise(fresh.surprises());
         ledger.awaitMore(1);
         ledger.finish();
         pool.close();
@@ -168,6 +177,7 @@ class NemesisIT {
         List<String> schema = new ArrayList<>(Counting.schema());
         schema.addAll(Ledger.SCHEMA);
         schema.addAll(JobQueue.SCHEMA);
+        schema.addAll(FreshReads.SCHEMA);
         workloads.forEach(workload -> schema.addAll(workload.schema(epochs)));
         // The ballast makes the files so large that a snapshot transfer takes a while.
         schema.add("CREATE TABLE ballast(id INTEGER PRIMARY KEY, content BLOB)");
@@ -184,6 +194,28 @@ class NemesisIT {
         for (String begin : List.of("auto", "concurrent")) {
             clients.start(cluster.httpAnywhere(new Random(random.nextLong())), random.nextLong());
             clients.start(cluster.jdbc(begin), random.nextLong());
+        }
+    }
+
+    private void startFreshReads(Cluster cluster, FreshReads fresh, Random random) {
+        fresh.startWriter(cluster.httpAnywhere(new Random(random.nextLong())));
+        for (int node = 0; node < nodes; node++) {
+            fresh.startReader(node, cluster.http(node, new Random(random.nextLong())));
+        }
+    }
+
+    /** Shows that the run has tested read leases: every node answers reads without asking another. */
+    private void awaitLeases(Admin admin) {
+        for (int node = 0; node < nodes; node++) {
+            int asked = node;
+            untilDone(() -> {
+                JsonNode view = admin.call("show the cluster", asked, "GET", "/admin/cluster", "");
+                JsonNode lease = view == null ? null : view.at("/nodes/" + asked + "/report/readLease");
+                boolean readsLocally = lease != null
+                        && lease.path("reads").asLong(0)
+                                > lease.path("remoteReads").asLong(0);
+                return readsLocally && log.add("read lease of node " + asked + ": " + lease);
+            });
         }
     }
 

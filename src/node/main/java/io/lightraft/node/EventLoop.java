@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +43,7 @@ final class EventLoop implements Runnable {
 
     private final Queue<Event> queue = new ConcurrentLinkedQueue<>();
     private final long tickNanos;
+    private final LongSupplier clock;
     private final Supplier<String> stopReason;
     private volatile @Nullable Thread thread;
     private volatile boolean ended;
@@ -60,9 +62,11 @@ final class EventLoop implements Runnable {
     /**
      * Creates a loop that is not running yet.
      *
+     * @param clock the monotonic time in milliseconds, for the core
      * @param stopReason says why the loop has ended, without a full stop
      */
-    EventLoop(int tickMillis, Supplier<String> stopReason) {
+    EventLoop(int tickMillis, LongSupplier clock, Supplier<String> stopReason) {
+        this.clock = clock;
         this.tickNanos = TimeUnit.MILLISECONDS.toNanos(tickMillis);
         this.stopReason = stopReason;
     }
@@ -263,7 +267,7 @@ final class EventLoop implements Runnable {
         try {
             takeQueued();
             // Only now: after a pause, an earlier time would let an expired lease answer reads that came meanwhile.
-            long nowMillis = monotonicMillis();
+            long nowMillis = clock.getAsLong();
             driven.now(nowMillis);
             runTaken();
             if (!stopping) {
@@ -276,11 +280,6 @@ final class EventLoop implements Runnable {
                     driven.raft);
             throw violation;
         }
-    }
-
-    /** Returns the time as the loop gives it to the core. */
-    static long monotonicMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     private void takeQueued() {

@@ -105,7 +105,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         this.transport = parts.transport();
         this.snapshots = parts.snapshots();
         this.onFailure = onFailure;
-        this.loop = new EventLoop(config.tickMillis(), this::stopReason);
+        this.loop = new EventLoop(config.tickMillis(), Replica::monotonicMillis, this::stopReason);
         this.threads = new ReplicaThreads(config.nodeId(), this::fail);
         this.space = new DiskSpace(this::shortageChanged);
         stateMachine.onFullDisk(space);
@@ -157,8 +157,12 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         snapshots.start(events);
     }
 
+    private static long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
     private static ClockReading readClocks() {
-        return new ClockReading(EventLoop.monotonicMillis(), System.currentTimeMillis());
+        return new ClockReading(monotonicMillis(), System.currentTimeMillis());
     }
 
     public void start() {
@@ -351,9 +355,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     @Override
     public @Nullable Duration leaderContactAge() {
         if (holdsLease()) {
-            return leadership().isLeader()
-                    ? Duration.ZERO
-                    : core.contacts.leaderContactAge(EventLoop.monotonicMillis());
+            return leadership().isLeader() ? Duration.ZERO : core.contacts.leaderContactAge(monotonicMillis());
         }
         return loop.answer(
                         "leader contact",

@@ -16,8 +16,12 @@ import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.RaftListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,14 +32,19 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class EventLoopTests {
 
-    private final EventLoop loop = new EventLoop(10, () -> "stopped");
+    private final AtomicLong millis = new AtomicLong();
+    /** Run once each, just after the loop has read the clock. */
+    private final Queue<Runnable> afterReadingClock = new ConcurrentLinkedQueue<>();
+
+    private final EventLoop loop = new EventLoop(10, this::readClock, () -> "stopped");
+    private ReplicaCore<String> core;
     private final List<String> seen = new ArrayList<>();
 
     @BeforeEach
     void driveAnIdleCore() {
         ReplicaConfig config =
                 ReplicaConfig.of(NodeId.of(0), List.of(new Member(NodeId.of(0), "", "", "")), 100, 1000, 20_000);
-        loop.drive(new ReplicaCore<>(
+        core = new ReplicaCore<>(
                 config,
                 new UUID(0, 1),
                 SimulatedLog.begun(),
@@ -47,7 +56,26 @@ class EventLoopTests {
                 0,
                 new NoEffects(),
                 RaftListener.NONE,
-                () -> 0));
+                () -> 0);
+        loop.drive(core);
+    }
+
+    private long readClock() {
+        long read = millis.get();
+        Optional.ofNullable(afterReadingClock.poll()).ifPresent(Runnable::run);
+        return read;
+    }
+
+    @Test
+    void anEventSeesATimeThatWasReadAfterItArrived() {
+        afterReadingClock.add(() -> {
+            millis.set(60_000); // the process was paused
+            loop.stop(() -> seen.add("at " + core.nowMillis()));
+        });
+
+        loop.run();
+
+        assertThat(seen).containsExactly("at 60000");
     }
 
     @Test

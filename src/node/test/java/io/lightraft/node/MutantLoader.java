@@ -89,6 +89,11 @@ public final class MutantLoader extends ClassLoader {
         episode("episodeWithPoison", seed);
     }
 
+    /** Like {@link #episode(long)}, but with read leases. */
+    void episodeWithLeases(long seed) {
+        episode("episodeWithLeases", seed);
+    }
+
     private void episode(String kind, long seed) {
         try {
             loadClass(Simulation.class.getName()).getMethod(kind, long.class).invoke(null, seed);

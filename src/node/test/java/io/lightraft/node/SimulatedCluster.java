@@ -12,6 +12,8 @@ import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.lease.ClockReading;
+import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.proposal.AppliedEntry;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
@@ -35,6 +37,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +49,23 @@ public final class SimulatedCluster {
     static final int HEARTBEAT_TICKS = 3;
     public static final int ELECTION_TIMEOUT_TICKS = 20;
 
+    /** The delay of a frame that never arrives. */
+    static final int LOST = Integer.MAX_VALUE;
+
+    /** Delays chosen frames. */
+    interface ExtraDelay {
+        int ticks(long from, long to, Frame frame);
+    }
+
     final SplittableRandom random;
+    final StaleReadChecker leasedReads = new StaleReadChecker();
+    ExtraDelay extraDelay = (from, to, frame) -> 0;
+    /** Runs in the middle of the sender's turn. */
+    BiConsumer<Long, Frame> afterSend = (from, frame) -> {};
+
+    Runnable afterStep = () -> {};
+    private final LeaseSettings leases;
+    private final int electionTimeoutTicks;
     public final Map<Long, Node> nodes = new LinkedHashMap<>();
     public final Set<String> cutLinks = new HashSet<>();
     public double lossRate;
@@ -65,6 +84,12 @@ public final class SimulatedCluster {
     private record Flight(long due, long from, long to, Frame frame) {}
 
     public SimulatedCluster(int size, long seed) {
+        this(size, seed, LeaseSettings.NEVER, ELECTION_TIMEOUT_TICKS);
+    }
+
+    SimulatedCluster(int size, long seed, LeaseSettings leases, int electionTimeoutTicks) {
+        this.leases = leases;
+        this.electionTimeoutTicks = electionTimeoutTicks;
         random = new SplittableRandom(seed);
         for (int i = 0; i < size; i++) {
             members.add(new Member(NodeId.of(i), "", "", ""));
@@ -96,7 +121,25 @@ public final class SimulatedCluster {
 
         /** Returns the process's monotonic clock, which stands still while the machine sleeps. */
         long clock() {
-            return now - sleptTicks;
+            return now - sleptTicks + driftTicks();
+        }
+
+        private long driftTicks() {
+            return Math.round((now - clockRateSince) * (clockRate - 1));
+        }
+
+        /** Sets the speed of both clocks from now on. Call it once. */
+        void runClockAt(double rate) {
+            clockRate = rate;
+            clockRateSince = now;
+        }
+
+        ClockReading readClocks() {
+            return new ClockReading(clock(), now + wallClockAheadMillis + driftTicks());
+        }
+
+        long appliedIndex() {
+            return applied.index();
         }
 
         /** Ends a pause. The process sees the new time before it receives any frame. */
@@ -146,6 +189,8 @@ public final class SimulatedCluster {
         public boolean asleep;
 
         private long sleptTicks;
+        private double clockRate = 1;
+        private long clockRateSince;
 
         public long wallClockAheadMillis;
 
@@ -180,23 +225,24 @@ public final class SimulatedCluster {
 
         public void start() {
             core = new ReplicaCore<>(
-                    new ReplicaConfig(member.nodeId(), members, 1, HEARTBEAT_TICKS, ELECTION_TIMEOUT_TICKS, 1000),
+                    new ReplicaConfig(member.nodeId(), members, 1, HEARTBEAT_TICKS, electionTimeoutTicks, 1000),
                     new UUID(++runs, random.nextLong()),
                     log,
                     applied,
                     RulesVersions.FIRST,
-                    LeaseSettings.NEVER,
+                    leases,
                     StateHashes.NONE,
                     new Quarantine(quarantine, reason -> {}),
                     leastIndexToVote,
                     this,
                     RaftListener.NONE,
-                    () -> now + wallClockAheadMillis);
+                    () -> readClocks().wallMillis());
             core.now(clock());
             up = true;
             others().forEach(other -> {
                 core.connected(other.member.raftId());
-                core.contacts.opened(other.member.raftId(), 1);
+                core.contacts.opened(
+                        other.member.raftId(), leases.equals(LeaseSettings.NEVER) ? 1 : ReadLeases.KNOWN_SINCE);
             });
         }
 
@@ -313,7 +359,7 @@ public final class SimulatedCluster {
                     if (response.to() == member.raftId()) {
                         core.stored(response);
                     } else {
-                        send(response.to(), new Frame.Raft(response));
+                        send(response.to(), core.leases.frameOf(response));
                     }
                 }
             }
@@ -357,6 +403,7 @@ public final class SimulatedCluster {
             String command = new String(
                     Arrays.copyOfRange(entry.data(), EntryHeader.BYTES, entry.data().length), StandardCharsets.UTF_8);
             state.add(command);
+            leasedReads.shown(entry.index(), entry.term());
             EntryHeader header = EntryHeader.of(entry.data());
             lastClockMillis = header.clockMillis();
             return new AppliedEntry<>(entry.index(), entry.term(), header, command + "@" + entry.index());
@@ -438,15 +485,18 @@ public final class SimulatedCluster {
                 node.core.turn(node.clock(), true);
             }
         }
+        afterStep.run();
     }
 
     private void send(long from, long to, Frame frame) {
-        if (cutLinks.contains(from + ">" + to) || random.nextDouble() < lossRate) {
+        int extraTicks = extraDelay.ticks(from, to, frame);
+        if (extraTicks == LOST || cutLinks.contains(from + ">" + to) || random.nextDouble() < lossRate) {
             return;
         }
-        flights.add(new Flight(now + 1 + random.nextInt(maxDelayTicks), from, to, frame));
+        flights.add(new Flight(now + 1 + extraTicks + random.nextInt(maxDelayTicks), from, to, frame));
         if (random.nextDouble() < duplicateRate) {
             flights.add(new Flight(now + 1 + random.nextInt(20), from, to, frame));
         }
+        afterSend.accept(from, frame);
     }
 }

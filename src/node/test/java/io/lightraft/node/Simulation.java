@@ -56,6 +56,7 @@ public final class Simulation {
     private record Later(long due, long number, Runnable action) {}
 
     final SimulationPoison poison;
+    final SimulationLeases leases;
 
     private record Timings(int tickMillis, int heartbeatTicks, int electionTimeoutTicks) {
 
@@ -67,9 +68,14 @@ public final class Simulation {
     private final Timings timings;
 
     private Simulation(
-            long seed, SimulationPoison poison, Function<SplittableRandom, SimulationPlan> planner, Timings timings) {
+            long seed,
+            SimulationPoison poison,
+            SimulationLeases leases,
+            Function<SplittableRandom, SimulationPlan> planner,
+            Timings timings) {
         this.timings = timings;
         this.poison = poison;
+        this.leases = leases;
         random = new SplittableRandom(seed);
         plan = planner.apply(random);
         network = new SimulationNetwork(plan, random);
@@ -106,22 +112,33 @@ public final class Simulation {
      * @throws AssertionError if something happened that must never happen
      */
     public static Report episode(long seed) {
-        return play(seed, SimulationPoison.none());
+        return play(seed, SimulationPoison.none(), SimulationLeases.none());
+    }
+
+    /** Runs one episode with read leases. */
+    public static Report episodeWithLeases(long seed) {
+        return play(seed, SimulationPoison.none(), SimulationLeases.of(seed));
     }
 
     /** Runs one episode with poison commands, which nodes may fail to apply. */
     public static Report episodeWithPoison(long seed) {
-        return play(seed, SimulationPoison.of(seed));
+        return play(seed, SimulationPoison.of(seed), SimulationLeases.none());
     }
 
     /** Runs an episode whose only faults are those of a script. The nodes take a tick for 20 ms, as by default. */
     static void scripted(long seed, Consumer<Simulation> script) {
-        play(seed, new Simulation(seed, SimulationPoison.none(), SimulationPlan::calm, Timings.DEFAULT), script);
+        play(
+                seed,
+                new Simulation(
+                        seed, SimulationPoison.none(), SimulationLeases.none(), SimulationPlan::calm, Timings.DEFAULT),
+                script);
     }
 
-    private static Report play(long seed, SimulationPoison poison) {
+    private static Report play(long seed, SimulationPoison poison, SimulationLeases leases) {
         return play(
-                seed, new Simulation(seed, poison, SimulationPlan::draw, Timings.FAST), Simulation::injectRandomFaults);
+                seed,
+                new Simulation(seed, poison, leases, SimulationPlan::draw, Timings.FAST),
+                Simulation::injectRandomFaults);
     }
 
     private static Report play(long seed, Simulation simulation, Consumer<Simulation> faults) {
@@ -372,6 +389,7 @@ public final class Simulation {
             agenda.poll().action().run();
         }
         nodes.values().forEach(SimulationNode::step);
+        leases.afterStep(this);
     }
 
     void later(int millis, Runnable action) {

@@ -41,6 +41,7 @@ final class SimulationFrames {
         } else {
             frames.add(frame);
         }
+        frames.replaceAll(piece -> new Frame.Raft(((Frame.Raft) piece).message(), raft.waitMillis()));
         return frames;
     }
 

@@ -24,6 +24,8 @@ final class SimulationInvariants {
 
     private record Outcome(long term, String result) {}
 
+    final StaleReadChecker leasedReads = new StaleReadChecker();
+
     private final Map<Long, Long> leaders = new HashMap<>();
     private final Map<Ballot, Long> votes = new HashMap<>();
     private final Map<Place, Content> entries = new HashMap<>();
@@ -131,6 +133,9 @@ final class SimulationInvariants {
         Outcome other = outcomes.putIfAbsent(entry.index(), outcome);
         check(other == null || other.equals(outcome), "nodes differ at an index", node, entry, outcome, other);
         EntryHeader header = entry.header();
+        if (header != null) {
+            leasedReads.shown(entry.index(), entry.term());
+        }
         if (header != null && header.number() > 0) {
             List<Object> id = List.of(header.incarnation(), entry.term(), header.number());
             Long index = proposals.putIfAbsent(id, entry.index());

@@ -3,11 +3,11 @@ package io.lightraft.node;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.WriteLock;
-import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.lease.ClockReading;
 import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.node.poison.AttemptStore;
 import io.lightraft.node.poison.EntryAttempts;
@@ -59,6 +59,8 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     private boolean blank;
     private final long clockOffset;
     private final double clockSpeed;
+    /** The speed of both clocks. {@link #clockSpeed} only makes the loop miss ticks. */
+    private final double clockRate;
 
     private final Deque<Runnable> events = new ArrayDeque<>();
     private long keptLogIndex;
@@ -84,6 +86,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         this.state = new SimulationState(id, world.startMembership, shelf, world.invariants, world.poison);
         shelf.beforeInstallation(this::beforeInstallation);
         this.clockOffset = world.random.nextInt(1_000_000);
+        this.clockRate = world.leases.drawClockRate();
         this.wallJump = skewed ? clockOffset : 0;
         this.clockSpeed = skewed ? 0.6 + 0.4 * world.random.nextDouble() : 1;
     }
@@ -101,7 +104,15 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
     }
 
     long clock() {
-        return clockOffset + world.now();
+        return clockOffset + elapsed();
+    }
+
+    private long elapsed() {
+        return (long) (world.now() * clockRate);
+    }
+
+    ClockReading readClocks() {
+        return new ClockReading(clock(), 1_700_000_000_000L + elapsed() + wallJump);
     }
 
     void start() {
@@ -133,13 +144,14 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
                 opened,
                 applied,
                 RulesVersions.FIRST,
-                LeaseSettings.NEVER,
+                world.leases.settings(id),
                 StateHashes.NONE,
                 new Quarantine(null, reason -> {}),
                 shelf.leastIndexToVote(),
                 this,
                 this::roleChanged,
-                () -> 1_700_000_000_000L + world.now() + wallJump);
+                () -> readClocks().wallMillis());
+        world.leases.started(this, world);
         apply = new ApplyWorker<>(
                 state,
                 applied.index(),
@@ -383,7 +395,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         if (response.to() == id) {
             events.add(() -> core().stored(response));
         } else {
-            world.network.send(world.now(), id, response.to(), new Frame.Raft(response));
+            world.network.send(world.now(), id, response.to(), core().leases.frameOf(response));
         }
     }
 

@@ -21,6 +21,8 @@ public final class SimulationTally {
         TRANSACTIONS,
         GROUPS,
         ANSWERS,
+        LEADER_LEASE_READS,
+        FOLLOWER_LEASE_READS,
         POISON_ENTRIES,
         LEFT_OUT,
         OPERATORS_ASKED,

@@ -3,13 +3,16 @@ package io.lightraft.node;
 import static org.awaitility.Awaitility.await;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.node.api.state.LeaseSettings;
 import io.lightraft.node.api.state.RulesVersions;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.snapshot.NoSnapshots;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.storage.DurableLogOptions;
@@ -27,6 +30,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -45,6 +49,8 @@ final class ThreadedCluster implements AutoCloseable {
     private final List<Member> members;
     private final Map<Long, Node> up = new ConcurrentHashMap<>();
     final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    /** Sees each frame on the sender's thread. */
+    volatile Consumer<Frame> onSend = frame -> {};
 
     ThreadedCluster(int size, Path directory, DurableLogOptions options) {
         this(size, directory, options, 1);
@@ -87,6 +93,7 @@ final class ThreadedCluster implements AutoCloseable {
 
         @Override
         public void send(long to, Frame frame) {
+            onSend.accept(frame);
             Node peer = up.get(to);
             if (peer != null && up.get(raftId()) == this) {
                 peer.replica.frames().received(raftId(), frame);
@@ -112,6 +119,11 @@ final class ThreadedCluster implements AutoCloseable {
                     (version, engines) -> (RAISE + version).getBytes(StandardCharsets.UTF_8),
                     () -> false,
                     engines -> true);
+        }
+
+        @Override
+        public LeaseSettings readLeases() {
+            return newestRules >= ReadLeases.KNOWN_SINCE ? LeaseSettings.of(() -> LeaseMode.ALL) : LeaseSettings.NEVER;
         }
 
         private void raise(int version) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.Golden;
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.raft.api.ConfState;
@@ -43,6 +44,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pins the formats of commands, stored results and Lightraft's own tables, which are also a snapshot's metadata. */
 class StateFormatTests {
@@ -297,6 +300,40 @@ class StateFormatTests {
             assertThat(tables(machine).keySet()).doesNotContainAnyElementsOf(sixth.names());
             machine.apply(List.of(log.entry(new Command.RaiseRules(6))));
             assertThat(tables(machine)).containsAllEntriesOf(tables(made));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, false, ALL", "8, true, ALL", "7, false, NONE", "7, true, NONE", "5, false, NONE", "5, true, NONE"})
+    void onlyAClusterThatBeginsWithVersion8HasReadLeasesByDefault(int first, boolean writesFirst, LeaseMode expected) {
+        try (SqliteStateMachine machine = open()) {
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            Log log = new Log(1);
+            if (writesFirst) {
+                machine.apply(List.of(log.entry("CREATE TABLE t(a)")));
+            }
+
+            machine.apply(List.of(log.entry(new Command.RaiseRules(first, "3.55"))));
+            machine.apply(List.of(log.entry(new Command.RaiseRules(8, "3.55"))));
+
+            assertThat(machine.readLeases().mode().get()).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void theSettingForReadLeasesNeedsVersion8AndOutlastsARestart() {
+        Command toLeader = new Command.ChangeSettings(Map.of("readLeases", 1L));
+        try (SqliteStateMachine machine = open()) {
+            machine.bootstrap(new StateMachine.AppliedPosition(1, 1, ConfState.ofVoters(List.of(1L, 2L))));
+            Log log = new Log(1);
+            machine.apply(List.of(log.entry(new Command.RaiseRules(7))));
+            assertThatThrownBy(() -> machine.limits().check("readLeases", 1)).hasMessageContaining("Upgrade all nodes");
+
+            machine.apply(List.of(log.entry(new Command.RaiseRules(8)), log.entry(toLeader)));
+        }
+
+        try (SqliteStateMachine again = open()) {
+            assertThat(again.readLeases().mode().get()).isEqualTo(LeaseMode.LEADER);
         }
     }
 
