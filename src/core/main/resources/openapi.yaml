@@ -1428,6 +1428,12 @@ components:
         problems: { type: array, items: { type: string } }
         writesPerSecond: { type: number, description: Writes of this node's clients. Present after a second of polling. }
         slowestWritesMillis: { type: number, description: The 99th percentile latency of this node's writes. }
+        readLease:
+          type: object
+          properties:
+            held: { type: boolean, description: Whether the node holds a read lease. }
+            reads: { type: integer, format: int64, description: Linearizable reads since the node started. }
+            remoteReads: { type: integer, format: int64, description: Those that had to ask another node. }
         diskBytes: { type: integer, format: int64 }
         diskFreeBytes: { type: integer, format: int64 }
         databaseBytes: { type: integer, format: int64 }

@@ -110,6 +110,7 @@ export default function cluster(root) {
         row('Log', node.behind ? `${plural(node.behind, 'entry', 'entries')} behind` : 'up to date', `Applied up to entry ${count(report.lastApplied)}`),
         row('Writes', report.writesPerSecond == null ? '–' : `${count(report.writesPerSecond)}/s`
           + (report.slowestWritesMillis ? `, p99 ${duration(report.slowestWritesMillis)}` : ''), 'Writes of the clients connected to this node'),
+        report.readLease && row('Reads', reads(report.readLease), 'Whether it holds a read lease, and how many of its linearizable reads since it started asked no other node'),
         row('Database', bytes(report.databaseBytes), `The log uses another ${bytes(report.logBytes)}`),
         row('Disk', h('span.meter', null, meter(report), `${bytes(report.diskFreeBytes)} free`)),
         report.certificateDaysLeft != null && row('Certificate', `${plural(report.certificateDaysLeft, 'day')} left`)) : h('p.muted', null,
@@ -249,6 +250,12 @@ function remembered() {
   const empty = { samples: [], marks: [], events: [], addresses: [], asked: null, leader: null, gone: [] }
   const known = JSON.parse(sessionStorage.getItem(HISTORY) ?? 'null')
   return known?.samples.at(-1)?.at > Date.now() - KEPT_SECONDS * 1000 ? known : empty
+}
+
+/** Describes a node's read lease. The share is rounded down, so that 100% means all. */
+function reads({ held, reads: all, remoteReads }) {
+  const lease = held ? 'lease' : 'no lease'
+  return all ? `${lease}, ${Math.floor(100 * (all - remoteReads) / all)}% local` : lease
 }
 
 /** Keeps a state, and what has happened since the one before. */

@@ -5,6 +5,7 @@ import io.lightraft.app.config.NodeConfig;
 import io.lightraft.backup.save.BackupStatus;
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.common.tls.Validity;
+import io.lightraft.node.Replica;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.health.Quarantine;
@@ -35,6 +36,7 @@ class ConsoleConfiguration {
     NodeReporter nodeReporter(
             NodeConfig node,
             Supplier<ReplicaStatus> status,
+            Replica<?> replica,
             Quarantine quarantine,
             HttpTransport transport,
             RequestLog requests,
@@ -44,6 +46,7 @@ class ConsoleConfiguration {
             @Nullable ContinuousBackup backup) {
         return new NodeReporter(
                 status,
+                replica::readLease,
                 () -> {
                     BackupStatus saved = backup == null ? null : backup.status();
                     List<String> alarms = new ArrayList<>();

@@ -59,6 +59,17 @@ class ClusterSettingsTests {
                     .contains("unknown setting", "statementBytes");
             assertThat(settings(cluster, other, "POST", "{\"statementBytes\":1}"))
                     .contains("must be 1024 to");
+
+            assertThat(settings(cluster, other, "GET", "")).contains("\"readLeases\":\"all\"");
+            assertThat(settings(cluster, other, "POST", "{\"readLeases\":\"none\"}"))
+                    .contains("\"readLeases\":\"none\"");
+            assertThat(settings(cluster, other, "POST", "{\"readLeases\":true}"))
+                    .contains("must be none, leader or all");
+            await().atMost(LocalCluster.TIMEOUT)
+                    .untilAsserted(() -> assertThat(
+                                    cluster.http(other).get("/admin/cluster").text())
+                            .contains("\"held\":false")
+                            .doesNotContain("\"held\":true"));
         }
     }
 

@@ -82,6 +82,26 @@ class FiguresTests {
     }
 
     @Test
+    void aFollowerThatReadsHoldsALeaseAndAsksNoOtherNode() {
+        int follower = (leader + 1) % 3;
+
+        await().atMost(LocalCluster.TIMEOUT).untilAsserted(() -> {
+            Map<String, Double> before = figures(follower);
+            cluster.http(follower).rows("SELECT count(*) FROM t");
+            assertThat(figures(follower))
+                    .containsEntry("lightraft_read_lease_held", 1.0)
+                    .containsEntry("lightraft_reads_total", before.get("lightraft_reads_total") + 1)
+                    .containsEntry("lightraft_reads_remote_total", before.get("lightraft_reads_remote_total"));
+            assertThat(cluster.http(leader)
+                            .get("/admin/cluster")
+                            .json()
+                            .at("/nodes/" + follower + "/report/readLease/held")
+                            .asBoolean())
+                    .isTrue();
+        });
+    }
+
+    @Test
     void eachNodeCountsWhatItsOwnClientsAskFor() throws IOException {
         String writes = "lightraft_sql_requests_seconds_count{outcome=\"done\",purpose=\"write\"}";
         int asked = (leader + 1) % 3;

@@ -6,6 +6,7 @@ import io.lightraft.app.meter.ClientMeters;
 import io.lightraft.app.meter.DivergenceHealth;
 import io.lightraft.app.meter.DivergenceMeters;
 import io.lightraft.app.meter.FeedMeters;
+import io.lightraft.app.meter.LeaseMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
@@ -60,6 +61,11 @@ class ManagementConfiguration {
 
     /** With less free disk space a node's health is DOWN. This is also Spring Boot's default. */
     private static final int MIN_FREE_MEGABYTES = 10;
+
+    @Bean
+    LeaseMeters leaseMeters(Replica<?> replica) {
+        return new LeaseMeters(replica::readLease);
+    }
 
     @Bean
     MeterBinder storageMeters(

@@ -75,7 +75,18 @@ class TransactionsEndpointTests {
             assertThat(post(endpoint, "nonsense", "{}").statusCode()).isEqualTo(404);
             connection.setAutoCommit(true);
             assertConsumersAreShownAndRemoved(endpoint, statement, meters);
+            assertReadLeasesAreShownAndChanged(endpoint, meters);
         }
+    }
+
+    private void assertReadLeasesAreShownAndChanged(URI endpoint, MeterRegistry meters) throws Exception {
+        HttpRequest show = HttpRequest.newBuilder(endpoint.resolve("leases")).build();
+        assertThat(http.send(show, BodyHandlers.ofString()).body()).contains("\"readLeases\":\"all\"");
+        await().until(() -> meters.get("lightraft.read.lease.held").gauge().value() == 1);
+
+        assertThat(post(endpoint, "leases", "{\"readLeases\":\"some\"}").body()).contains("none, leader or all");
+        assertThat(post(endpoint, "leases", "{\"readLeases\":\"none\"}").body()).contains("\"readLeases\":\"none\"");
+        await().until(() -> meters.get("lightraft.read.lease.held").gauge().value() == 0);
     }
 
     private void assertConsumersAreShownAndRemoved(URI endpoint, Statement statement, MeterRegistry meters)

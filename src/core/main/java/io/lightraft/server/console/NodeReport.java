@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.HealthVerdict;
+import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.api.NodeRole;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param slowestWritesMillis the 99th percentile of the durations of those writes; null if there were none
  * @param certificateDaysLeft the days until the first certificate expires; null if there is no certificate
  * @param unsavedSeconds the age of the oldest write that the backup lacks; null if there is none
+ * @param readLease null if the node's release has no read leases
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NodeReport(
@@ -44,7 +46,8 @@ public record NodeReport(
         long databaseBytes,
         long logBytes,
         @Nullable Long certificateDaysLeft,
-        @Nullable Double unsavedSeconds) {
+        @Nullable Double unsavedSeconds,
+        @Nullable LeaseReport readLease) {
 
     boolean isUp() {
         return health.equals(HealthVerdict.State.UP.name());

@@ -2,6 +2,7 @@ package io.lightraft.server.console;
 
 import io.lightraft.common.Disks;
 import io.lightraft.node.api.HealthVerdict;
+import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.Latencies;
 import java.io.File;
@@ -39,6 +40,7 @@ public final class NodeReporter {
             @Nullable Double unsavedSeconds) {}
 
     private final Supplier<ReplicaStatus> status;
+    private final Supplier<LeaseReport> readLease;
     private final Supplier<Findings> findings;
     private final WriteRate writes;
     private final Path database;
@@ -52,11 +54,13 @@ public final class NodeReporter {
      */
     public NodeReporter(
             Supplier<ReplicaStatus> status,
+            Supplier<LeaseReport> readLease,
             Supplier<Findings> findings,
             Latencies writes,
             Path database,
             LongSupplier logBytes) {
         this.status = status;
+        this.readLease = readLease;
         this.findings = findings;
         this.writes = new WriteRate(writes, System::nanoTime);
         this.database = database;
@@ -112,7 +116,8 @@ public final class NodeReporter {
                 databaseBytes,
                 logBytes.getAsLong(),
                 known.certificateDaysLeft(),
-                known.unsavedSeconds());
+                known.unsavedSeconds(),
+                readLease.get());
     }
 
     private static List<String> problems(ReplicaStatus now, HealthVerdict health, Findings known) {

@@ -40,6 +40,7 @@ class ClusterSummaryTests {
                 0,
                 0,
                 null,
+                null,
                 null);
     }
 
@@ -143,6 +144,7 @@ class ClusterSummaryTests {
                 0,
                 0,
                 0,
+                null,
                 null,
                 null);
         Node two = node(2, 0, report(2, FOLLOWER, 1, "UP"));

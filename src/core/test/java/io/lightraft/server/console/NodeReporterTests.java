@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.sql.Latencies;
@@ -44,7 +45,8 @@ class NodeReporterTests {
             hangs.countDown();
             return disk.join();
         };
-        NodeReporter reporter = new NodeReporter(() -> STATUS, surroundings, new Latencies(), Path.of("x"), () -> 0);
+        NodeReporter reporter = new NodeReporter(
+                () -> STATUS, () -> LeaseReport.NONE, surroundings, new Latencies(), Path.of("x"), () -> 0);
         CompletableFuture<NodeReport> first = CompletableFuture.supplyAsync(() -> report(reporter));
         hangs.await();
         assertThatThrownBy(reporter::report).isInstanceOf(IOException.class);
@@ -56,7 +58,8 @@ class NodeReporterTests {
     @Test
     void aRoleTravelsByItsNameAndOneOfALaterReleaseDoesNotSpoilTheReport() throws IOException {
         NodeReporter.Findings none = new NodeReporter.Findings(null, List.of(), null, null);
-        NodeReporter reporter = new NodeReporter(() -> STATUS, () -> none, new Latencies(), Path.of("x"), () -> 0);
+        NodeReporter reporter = new NodeReporter(
+                () -> STATUS, () -> LeaseReport.NONE, () -> none, new Latencies(), Path.of("x"), () -> 0);
         JsonMapper json = new JsonMapper();
         String sent = json.writeValueAsString(reporter.report());
 

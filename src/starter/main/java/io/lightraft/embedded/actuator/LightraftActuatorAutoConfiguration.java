@@ -4,6 +4,7 @@ import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.DivergenceHealth;
 import io.lightraft.app.meter.DivergenceMeters;
 import io.lightraft.app.meter.FeedMeters;
+import io.lightraft.app.meter.LeaseMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
 import io.lightraft.app.meter.TransactionMeters;
@@ -12,6 +13,7 @@ import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftAutoConfiguration;
 import io.lightraft.node.Replica;
+import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.health.Quarantine;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.storage.DurableLog;
@@ -89,6 +91,14 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
         @Bean
         MeterBinder lightraftReplicaMeters(EmbeddedNode node) {
             return new ReplicaMeters(node::lastStatus);
+        }
+
+        @Bean
+        MeterBinder lightraftLeaseMeters(EmbeddedNode node) {
+            return new LeaseMeters(() -> {
+                Replica<?> replica = node.part(Replica.class);
+                return replica == null ? LeaseReport.NONE : replica.readLease();
+            });
         }
 
         @Bean

@@ -8,8 +8,10 @@ import io.lightraft.common.NodeId;
 import io.lightraft.embedded.EmbeddedAdmin;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.jdbc.hrana.LocalNode;
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.admin.ClusterAdmin;
+import io.lightraft.sql.Database;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
  * POST /actuator/lightraft/rollback {"id": "…"}     ends one of them
  * GET  /actuator/lightraft/changes                the change feed and its consumers
  * POST /actuator/lightraft/forget   {"consumer": "mail"}   removes a consumer
+ * GET  /actuator/lightraft/leases                 who may hold a read lease
+ * POST /actuator/lightraft/leases   {"readLeases": "all"}  changes that
  * POST /actuator/lightraft/verify                 compares the content of all nodes
  * POST /actuator/lightraft/trust    {"nodeId": 1}   rebuilds the nodes that differ from it
  * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
@@ -69,15 +73,16 @@ public final class LightraftEndpoint {
     }
 
     /**
-     * Downloads a backup of the database, or reports on the transactions, the change feed or the continuous backup.
+     * Downloads a backup of the database, or reports on the transactions, the change feed, the continuous backup or read leases.
      *
      * @return null (a 404) for any other path, and for a backup if the node is not running
      */
     @ReadOperation(produces = {"application/octet-stream", "application/json"})
     public @Nullable Object read(@Selector String what) throws IOException {
-        if (List.of("transactions", "changes", "backups").contains(what)) {
+        if (List.of("transactions", "changes", "backups", "leases").contains(what)) {
             WebEndpointResponse<?> reply = attempt(() -> switch (what) {
                 case "backups" -> backups(false);
+                case "leases" -> reply(200, leases());
                 case "changes" -> reply(200, part(ClusterAdmin.class).changes(TIMEOUT));
                 default -> reply(200, part(EmbeddedAdmin.class).transactions(TIMEOUT));
             });
@@ -98,6 +103,7 @@ public final class LightraftEndpoint {
      *     because an endpoint takes no lists.
      * @param id the transaction to roll back
      * @param consumer the consumer of changes to remove
+     * @param readLeases who may hold a read lease: none, leader or all
      */
     @WriteOperation
     public WebEndpointResponse<?> run(
@@ -106,7 +112,8 @@ public final class LightraftEndpoint {
             @Nullable Long index,
             @Nullable String missing,
             @Nullable UUID id,
-            @Nullable String consumer) {
+            @Nullable String consumer,
+            @Nullable String readLeases) {
         return attempt(() -> switch (operation) {
             case "verify" -> reply(200, part(ClusterAdmin.class).verify(TIMEOUT));
             case "backups" -> backups(true);
@@ -124,10 +131,14 @@ public final class LightraftEndpoint {
                 consumer == null
                         ? refusal(400, "the consumer is missing. Send {\"consumer\": \"mail\"}")
                         : forget(consumer);
+            case "leases" ->
+                readLeases == null
+                        ? refusal(400, "the value is missing. Send {\"readLeases\": \"all\"}")
+                        : changeLeases(readLeases);
             default ->
                 refusal(
                         404,
-                        "unknown operation. Use verify, trust, backups, leader, add, remove, skip, allow, rollback or forget.");
+                        "unknown operation. Use verify, trust, backups, leader, add, remove, skip, allow, rollback, forget or leases.");
         });
     }
 
@@ -178,6 +189,20 @@ public final class LightraftEndpoint {
         return removed == null
                 ? refusal(404, "there is no such consumer. GET /actuator/lightraft/changes lists them.")
                 : reply(200, removed, new Done("forget", null, null));
+    }
+
+    private WebEndpointResponse<?> changeLeases(String label) {
+        part(Database.class)
+                .commands()
+                .changeSettings(
+                        Map.of(LeaseMode.SETTING, LeaseMode.ofLabel(label).number()), TIMEOUT);
+        return reply(200, leases(), new Done("leases", null, null));
+    }
+
+    private Map<String, String> leases() {
+        long number =
+                part(Database.class).commands().settings().getOrDefault(LeaseMode.SETTING, LeaseMode.NONE.number());
+        return Map.of(LeaseMode.SETTING, LeaseMode.of(number).label());
     }
 
     private static List<NodeId> nodeIds(String text) {
