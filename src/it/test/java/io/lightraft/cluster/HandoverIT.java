@@ -119,6 +119,18 @@ class HandoverIT {
         assertThat(medianMillis()).isLessThan(4 * ELECTION_TIMEOUT_MILLIS);
     }
 
+    @Test
+    void writesGoOnWhenTheLeaseOfAKilledFollowerHasRunOut() throws Exception {
+        measure((leader, follower) -> {
+            int holder = 3 - leader - follower;
+            cluster.http(holder).rows("SELECT 1");
+            cluster.node(holder).kill();
+        });
+        print("SIGKILL of a follower with a read lease");
+
+        assertThat(medianMillis()).isLessThan(2 * ELECTION_TIMEOUT_MILLIS);
+    }
+
     private void measure(Event event) throws Exception {
         List<String> told = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
