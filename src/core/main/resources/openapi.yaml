@@ -1469,7 +1469,7 @@ components:
       properties:
         reason:
           type: string
-          enum: [BEGIN_IMMEDIATE, FIRST_WRITE, FOR_UPDATE, HEAVY_WRITE, SCHEMA_CHANGE, GENERATED_ROWIDS, UNREPEATABLE_WRITE, WRITTEN_BY_TRIGGERS, TOO_MANY_ROWS, SLOW_STATEMENT, REPLAY_BUDGET]
+          enum: [BEGIN_IMMEDIATE, FIRST_WRITE, FOR_UPDATE, HEAVY_WRITE, SCHEMA_CHANGE, GENERATED_ROWIDS, UNREPEATABLE_WRITE, TOO_MANY_ROWS, SLOW_STATEMENT, REPLAY_BUDGET]
         explanation: { type: string }
         statement: { type: string }
     NewMember:

@@ -6,6 +6,7 @@ import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.Deletions;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.memory.HeapBudget;
+import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.TransactionState;
@@ -15,9 +16,9 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
-import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -77,6 +78,7 @@ final class OverdueTransactions {
         gone.forEach(node -> goneSinceNanos.putIfAbsent(node, nowNanos));
         for (ServedTransaction served : open) {
             try {
+                served.yieldIfIdle(Duration.ofMillis(limits.contendedIdleMillis()));
                 reasonToEnd(served, nowNanos, room).ifPresent(served.transaction::abort);
             } catch (RuntimeException e) { // the others must still be checked
                 log.error("a transaction could not be ended", e);

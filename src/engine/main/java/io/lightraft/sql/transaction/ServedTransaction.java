@@ -18,6 +18,7 @@ import io.lightraft.sql.transaction.report.HeldLock;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
 import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.lang.ref.SoftReference;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -120,6 +121,11 @@ final class ServedTransaction {
 
     private static boolean isRenewal(TransactionRequest request) {
         return request.options().locking() == TransactionRequest.Locking.RENEW;
+    }
+
+    /** See {@link RequestRunner#yieldIfIdle}. */
+    void yieldIfIdle(Duration maxGuardTime) {
+        runner.yieldIfIdle(maxGuardTime);
     }
 
     /** Whether a lease limits how long it may be idle. */

@@ -9,15 +9,17 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.CommandCodec;
-import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.memory.HeapCost;
+import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.transaction.commit.GroupCheck;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.commit.LockCoverage;
 import io.lightraft.sql.transaction.commit.Pacing;
+import io.lightraft.sql.transaction.connection.SharedWriter;
+import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.ReadPoints;
@@ -33,14 +35,10 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
-import io.lightraft.sql.transaction.readcommitted.ReadCommittedServices;
-import io.lightraft.sql.transaction.readcommitted.SharedPlans;
-import io.lightraft.sql.transaction.readcommitted.WriteRecord;
-import io.lightraft.sql.transaction.replay.SharedWriter;
+import io.lightraft.sql.transaction.replay.RecordServices;
+import io.lightraft.sql.transaction.replay.SharedPlans;
 import io.lightraft.sql.transaction.replay.TableChanges;
-import io.lightraft.sql.transaction.replay.TransactionConnections;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
-import io.lightraft.sql.transaction.replay.Transcript;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.LockWaits;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
@@ -177,17 +175,18 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         replicator,
                         writer,
                         checks,
-                        new LockCoverage(machine),
+                        new LockCoverage(machine, connections),
                         stats,
                         Pacing.ofCommits(this::countActive, clock),
                         time),
                 new ReadPoints(replicator, Pacing.ofReadPoints(this::countActive, clock), time),
-                new ReadCommittedServices(rowLocks, new SharedPlans(), connections, changes),
+                new RecordServices(rowLocks, new SharedPlans(), connections, changes),
                 stats,
                 time,
                 appenders,
                 machine,
-                limits.recordedBytes());
+                limits.recordedBytes(),
+                Duration.ofMillis(limits.contendedIdleMillis() / 2));
         overdue = new OverdueTransactions(services, limits, minFreeBytes);
     }
 
@@ -433,14 +432,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     }
 
     private TransactionRecord newRecord(TransactionRequest first, RowLocks.Locker locker) {
-        SessionValues session = first.command().session();
-        TransactionRowids rowids = new TransactionRowids(reservations);
-        if (first.options().rowLocking() == RowLocking.OFF) {
-            return new Transcript(session, rowids, changes);
-        }
-        SessionValues withRowid =
-                session.rowid() == null ? new SessionValues(machine.lastInsertRowid(), 0, session.settings()) : session;
-        return new WriteRecord(withRowid, rowids, locker, services.readCommitted());
+        Isolation isolation =
+                first.options().rowLocking() == RowLocking.OFF ? Isolation.SERIALIZABLE : Isolation.READ_COMMITTED;
+        return new TransactionRecord(
+                isolation, first.command().session(), new TransactionRowids(reservations), locker, services.records());
     }
 
     /** Ends overdue transactions, and forgets those that have long been over. */

@@ -3,14 +3,14 @@ package io.lightraft.sql.transaction;
 /** A rule of concurrent transactions, broken at one place in a source file, and the test that must notice. */
 enum PlantedTransactionBug {
     ANSWERS_ARE_NOT_COMPARED(
-            "transaction/replay/Validator.java",
-            "!step.expected().matches(run(step))",
-            "run(step) == null",
+            "transaction/replay/Replayer.java",
+            "!expected.matches(statement.run())",
+            "statement.run() == null",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     READS_ARE_NOT_REPEATED(
-            "transaction/replay/Validator.java",
-            "isNeeded.test(step)",
-            "step instanceof Write && isNeeded.test(step)",
+            "transaction/replay/Replayer.java",
+            "isNeeded.test(read)",
+            "false",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     ANSWERS_ARE_COMPARED_BY_THE_RUNNING_HASH(
             "transaction/replay/ExpectedResult.java",
@@ -19,9 +19,9 @@ enum PlantedTransactionBug {
                     + " == io.lightraft.sql.table.RunningHash.fold(0, 0, List.of(result))",
             "transaction.ResumeTests#valuesOfDifferentTypesAreDifferentAnswers"),
     READS_GO_INTO_THE_LOG(
-            "transaction/leader/RequestStatements.java",
-            "recorder.read(next(), text)",
-            "recorder.write(next(), text)",
+            "transaction/statement/Attempt.java",
+            "return logsEverything()",
+            "return record.recordsReads()",
             "transaction.ResumeTests#readsStayOutOfTheLog"),
     A_READ_WITHOUT_REPLAY_IGNORES_APPLIED_ENTRIES(
             "transaction/replay/TableChanges.java",
@@ -29,39 +29,39 @@ enum PlantedTransactionBug {
             "false",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     A_READ_WITHOUT_REPLAY_IGNORES_ENTRIES_JUST_BEFORE_ITS_SNAPSHOT(
-            "transaction/replay/Recorder.java",
-            "!transcript.areUnchanged(inputs)",
+            "transaction/statement/CommittedRead.java",
+            "!record.areUnchanged(inputs)",
             "false",
-            "transaction.TranscriptTests#aChangeOfItsTableDiscardsTheRead"),
+            "transaction.CommittedReadTests#aChangeOfItsTableDiscardsTheRead"),
     A_READ_WITHOUT_REPLAY_IGNORES_OWN_WRITES(
-            "transaction/replay/Transcript.java",
-            "inputs.intersects(writes.written(settings)) || ",
+            "transaction/statement/CommittedRead.java",
+            "!record.steps().mayHaveWritten(inputs) && ",
             "",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     A_READ_OF_THE_CONNECTION_NEEDS_NO_REPLAY(
-            "transaction/replay/Transcript.java",
-            "TableSet inputs = changes.reads(settings, read);",
-            "TableSet inputs = changes.reads(settings, read).isAll() ? TableSet.NONE : changes.reads(settings, read);",
+            "transaction/replay/TransactionRecord.java",
+            "return services.tables().analysis(settings(), text);",
+            "var real = services.tables().analysis(settings(), text); return real.reads().isAll() ? new StatementAnalysis(TableSet.NONE, real.writes(), real.cost()) : real;",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     WRITES_ARE_LEFT_OUT_ON_A_LATER_STATE(
-            "transaction/replay/Validator.java",
-            "isCurrent() ?",
-            "true ?",
+            "transaction/statement/Workspace.java",
+            "!replayer.isCurrent()",
+            "record.steps().size() == 0",
             "transaction.PartialReplayTests#onALaterStateEveryWriteIsChecked"),
     A_NEEDED_WRITE_RUNS_WITHOUT_THOSE_THAT_IT_NEEDS(
-            "transaction/replay/WriteDependencies.java",
+            "transaction/replay/Steps.java",
             "needed = needed.union(write.reads());",
             "",
             "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
     A_WRITE_THAT_IS_LEFT_OUT_LEAVES_NO_ROWID(
-            "transaction/replay/Validator.java",
-            "connection.continueFrom(Objects.requireNonNull(write.counts()));",
+            "transaction/replay/TransactionRecord.java",
+            "connection.continueFrom(before);",
             "",
             "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
     A_TRANSACTION_CONTINUES_WITHOUT_SOME_WRITES(
-            "transaction/replay/Validator.java",
-            ": Replayed.SOME_WRITES",
-            ": Replayed.ALL_WRITES",
+            "transaction/statement/Workspace.java",
+            "new Contents(record, all)",
+            "new Contents(record, record.steps().all())",
             "transaction.PartialReplayTests#theNextStatementSeesTheWritesThatWereLeftOut"),
     A_PARKED_TRANSACTION_TAKES_THE_LOCK_WITHOUT_ITS_WRITES(
             "transaction/leader/LeaderTransaction.java",
@@ -79,12 +79,12 @@ enum PlantedTransactionBug {
             "{}",
             "transaction.ScheduleTests#endsOfTransactions"),
     A_HEAVY_WRITE_KEEPS_THE_TIME_OF_ITS_TRIAL(
-            "transaction/replay/Validator.java",
-            "transcript.updateClock();",
+            "transaction/replay/Replayer.java",
+            "record.updateClock();",
             "",
             "transaction.HeavyWriteTests#anUpdateThatIsCommittedLaterHasTheLaterTime"),
     A_NEW_GENERATION_IS_NO_CONFLICT(
-            "transaction/replay/Validator.java",
+            "transaction/replay/Replayer.java",
             "Optional.of(Conflict.SCHEMA)",
             "Optional.empty()",
             "transaction.ResumeTests#aNewSchemaOrNewStatisticsAreAConflict"),
@@ -100,8 +100,8 @@ enum PlantedTransactionBug {
             "transaction.ResumeTests#aTransactionEndsWithTheTermOfItsFirstWriteAlthoughTheSameNodeLeadsAgain"),
     A_STALE_SNAPSHOT_IS_REFUSED(
             "transaction/leader/LeaderTransaction.java",
-            "record().checkOn(connection).replayAll();",
-            "if (state instanceof Reading) throw EndReason.CONFLICT.exception();record().checkOn(connection).replayAll();",
+            "new Replayer(record(), connection).replayAll();",
+            "if (state instanceof Reading) throw EndReason.CONFLICT.exception(); new Replayer(record(), connection).replayAll();",
             "transaction.ResumeTests#aStaleSnapshotIsCheckedInsteadOfRefused"),
     A_STALE_SNAPSHOT_IS_NOT_CHECKED(
             "transaction/leader/LeaderTransaction.java",
@@ -115,12 +115,12 @@ enum PlantedTransactionBug {
             "transaction.ResumeTests#forUpdateTakesTheWriteLock"),
     AN_OUTER_TRANSACTION_KEEPS_THE_LOCK(
             "transaction/leader/RequestRunner.java",
-            "transaction.releaseLock();",
-            "",
+            "            }\n            transaction.releaseLock();",
+            "            }",
             "transaction.ResumeTests#aHolderThatBecomesConcurrentLetsANestedTransactionCommit"),
     AN_EXPENSIVE_TRANSACTION_IS_STILL_REPEATED(
             "transaction/leader/ExecutionPolicy.java",
-            "!budget.affords(statement)",
+            "!record.budget().affords(statement)",
             "false",
             "transaction.ResumeTests#whatIsExpensiveToRepeatTakesTheWriteLock"),
     A_KEYED_WRITE_IS_ANSWERED_FROM_ITS_TRIAL(
@@ -129,8 +129,8 @@ enum PlantedTransactionBug {
             "withUnlogged(logged, trial) : new WriteOutcome.Answered(trial);",
             "transaction.EveryWayTests#everyWayGivesTheAnswersAndRowsOfPlainSqlite"),
     A_SEARCH_IS_REPLAYED(
-            "transaction/readcommitted/RowWrite.java",
-            "searched.ofRows(rowids, values)",
+            "transaction/statement/RowWrite.java",
+            "searched.ofRows(rows, values)",
             "statement",
             "transaction.RowLockTests#replays"),
     A_SUBQUERY_IN_SET_IS_REPLAYED(
@@ -138,25 +138,25 @@ enum PlantedTransactionBug {
             "tokens.hasSubquery(set, where)",
             "false",
             "transaction.RowLockTests#replays"),
-    A_TABLE_OF_TRIGGERS_IS_READ_WITHOUT_THE_LOCK(
-            "transaction/readcommitted/Attempt.java",
-            "namesTableOfTriggers(text.sql())",
-            "false",
+    A_TABLE_OF_TRIGGERS_IS_READ_WITHOUT_A_GUARD(
+            "transaction/statement/Attempt.java",
+            "record.unstable().isEmpty()",
+            "true",
             "transaction.RowLockTests#replays"),
     A_REPLAYED_TRIGGER_LOCKS_NOTHING(
-            "transaction/readcommitted/StepReplay.java",
-            "runAndLock(step, write.plan());",
-            "run(step);",
+            "transaction/replay/Replayer.java",
+            "runAndLock(write, write.passesOn().get());",
+            "run(write);",
             "transaction.RowLockTests#replays"),
     A_WRITE_WITHOUT_EFFECT_IS_RECORDED(
-            "transaction/readcommitted/RowWrite.java",
-            "!trial.hasWritten &&",
-            "false &&",
+            "transaction/statement/RowWrite.java",
+            "trial.hasWritten() || attempt.logsEverything()",
+            "true",
             "transaction.RowLockTests#replays"),
     ROWS_ARE_LOCKED_IN_ANOTHER_ORDER(
-            "transaction/lock/LockSet.java",
-            "new LinkedHashMap<>()",
-            "new java.util.TreeMap<>(java.util.Comparator.comparing(LockKey::toString))",
+            "transaction/rewrite/QueryPlan.java",
+            "for (List<@Nullable Object> row : result.rows()) {",
+            "for (List<@Nullable Object> row : result.rows().stream().sorted(java.util.Comparator.comparing(one -> String.valueOf(one.get(one.size() - 1)))).toList()) {",
             "transaction.RowLockTests#waitsAndLocks"),
     LOCKS_END_WHEN_THE_COMMIT_IS_APPENDED(
             "transaction/leader/LeaderTransaction.java",
@@ -164,22 +164,22 @@ enum PlantedTransactionBug {
             "slot.free(); locker.close();",
             "transaction.RowLockTests#aCommitKeepsItsLocksUntilItIsApplied"),
     THE_OLD_ROWID_IS_NOT_LOCKED(
-            "transaction/readcommitted/WriteLocks.java",
-            "!touched.contains(target, rowid)",
+            "transaction/rows/WriteLocks.java",
+            "!touched.contains(table, row.id())",
             "false",
             "transaction.RowLockTests#waitsAndLocks"),
     GENERATED_ROWIDS_ARE_LEFT_TO_SQLITE(
-            "transaction/readcommitted/RowWrite.java",
-            "!own.contains(null)",
-            "true",
+            "transaction/statement/RowWrite.java",
+            "rowids.generates(values)",
+            "false",
             "transaction.RowLockTests#replays"),
     AN_UPSERT_THAT_UPDATES_RESERVES_NO_ROWID(
-            "transaction/readcommitted/RowWrite.java",
-            "name, trial.form.generated",
-            "name, List.of()",
+            "transaction/statement/RowWrite.java",
+            "insert.generated()",
+            "List.<Long>of()",
             "transaction.RowLockTests#replays"),
     LOCKED_ROWS_ARE_NOT_COMPARED(
-            "transaction/readcommitted/StepReplay.java",
+            "transaction/replay/Replayer.java",
             "record.hashes().verify(connection);",
             "",
             "transaction.RowLockTests#lockedRowsAreComparedAfterTheEarlierMembersOfTheGroup"),
@@ -189,14 +189,14 @@ enum PlantedTransactionBug {
             "true",
             "transaction.CommitWithoutReplayTests#randomSchedulesEndAsWithReplays"),
     A_ROW_IS_LOCKED_AFTER_A_STALE_READ(
-            "transaction/leader/ReadCommittedRequest.java",
+            "transaction/leader/StatementLoop.java",
             "appliedIndex() == index",
             "appliedIndex() >= index",
             "transaction.LockByKeyTests#aCommitBetweenTheReadAndTheLockIsNotLost"),
     SKIP_LOCKED_WAITS_FOR_A_ROW_THAT_WAS_JUST_LOCKED(
-            "transaction/readcommitted/LockingQuery.java",
-            "plan.skipsLocked()",
-            "false",
+            "transaction/statement/LockingQuery.java",
+            "plan.skipsLocked() ?",
+            "false ?",
             "transaction.LockByKeyTests#skipLockedNeverWaitsForARowThatWasLockedDuringItsQuery"),
     A_SERIALIZABLE_FOR_UPDATE_IGNORES_ROW_LOCKS(
             "transaction/leader/LockWaits.java",
@@ -204,12 +204,12 @@ enum PlantedTransactionBug {
             "acquire(new LockSet(),",
             "transaction.RowLockTests#besideOtherModes"),
     LOCKS_ALONE_ARE_NOT_CONFIRMED(
-            "transaction/readcommitted/WriteRecord.java",
+            "transaction/replay/TransactionRecord.java",
             " && locker.count() == 0",
             "",
             "transaction.RowLockTests#besideOtherModes"),
     A_LATER_STATEMENT_MISSES_COMMITTED_ENTRIES(
-            "transaction/leader/ReadCommittedRequest.java",
+            "transaction/leader/StatementLoop.java",
             "writer.freshness().awaitApplied(deadline);",
             "",
             "transaction.RowLockTests#aStatementSeesWhatAFollowerHasAcknowledged"),
@@ -219,8 +219,8 @@ enum PlantedTransactionBug {
             "",
             "transaction.RowLockTests#replays"),
     WRITES_TO_THE_SAME_ROW_COMMUTE(
-            "transaction/readcommitted/Steps.java",
-            "locks.excludes(write.locks().get())",
+            "transaction/replay/Steps.java",
+            "conflicts.get().test(locks)",
             "false",
             "transaction.ReadCommittedStatementsTests#randomTransactionsGiveTheAnswersAndRowsOfPlainSqlite"),
     A_FAILED_MEMBER_MOVES_THE_BASE(
@@ -249,9 +249,9 @@ enum PlantedTransactionBug {
             "",
             "transaction.ResumeTests#autoincrementNeverHandsOutAKeyTwice"),
     A_BEFORE_TRIGGER_SEES_THE_RESERVED_ROWID(
-            "transaction/rowid/RowidTable.java",
-            "RowidTable::runsBeforeInsert",
-            "trigger -> false",
+            "transaction/rewrite/InsertPlanner.java",
+            "!effects.triggersAffectRowids()",
+            "true",
             "transaction.LoneTransactionTests#everyFormOfInsertAnswersAsInSqlite"),
     A_READ_OF_A_VIRTUAL_TABLE_MAY_WRITE(
             "apply/StatementFacts.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),

@@ -173,7 +173,15 @@ class ReadCommittedStatementsTests {
                 "UPDATE pair SET n = 1 WHERE a = 1",
                 "INSERT INTO search VALUES('a')",
                 "INSERT INTO guarded(n) VALUES(1)",
-                "DELETE FROM note WHERE id = 1; SELECT rowid FROM audit",
+                "DELETE FROM note WHERE id = 1; SELECT rowid FROM audit"
+            })
+    void theseAreReplayedWithoutTheWriteLockToo(String statements) {
+        theseNeedNoDatabaseLock(statements);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "DELETE FROM player; CREATE TABLE x(a UNIQUE); INSERT INTO x VALUES(1); UPDATE x SET a = 2; SELECT a FROM x FOR UPDATE",
                 "CREATE TEMP TABLE audit(a, b); INSERT INTO audit VALUES(1, 2); DROP TABLE temp.audit",
                 "SELECT 1 FOR UPDATE"

@@ -8,7 +8,6 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.transaction.lock.RowLocks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +28,8 @@ class RowLockTests {
     private static final String AUTO_COMMIT =
             "SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED";
     private static final String TABLE = "CREATE TABLE item(id INTEGER PRIMARY KEY AUTOINCREMENT, stock INT)";
-    private static final int MANY = 3 * RowLocks.MAX_PER_TRANSACTION;
+    private static final int MAX_LOCKS = 10_000;
+    private static final int MANY = 3 * MAX_LOCKS;
 
     @TempDir
     Path directory;
@@ -60,6 +60,7 @@ class RowLockTests {
 
     private ScriptedLeader leaderWith(int items) {
         ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+        leader.server.rowLocks().setCapacity(MAX_LOCKS);
         leader.create(
                 TABLE,
                 "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT " + items
@@ -190,7 +191,7 @@ class RowLockTests {
             for (int first = 2; first < MANY; first += 3_000) {
                 batch.run("DELETE FROM item WHERE id BETWEEN " + first + " AND " + (first + 2_999));
             }
-            assertThat(leader.server.rowLocks().size()).isLessThan(RowLocks.MAX_PER_TRANSACTION);
+            assertThat(leader.server.rowLocks().size()).isLessThan(MAX_LOCKS);
             batch.run("COMMIT");
             assertThat(holder.run("COMMIT").rows("SELECT stock FROM item")).isEqualTo("9");
         }

@@ -92,6 +92,11 @@ public final class CommandCodec {
         return ValueCodec.bytes(out -> write(out, recorded));
     }
 
+    /** Decodes what {@link #encode(RecordedStatement)} has returned. */
+    public static RecordedStatement decodeRecorded(byte[] encoded) {
+        return ValueCodec.reading(() -> readRecorded(new DataInputStream(new ByteArrayInputStream(encoded))));
+    }
+
     /** Encodes a transaction without its statements, which the caller appends. */
     public static byte[] encodeHead(Command.Transaction transaction) {
         return ValueCodec.bytes(out -> writeHead(out, transaction));

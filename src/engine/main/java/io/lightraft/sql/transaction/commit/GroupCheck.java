@@ -4,15 +4,15 @@ import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.connection.TransactionConnections;
+import io.lightraft.sql.transaction.connection.WorkLimit;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
-import io.lightraft.sql.transaction.replay.RecordCheck;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
-import io.lightraft.sql.transaction.replay.TransactionConnection;
-import io.lightraft.sql.transaction.replay.TransactionConnections;
+import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
-import io.lightraft.sql.transaction.replay.WorkLimit;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import io.lightraft.sql.transaction.rowid.RowidReservations;
 import java.nio.ByteBuffer;
@@ -167,16 +167,16 @@ public final class GroupCheck {
             member.outcome().complete(known);
             return true;
         }
-        RecordCheck validator = record.checkOn(shared);
-        boolean isAloneAndCurrent = passed.isEmpty() && isLast && validator.isCurrent();
+        Replayer replayer = new Replayer(record, shared);
+        boolean isAloneAndCurrent = passed.isEmpty() && isLast && replayer.isCurrent();
         if (!isAloneAndCurrent) {
             shared.execute(SAVEPOINT);
             shared.onRowWritten((table, rowid) -> reservations.written(table, rowid, record.rowids()));
             try {
                 if (passed.isEmpty()) {
-                    validator.replayOnCommitted();
+                    replayer.replayOnCommitted();
                 } else {
-                    validator.replayAll();
+                    replayer.replayAll();
                 }
             } catch (ConflictException e) {
                 stats.conflict(e.conflict());

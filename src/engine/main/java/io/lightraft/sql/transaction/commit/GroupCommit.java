@@ -5,11 +5,11 @@ import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
-import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import java.util.ArrayDeque;
@@ -106,6 +106,7 @@ public final class GroupCommit {
 
     /** Queues a COMMIT. If its group can begin at once, this thread checks it, which saves waking another. */
     public void add(Member member) {
+        coverage.compareRows(member);
         synchronized (this) {
             waiting.add(member);
         }

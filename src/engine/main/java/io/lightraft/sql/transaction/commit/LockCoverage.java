@@ -1,12 +1,24 @@
 package io.lightraft.sql.transaction.commit;
 
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.rows.RowHashes;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Knows which COMMITs need no replay. A transaction is <em>covered</em> if its writes depend only on rows and keys that it
  * has locked. Covered transactions can't conflict with each other. So one needs no replay
- * if all log entries since its beginning are covered too. Thread-safe.
+ * if all log entries since its beginning are covered too.
+ *
+ * <p>Its row hashes are still compared, so that a missed lock is a conflict and not a lost update. They are compared with
+ * what is applied, and it must share no row with another COMMIT that is under way. Thread-safe.
  */
 public final class LockCoverage {
 
@@ -14,10 +26,50 @@ public final class LockCoverage {
     record Range(long start, long end) {}
 
     private final SqliteStateMachine machine;
+    private final TransactionConnections connections;
+
+    /** The rows of the covered transactions whose COMMITs have no outcome yet. */
+    private final Map<GroupCommit.Candidate, RowHashes> committing = new HashMap<>();
+
+    /** Those of them whose rows were found unchanged. */
+    private final Set<GroupCommit.Candidate> compared = ConcurrentHashMap.newKeySet();
+
     private Range range = new Range(0, 0);
 
-    public LockCoverage(SqliteStateMachine machine) {
+    public LockCoverage(SqliteStateMachine machine, TransactionConnections connections) {
         this.machine = machine;
+        this.connections = connections;
+    }
+
+    /** Compares the rows of a member that is about to be queued, on its own thread. In any doubt it is left to a replay. */
+    void compareRows(GroupCommit.Member member) {
+        try {
+            TransactionRecord record = member.transaction().record();
+            if (record.isCoveredByLocks() && register(member, record.hashes()) && member.hasGeneratedKey()) {
+                TransactionConnection reader = connections.beginReading(record.session());
+                try {
+                    record.hashes().verify(reader);
+                } finally {
+                    connections.release(reader);
+                }
+                compared.add(member.transaction());
+            }
+        } catch (SQLException | TransactionEndedException e) {
+            // The replay reports it.
+        }
+    }
+
+    /** Returns false if another COMMIT that is under way has one of its rows. */
+    private synchronized boolean register(GroupCommit.Member member, RowHashes rows) {
+        boolean isAlone = committing.values().stream().noneMatch(rows::overlaps);
+        committing.put(member.transaction(), rows);
+        member.outcome().whenComplete((results, failure) -> forget(member.transaction()));
+        return isAlone;
+    }
+
+    private synchronized void forget(GroupCommit.Candidate transaction) {
+        committing.remove(transaction);
+        compared.remove(transaction);
     }
 
     /**
@@ -26,15 +78,10 @@ public final class LockCoverage {
      */
     boolean needsNoCheck(GroupCommit.Member member, long term) {
         GroupCommit.Candidate transaction = member.transaction();
-        try {
-            return member.hasGeneratedKey()
-                    && machine.allowsGroupCommit()
-                    && transaction.term() == term
-                    && transaction.beginIndex() >= current().start
-                    && transaction.record().isCoveredByLocks();
-        } catch (TransactionEndedException e) {
-            return false; // its check reports that
-        }
+        return compared.contains(transaction)
+                && machine.allowsGroupCommit()
+                && transaction.term() == term
+                && transaction.beginIndex() >= current().start;
     }
 
     /** Returns the covered entries at the end of the log. The caller must hold the write lock, so that all are applied. */

@@ -1,7 +1,7 @@
 package io.lightraft.sql.transaction.leader;
 
-import io.lightraft.sql.transaction.replay.TransactionConnection;
-import io.lightraft.sql.transaction.replay.TransactionConnections;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.connection.TransactionConnections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

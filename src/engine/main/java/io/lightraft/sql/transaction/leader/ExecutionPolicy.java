@@ -7,17 +7,19 @@ import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
 import io.lightraft.sql.transaction.leader.TransactionState.Stale;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
-import io.lightraft.sql.transaction.replay.Finding;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
+import io.lightraft.sql.transaction.statement.Finding;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -25,6 +27,8 @@ import java.util.Optional;
  * attempt can show comes back to it as a {@link Finding}.
  */
 final class ExecutionPolicy {
+
+    private static final int REPLAYS_PER_HOLD = 4;
 
     sealed interface Decision {}
 
@@ -56,12 +60,21 @@ final class ExecutionPolicy {
                 || locking == Locking.NOWAIT
                 || request.command().key() != null;
         if (request.options().purpose() == Purpose.AUTO_COMMIT) {
-            return locking == Locking.AS_NEEDED ? Optional.empty() : Optional.of(new Escalate(LockReason.HEAVY_WRITE));
+            return locking == Locking.AS_NEEDED
+                    ? Optional.empty()
+                    : Optional.of(new Escalate(reasonOfAutoCommit(request)));
         } else if (!needsLock || state instanceof Exclusive) {
             return Optional.empty();
         }
         boolean isHeavyWrite = request.options().purpose() == Purpose.HEAVY_WRITE;
         return Optional.of(escalate(state, isHeavyWrite ? LockReason.HEAVY_WRITE : LockReason.FOR_UPDATE));
+    }
+
+    /** It has several statements with FOR UPDATE in a serializable session, or has been overtaken too often. */
+    private static LockReason reasonOfAutoCommit(TransactionRequest request) {
+        boolean isForUpdate = request.command().statements().stream()
+                .anyMatch(statement -> SqlTexts.one(statement.sql()).lock() != LockingClause.Lock.NONE);
+        return isForUpdate ? LockReason.FOR_UPDATE : LockReason.HEAVY_WRITE;
     }
 
     static Decision forStatement(
@@ -70,83 +83,71 @@ final class ExecutionPolicy {
             Statement statement,
             SqlText text,
             Finding finding,
-            ReplayBudget budget) {
+            TransactionRecord record) {
         if (text.kind() == Kind.NOTHING) {
             return Run.NOWHERE;
         } else if (text.control().isBegin()) { // no other BEGIN is sent to the leader
             return state instanceof Exclusive ? Run.NOWHERE : escalate(state, LockReason.BEGIN_IMMEDIATE);
-        } else if (mode == Mode.READ_COMMITTED) {
-            return withRowLocks(state, statement, text, finding, budget);
         }
-        return serializable(state, mode, statement, text, finding, budget);
-    }
-
-    private static Decision serializable(
-            TransactionState state,
-            Mode mode,
-            Statement statement,
-            SqlText text,
-            Finding finding,
-            ReplayBudget budget) {
-        boolean needsWriter = writes(text) || state instanceof Optimistic;
-        if (state instanceof Exclusive || !needsWriter) {
+        boolean readsSnapshot = record.recordsReads() && !writes(text) && !(state instanceof Optimistic);
+        if (state instanceof Exclusive || readsSnapshot) {
             return Run.ON_OWN_CONNECTION;
-        } else if (mode == Mode.DEFAULT || isStale(state)) {
+        } else if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
-        }
-        return withoutLock(statement, text, finding, budget);
-    }
-
-    private static Decision withoutLock(Statement statement, SqlText text, Finding finding, ReplayBudget budget) {
-        if (writes(text) && !changesOnlyRows(text)) {
+        } else if (writes(text) && !changesOnlyRows(text)) {
             return new Escalate(LockReason.SCHEMA_CHANGE);
-        } else if (!budget.affords(statement)) {
-            return new Escalate(LockReason.REPLAY_BUDGET);
+        } else if (record.recordsReads() && !record.budget().affords(statement)) {
+            return new Escalate(LockReason.REPLAY_BUDGET); // with row locks, most statements need no replay
         }
-        return finding == Finding.NONE && text.kind() == Kind.READ ? Run.ON_COMMITTED_STATE : after(finding);
-    }
-
-    private static Decision after(Finding finding) {
+        boolean isQuery = text.kind() == Kind.READ || (text.kind() == Kind.LOCAL_READ && record.locksRows());
         return switch (finding) {
-            case NONE, INPUTS_CHANGED, NEEDS_WRITER -> Run.ON_SHARED_WRITER;
+            case NONE -> isQuery ? Run.ON_COMMITTED_STATE : Run.ON_SHARED_WRITER;
+            case NEEDS_WRITER -> Run.ON_SHARED_WRITER;
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
             case TOO_SLOW -> new Escalate(LockReason.SLOW_STATEMENT);
-            case UNREPEATABLE_WRITE -> new Escalate(LockReason.UNREPEATABLE_WRITE);
-            case WRITTEN_BY_TRIGGERS -> new Escalate(LockReason.WRITTEN_BY_TRIGGERS);
+            case REPLAY_TOO_LONG -> new Escalate(LockReason.REPLAY_BUDGET);
+            case NOT_REPLAYABLE -> new Escalate(LockReason.UNREPEATABLE_WRITE);
             case TOO_MANY_ROWS -> new Escalate(LockReason.TOO_MANY_ROWS);
             case NO_TABLE_TO_LOCK -> new Escalate(LockReason.FOR_UPDATE);
         };
     }
 
-    private static Decision withRowLocks(
-            TransactionState state, Statement statement, SqlText text, Finding finding, ReplayBudget budget) {
-        boolean isPlainRead =
-                (text.kind() == Kind.READ || text.kind() == Kind.LOCAL_READ) && text.lock() == LockingClause.Lock.NONE;
-        if (state instanceof Exclusive) {
-            return Run.ON_OWN_CONNECTION;
-        } else if (isPlainRead && finding == Finding.NONE) {
-            return Run.ON_COMMITTED_STATE;
+    /** Decides whether a transaction with row locks has needed the write lock only for the request that ends. */
+    static boolean givesLockBack(TransactionState state, TransactionRecord record, Purpose purpose) {
+        if (!(state instanceof Exclusive exclusive) || !record.locksRows() || !record.isReplayable()) {
+            return false;
+        } else if (purpose == Purpose.AUTO_COMMIT) {
+            return record.loggedBytes() == 0; // otherwise its COMMIT comes next
         }
-        return withoutLock(statement, text, finding, budget);
+        return onlySavesReplays(exclusive)
+                && (record.loggedBytes() == 0 || !record.budget().isSpent());
     }
 
-    /** Decides whether a READ COMMITTED transaction has needed the write lock only for the request that ends. */
-    static boolean givesLockBack(TransactionState state, TransactionRecord record) {
-        if (!(state instanceof Exclusive exclusive) || !record.isReplayable()) {
+    /**
+     * Decides whether such a transaction lends the write lock to others who wait. It keeps the lock for a few replays' time,
+     * so that it spends most of its time on new work.
+     *
+     * @param maxIdle how long it may keep the lock while idle, however long a replay takes
+     */
+    static boolean lendsLock(
+            TransactionState state, TransactionRecord record, long nowNanos, Duration idle, Duration maxIdle) {
+        if (!(state instanceof Exclusive exclusive)
+                || !record.locksRows()
+                || !record.isReplayable()
+                || !onlySavesReplays(exclusive)) {
             return false;
         }
-        return switch (exclusive.held().cause().reason()) {
-            case BEGIN_IMMEDIATE, FOR_UPDATE -> false;
-            case HEAVY_WRITE, REPLAY_BUDGET -> record.loggedBytes() == 0;
-            default -> true;
-        };
+        Duration replay = record.budget().replayTime();
+        return nowNanos - exclusive.held().sinceNanos() >= REPLAYS_PER_HOLD * replay.toNanos()
+                || idle.compareTo(replay) >= 0
+                || idle.compareTo(maxIdle) >= 0;
     }
 
-    /** Decides the same when its client renews a lease: one more replay delays others less than an idle holder does. */
-    static boolean givesLockBackWhenIdle(TransactionState state, TransactionRecord record) {
-        return state instanceof Exclusive exclusive
-                && exclusive.held().cause().reason() == LockReason.REPLAY_BUDGET
-                && record.isReplayable();
+    private static boolean onlySavesReplays(Exclusive exclusive) {
+        return switch (exclusive.held().cause().reason()) {
+            case BEGIN_IMMEDIATE, FOR_UPDATE, HEAVY_WRITE -> false;
+            default -> true;
+        };
     }
 
     /** Decides whether a COMMIT takes the write lock for itself, because its replay would hold up a group. */
@@ -158,10 +159,6 @@ final class ExecutionPolicy {
 
     private static Decision escalate(TransactionState state, LockReason reason) {
         return state instanceof Stale stale ? new Refuse(stale.conflict().ofSnapshot()) : new Escalate(reason);
-    }
-
-    private static boolean isStale(TransactionState state) {
-        return state instanceof Stale;
     }
 
     static boolean writes(SqlText text) {

@@ -4,11 +4,12 @@ import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.commit.GroupCommit;
+import io.lightraft.sql.transaction.connection.SharedWriter;
+import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
-import io.lightraft.sql.transaction.readcommitted.ReadCommittedServices;
-import io.lightraft.sql.transaction.replay.SharedWriter;
-import io.lightraft.sql.transaction.replay.TransactionConnections;
+import io.lightraft.sql.transaction.replay.RecordServices;
 import io.lightraft.sql.transaction.report.TransactionStats;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -17,6 +18,7 @@ import java.util.concurrent.Executor;
  *
  * @param appenders append long transactions, which may take longer than the session waits for an answer
  * @param maxLoggedBytes the limit on the size of a transaction's writes
+ * @param maxIdleHold how long an idle transaction may keep a write lock that only saves it replays
  */
 public record LeaderServices(
         Replicator<List<StatementResult>> replicator,
@@ -24,9 +26,10 @@ public record LeaderServices(
         SharedWriter writer,
         GroupCommit groups,
         ReadPoints readPoints,
-        ReadCommittedServices readCommitted,
+        RecordServices records,
         TransactionStats stats,
         TransactionTime time,
         Executor appenders,
         SqliteStateMachine machine,
-        long maxLoggedBytes) {}
+        long maxLoggedBytes,
+        Duration maxIdleHold) {}

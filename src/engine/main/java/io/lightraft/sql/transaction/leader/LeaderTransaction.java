@@ -8,6 +8,7 @@ import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.memory.HeapBudget;
 import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.transaction.commit.GroupCommit;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.leader.TransactionState.Committing;
 import io.lightraft.sql.transaction.leader.TransactionState.Connected;
 import io.lightraft.sql.transaction.leader.TransactionState.Ended;
@@ -23,17 +24,16 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
-import io.lightraft.sql.transaction.readcommitted.WriteRecord;
 import io.lightraft.sql.transaction.replay.ReplayBudget.Retention;
-import io.lightraft.sql.transaction.replay.TransactionConnection;
+import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
-import io.lightraft.sql.transaction.replay.Transcript;
 import io.lightraft.sql.transaction.report.HeldLock;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.LockCause;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.WaitReason;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
+import io.lightraft.sql.transaction.statement.GeneratedRowids;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -47,8 +47,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns a transaction on the leader: its {@link TransactionState}, its transcript, and what its statement is waiting for.
- * Its writes are always rolled back here. Only the transcript lasts, which every node applies.
+ * Owns a transaction on the leader: its {@link TransactionState}, its record, and what its statement is waiting for.
+ * Its writes are always rolled back here. Only the record lasts, which every node applies.
  *
  * <p>Statements come one at a time. Any thread may look at it or {@link #rollBack roll it back}; the statement's thread
  * then gets a {@link TransactionEndedException}.
@@ -103,7 +103,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         id = locker.transaction();
         this.client = client;
         this.record = record;
-        mode = record instanceof WriteRecord ? Mode.READ_COMMITTED : Mode.DEFAULT;
+        mode = record.locksRows() ? Mode.READ_COMMITTED : Mode.DEFAULT;
         this.leader = leader;
         this.slot = slot;
         beginIndex = leader.machine().appliedIndex();
@@ -175,18 +175,17 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     /** Gives up its snapshot, to write without the write lock. */
     void becomeOptimistic(long term) throws TransactionEndedException {
-        if (record() instanceof Transcript transcript) {
-            transcript.inheritRowid(leader.machine().lastInsertRowid());
-        }
+
         move(new Optimistic(term));
     }
 
-    /** Gives up the write lock, and becomes {@link Optimistic}. Its transcript must be replayable. */
+    /** Gives up the write lock, and becomes {@link Optimistic}. Its record must be replayable. */
     void releaseLock() throws SQLException, TransactionLost, TransactionEndedException {
         move(onOwnConnection(connection -> {
-            if (record() instanceof Transcript transcript) {
-                transcript.keepRowids(Objects.requireNonNull(connection.inserts()));
+            if (!record().isReplayable()) {
+                throw new IllegalStateException("a transaction that can't be replayed must keep the write lock");
             }
+            new GeneratedRowids(record(), connection).keepForReplays();
             return new Optimistic(term());
         }));
     }
@@ -207,7 +206,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         try {
             if (!holds(state, writer)) {
                 use(writer, connection -> {
-                    record().checkOn(connection).replayAll();
+                    new Replayer(record(), connection).replayAll();
                     return connection;
                 });
             }
@@ -367,8 +366,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             throw EndReason.TOO_LARGE.exception(leader.maxLoggedBytes());
         }
         claimHeap();
-        if (state instanceof Connected connected && recorded instanceof Transcript transcript) {
-            transcript.trim(connected instanceof Exclusive ? Retention.LOCK_HOLDER : Retention.READER);
+        if (state instanceof Connected connected) {
+            recorded.trim(connected instanceof Exclusive ? Retention.LOCK_HOLDER : Retention.READER);
         }
     }
 
@@ -464,11 +463,6 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         return Objects.requireNonNull(recorded);
     }
 
-    /** Returns the record of a serializable transaction. */
-    Transcript transcript() throws TransactionEndedException {
-        return (Transcript) record();
-    }
-
     Slot slot() {
         return slot;
     }
@@ -484,7 +478,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     /** Whether it has run statements that could have written or locked, but none has. */
     boolean hasNothingToCommit() {
-        return state instanceof Optimistic && record instanceof WriteRecord writes && writes.isEmpty();
+        TransactionRecord recorded = record;
+        return state instanceof Optimistic && recorded != null && recorded.isEmpty();
     }
 
     /** Returns why it has ended, which it must have. */

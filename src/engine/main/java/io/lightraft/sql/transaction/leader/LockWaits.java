@@ -9,6 +9,7 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
+import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.LockTable;
@@ -16,9 +17,11 @@ import io.lightraft.sql.transaction.lock.RowLocks.Locker;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
-import io.lightraft.sql.transaction.readcommitted.TableLocks;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.WaitReason;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.statement.Outcome;
+import io.lightraft.sql.transaction.statement.TableLocks;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -38,10 +41,47 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
         LockSet tables = TableLocks.of(
                 StatementPlanner.tablesNamedIn(
                         text.sql(), leader.machine().analyzer().schema().catalog()),
-                leader.readCommitted().tables().analysis(settings, text),
+                leader.records().tables().analysis(settings, text),
                 LockMode.SERIALIZABLE);
+        return acquire(tables, ifTaken, text.sql(), deadline);
+    }
+
+    /** Waits until no other transaction guards a table that this one changes. Returns the failure if that takes too long. */
+    Optional<Failed> awaitGuards(RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        TransactionRecord record = transaction.record();
+        LockSet locks = record.commitLocks();
+        // One that can't be replayed has the write lock, which the holder of a guard needs in order to finish.
+        return locks.isEmpty() || !record.isReplayable()
+                ? Optional.empty()
+                : acquire(locks, LockTable.IfTaken.WAIT, transaction.locker().statement(), deadline);
+    }
+
+    /**
+     * Waits for what has blocked a statement. The guards that it took would meanwhile hold others up for nothing.
+     *
+     * @param lockMark the count of the transaction's locks before the statement
+     */
+    Optional<Failed> await(Outcome.Blocked blocked, int lockMark, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (blocked.answer() instanceof LockTable.Queued<Locker> queued
+                && queued.pending().key().kind() != LockKey.Kind.CONTENT) {
+            transaction.locker().suspendGuardsAfter(lockMark);
+        }
+        Optional<Failed> failure = await(blocked.answer(), deadline);
+        return failure.isPresent() || blocked.beforeRetry().isEmpty()
+                ? failure
+                : acquire(
+                        blocked.beforeRetry(),
+                        LockTable.IfTaken.WAIT,
+                        transaction.locker().statement(),
+                        deadline);
+    }
+
+    private Optional<Failed> acquire(LockSet locks, LockTable.IfTaken ifTaken, String sql, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
         while (true) {
-            LockTable.Answer<Locker> answer = transaction.locker().acquire(tables, ifTaken, text.sql());
+            LockTable.Answer<Locker> answer = transaction.locker().acquire(locks, ifTaken, sql);
             Optional<Failed> failure = await(answer, deadline);
             if (failure.isPresent() || answer instanceof LockTable.Granted) {
                 return failure;
@@ -55,7 +95,7 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
      * @return the failure of the statement, if it may wait no longer. The caller must then release its locks
      * @throws TransactionEndedException after a deadlock
      */
-    Optional<Failed> await(LockTable.Answer<Locker> answer, RequestDeadline deadline)
+    private Optional<Failed> await(LockTable.Answer<Locker> answer, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (answer instanceof LockTable.Deadlock<Locker> deadlock) {
             throw deadlock(describe(deadlock.cycle()));
@@ -74,6 +114,7 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
             throws SQLException, TransactionLost, TransactionEndedException {
         if (transaction.state() instanceof Exclusive exclusive) {
             if (!transaction.record().isReplayable()) {
+                transaction.locker().close(); // before its write lock, or the blocker would still find it waiting
                 Locker blocker = wait.blockers().get(0);
                 throw deadlock(describe(wait, blocker) + " after " + statementOf(blocker)
                         + ". That one needs the write lock in order to commit, which this one keeps because "
@@ -96,12 +137,12 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
             return Optional.of(timedOut(wait));
         } finally {
             transaction.slot().reclaim();
-            leader.readCommitted().locks().waitTimes().add(leader.time().nanoTime() - startNanos);
+            leader.records().locks().waitTimes().add(leader.time().nanoTime() - startNanos);
         }
     }
 
     private TransactionEndedException deadlock(String details) {
-        leader.readCommitted().locks().countDeadlock();
+        leader.records().locks().countDeadlock();
         return EndReason.DEADLOCK.exception(details);
     }
 

@@ -1,23 +1,18 @@
 package io.lightraft.sql.transaction.leader;
 
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
-import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Escalate;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Refuse;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
-import io.lightraft.sql.transaction.leader.TransactionState.Reading;
-import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
@@ -30,17 +25,17 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
-import io.lightraft.sql.transaction.readcommitted.WriteRecord;
-import io.lightraft.sql.transaction.replay.Finding;
-import io.lightraft.sql.transaction.replay.Recorder;
-import io.lightraft.sql.transaction.replay.ReplayBudget;
+import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +50,12 @@ public final class RequestRunner {
     private final Freshness freshness;
     private final WriterAccess writer;
 
+    /** Held during a request, so that {@link #yieldIfIdle} acts only between two. */
+    private final ReentrantLock turn = new ReentrantLock();
+
+    /** When its last statement ended. Empty before the first, and once the COMMIT has begun. Guarded by {@link #turn}. */
+    private OptionalLong idleSinceNanos = OptionalLong.empty();
+
     public RequestRunner(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
         this.leader = leader;
@@ -63,6 +64,45 @@ public final class RequestRunner {
     }
 
     public TransactionReply run(TransactionRequest request) {
+        turn.lock();
+        try {
+            return runAndConfirm(request);
+        } finally {
+            if (request.options().locking() != Locking.RENEW) {
+                idleSinceNanos = OptionalLong.of(leader.time().nanoTime());
+            }
+            turn.unlock();
+        }
+    }
+
+    /**
+     * Lets others pass an idle transaction that holds them up only to save itself a replay or a conflict. It may be waiting
+     * for one of them, as for a nested transaction. May be called by any thread.
+     *
+     * @param maxGuardTime how long its guards hold while it is idle
+     */
+    public void yieldIfIdle(Duration maxGuardTime) {
+        if (!turn.tryLock()) {
+            return;
+        }
+        try {
+            if (idleSinceNanos.isPresent()) {
+                Duration idle = Duration.ofNanos(leader.time().nanoTime() - idleSinceNanos.getAsLong());
+                if (idle.compareTo(maxGuardTime) > 0) {
+                    transaction.locker().suspendGuardsAfter(0);
+                }
+                writer.lendLockIfDue(idle);
+            }
+        } catch (TransactionEndedException e) {
+            // It holds nothing any more.
+        } catch (SQLException | TransactionLost e) {
+            transaction.rollBack(EndReason.INTERNAL_ERROR.ending(e));
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private TransactionReply runAndConfirm(TransactionRequest request) {
         RequestStatements statements = new RequestStatements(request.command(), transaction);
         RequestDeadline deadline = RequestDeadline.in(request.timeout(), leader.time());
         TransactionReply reply = replyTo(() -> runStatements(request, statements, deadline), statements.results());
@@ -75,10 +115,19 @@ public final class RequestRunner {
         }
     }
 
-    /** Takes the write lock if the COMMIT needs it. Returns the reply to the COMMIT if that has ended the transaction. */
+    /** Takes the locks that the COMMIT needs. Returns the reply to the COMMIT if that has ended the transaction. */
     public Optional<TransactionReply> prepareCommit(RequestDeadline deadline) {
+        turn.lock();
+        try {
+            idleSinceNanos = OptionalLong.empty();
+        } finally {
+            turn.unlock();
+        }
         TransactionReply reply = replyTo(
                 () -> {
+                    if (new LockWaits(transaction, leader).awaitGuards(deadline).isPresent()) {
+                        throw EndReason.COMMIT_TIMED_OUT.exception();
+                    }
                     Optional<LockReason> reason = ExecutionPolicy.beforeCommit(
                             transaction.state(), transaction.record().budget());
                     if (reason.isPresent()) {
@@ -94,17 +143,17 @@ public final class RequestRunner {
         };
     }
 
-    private interface Attempt {
+    private interface Work {
         TransactionReply run() throws SQLException, TransactionLost, TransactionEndedException;
     }
 
     /** Turns every failure into a reply. Without one the request would be sent again, and its statements would run twice. */
-    private TransactionReply replyTo(Attempt attempt, List<StatementResult> results) {
+    private TransactionReply replyTo(Work work, List<StatementResult> results) {
         if (leader.replicator().quarantine() != null) { // it leads only to hand over, and its data may be wrong
             return rollBack(EndReason.LEADER_CHANGED.ending(), results);
         }
         try {
-            return attempt.run();
+            return work.run();
         } catch (ConflictException e) {
             leader.stats().conflict(e.conflict());
             return rollBackAfter(e.conflict().ofConcurrent(), e.ending(), results);
@@ -148,26 +197,28 @@ public final class RequestRunner {
     private TransactionReply runStatements(
             TransactionRequest request, RequestStatements statements, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
+        TransactionRecord record = transaction.record();
         if (request.options().locking() == Locking.RELEASE) {
             return becomeConcurrent();
-        } else if (transaction.record() instanceof WriteRecord record) {
-            return runWithRowLocks(request, record, statements, deadline);
-        } else if (request.options().concurrent()) {
+        } else if (request.options().locking() == Locking.RENEW) {
+            return reply(Status.OPEN, "", List.of());
+        } else if (request.options().concurrent() && transaction.mode() == Mode.DEFAULT) {
             transaction.setMode(Mode.CONCURRENT);
         }
         if (statements.hasNext()) {
             transaction.setStatement(statements.next().sql());
         }
-        if (request.options().delivery() == TransactionRequest.Delivery.PAGES
-                && transaction.state() instanceof TransactionState.Connected) {
-            return nextPage(statements.next());
+        boolean hasSnapshot = transaction.state() instanceof TransactionState.Connected && record.recordsReads();
+        if (request.options().delivery() == TransactionRequest.Delivery.PAGES && (hasSnapshot || record.locksRows())) {
+            return nextPage(statements.next(), hasSnapshot);
         }
         Optional<StatementResult.Failed> refusal = lockTablesAndDatabase(request, statements, deadline);
         if (refusal.isPresent()) {
             return reply(Status.OPEN, "", List.of(refusal.get()));
         }
-        Optional<List<StatementResult>> earlier =
-                earlierResults(request.command().key());
+        Optional<List<StatementResult>> earlier = record.locksRows()
+                ? Optional.empty()
+                : earlierResults(request.command().key());
         if (earlier.isPresent()) {
             transaction.rollBack(EndReason.KEY_ALREADY_USED.ending());
             return reply(Status.COMMITTED, "", earlier.get());
@@ -175,13 +226,17 @@ public final class RequestRunner {
         if (request.options().purpose() == Purpose.HEAVY_WRITE) {
             actAsEntry(request.command());
         }
-        while (statements.hasNext()) {
-            try {
-                carryOut(statements.decide(), statements, deadline);
-            } catch (ReplicaException.Busy e) {
-                checkNotTimedOut(request, statements);
-                throw e;
-            }
+        try {
+            new StatementLoop(writer, statements, deadline).run();
+        } catch (ReplicaException.Busy e) {
+            checkNotTimedOut(request, statements);
+            throw e;
+        }
+        if (ExecutionPolicy.givesLockBack(
+                transaction.state(), record, request.options().purpose())) {
+            transaction.releaseLock();
+        } else if (request.options().purpose() == Purpose.INTERACTIVE) {
+            writer.lendLockIfDue(Duration.ZERO);
         }
         return reply(Status.OPEN, "", statements.results());
     }
@@ -194,47 +249,21 @@ public final class RequestRunner {
         }
     }
 
-    private TransactionReply runWithRowLocks(
-            TransactionRequest request, WriteRecord record, RequestStatements statements, RequestDeadline deadline)
+    /** Without a snapshot, only a transaction that has written nothing asks for pages. */
+    private TransactionReply nextPage(Statement query, boolean hasSnapshot)
             throws SQLException, TransactionLost, TransactionEndedException {
-        if (request.options().locking() == Locking.RENEW) {
-            return ExecutionPolicy.givesLockBackWhenIdle(transaction.state(), record)
-                    ? becomeConcurrent()
-                    : reply(Status.OPEN, "", List.of());
-        } else if (request.options().delivery() == TransactionRequest.Delivery.PAGES) {
-            return nextCommittedPage(statements.next());
-        } else if (ExecutionPolicy.beforeRequest(transaction.state(), request).orElse(Run.NOWHERE)
-                instanceof Escalate escalate) {
-            transaction.setStatement(statements.next().sql());
-            writer.takeLock(escalate.reason(), deadline);
-        }
-        try {
-            new ReadCommittedRequest(writer, record, statements, deadline).run();
-        } catch (ReplicaException.Busy e) {
-            checkNotTimedOut(request, statements);
-            throw e;
-        }
-        return reply(Status.OPEN, "", statements.results());
-    }
-
-    /** Only a transaction that has written nothing asks for pages. */
-    private TransactionReply nextCommittedPage(Statement query)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        TransactionReply reply = transaction.onPagedReader(reader -> {
-            StatementResult page = reader.readPage(Recorder.now(query));
-            return reply(reader.hasMorePages() ? Status.MORE_ROWS : Status.OPEN, "", List.of(page));
-        });
+        LeaderTransaction.Action<TransactionReply> read = connection -> {
+            StatementResult page = connection.readPage(Execution.now(query));
+            if (hasSnapshot && page instanceof StatementResult.Rows) {
+                transaction.record().makeUnreplayable(); // the result is too large for a replay
+            }
+            return reply(connection.hasMorePages() ? Status.MORE_ROWS : Status.OPEN, "", List.of(page));
+        };
+        TransactionReply reply = hasSnapshot ? transaction.onOwnConnection(read) : transaction.onPagedReader(read);
         if (reply.status() == Status.OPEN) {
             transaction.closePages();
         }
         return reply;
-    }
-
-    private TransactionReply nextPage(Statement query) throws SQLException, TransactionLost, TransactionEndedException {
-        return transaction.onOwnConnection(connection -> {
-            StatementResult page = new Recorder(transaction.transcript(), connection).readPage(query);
-            return reply(connection.hasMorePages() ? Status.MORE_ROWS : Status.OPEN, "", List.of(page));
-        });
     }
 
     /** FOR UPDATE first locks its tables, as READ COMMITTED transactions hold rows without the write lock. */
@@ -243,6 +272,7 @@ public final class RequestRunner {
             throws SQLException, TransactionLost, TransactionEndedException {
         Locking locking = request.options().locking();
         if (locking == Locking.AS_NEEDED
+                || transaction.record().locksRows()
                 || request.options().purpose() != Purpose.INTERACTIVE
                 || !statements.hasNext()) {
             return lockIfAsked(request, deadline);
@@ -260,7 +290,7 @@ public final class RequestRunner {
             return refusal;
         } finally {
             if (!hasAll) {
-                transaction.locker().releaseAfter(mark, new LockSet());
+                transaction.locker().releaseAfter(mark);
             }
         }
     }
@@ -277,7 +307,9 @@ public final class RequestRunner {
                         "database is locked: another transaction holds the write lock (NOWAIT)"));
             }
             writer.takeLock(escalate.reason(), deadline);
-            return lockIfAsked(request, deadline); // it may have become stale instead
+            if (transaction.state() instanceof TransactionState.Stale stale) {
+                return Optional.of(stale.conflict().ofSnapshot());
+            }
         }
         return decision instanceof Refuse refuse ? Optional.of(refuse.failure()) : Optional.empty();
     }
@@ -292,65 +324,10 @@ public final class RequestRunner {
 
     /** Gives a heavy write the outcome that it would have had as a log entry. */
     private void actAsEntry(Command.Write write) throws TransactionEndedException {
-        transaction.transcript().followClock();
+        transaction.record().followClock();
         if (transaction.state() instanceof Exclusive && write.mode() != Command.Mode.ATOMIC) {
-            transaction.transcript().surviveRollbacks();
+            transaction.record().surviveRollbacks();
         }
-    }
-
-    /** Either answers the next statement, or changes what the policy will decide for it. */
-    private void carryOut(Decision decision, RequestStatements statements, RequestDeadline deadline)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        if (decision instanceof Escalate escalate) {
-            writer.takeLock(escalate.reason(), deadline);
-        } else if (decision instanceof Refuse refuse) {
-            statements.answer(refuse.failure());
-        } else if (decision instanceof Run run) {
-            try {
-                switch (run) {
-                    case NOWHERE -> statements.answer(StatementResult.NOTHING);
-                    case ON_OWN_CONNECTION -> runOnOwnConnection(statements, deadline);
-                    case ON_COMMITTED_STATE -> runOnCommittedState(statements);
-                    case ON_SHARED_WRITER -> writer.runShared(new SharedTurn(transaction, statements), deadline);
-                }
-            } catch (SQLException e) {
-                if (run == Run.ON_OWN_CONNECTION || !SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
-                    throw e;
-                }
-                statements.found(Finding.TOO_SLOW);
-            }
-        } else {
-            throw new IllegalStateException("unexpected decision: " + decision);
-        }
-    }
-
-    private void runOnOwnConnection(RequestStatements statements, RequestDeadline deadline)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        freshness.await(deadline);
-        StatementResult result =
-                transaction.onOwnConnection(connection -> statements.runNext(transaction.transcript(), connection));
-        if (transaction.state() instanceof Reading && RequestStatements.isControl(statements.nextText())) {
-            freshness.reset();
-        }
-        transaction.checkSize();
-        statements.answer(result);
-    }
-
-    private void runOnCommittedState(RequestStatements statements)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        SqlText text = statements.nextText();
-        Settings settings =
-                leader.connections().settings(transaction.transcript().session());
-        Optional<TableSet> inputs = transaction.transcript().unchangedInputs(text, settings);
-        Optional<StatementResult> result = Optional.empty();
-        if (inputs.isPresent()) {
-            result = transaction.onCommittedState(reader -> {
-                reader.limitWork(ReplayBudget.STEPS);
-                return new Recorder(transaction.transcript(), reader)
-                        .readCommitted(statements.next(), text, inputs.get());
-            });
-        }
-        result.ifPresentOrElse(statements::answer, () -> statements.found(Finding.INPUTS_CHANGED));
     }
 
     private TransactionReply becomeConcurrent() throws SQLException, TransactionLost, TransactionEndedException {

@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction.leader;
 
-import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
@@ -9,13 +8,8 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
-import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
-import io.lightraft.sql.transaction.replay.Finding;
-import io.lightraft.sql.transaction.replay.Recorder;
-import io.lightraft.sql.transaction.replay.TransactionConnection;
-import io.lightraft.sql.transaction.replay.Transcript;
-import java.sql.SQLException;
+import io.lightraft.sql.transaction.statement.Finding;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -62,12 +56,7 @@ final class RequestStatements {
     Decision decide() throws TransactionEndedException {
         transaction.setStatement(next().sql());
         return ExecutionPolicy.forStatement(
-                transaction.state(),
-                transaction.mode(),
-                next(),
-                nextText(),
-                finding,
-                transaction.record().budget());
+                transaction.state(), transaction.mode(), next(), nextText(), finding, transaction.record());
     }
 
     boolean wasTooSlow() {
@@ -77,21 +66,6 @@ final class RequestStatements {
     /** Notes why an attempt to run the next statement gave no result. */
     void found(Finding newFinding) {
         finding = newFinding;
-    }
-
-    /** Runs the next statement on a connection that has the writes that it depends on, and returns its result. */
-    StatementResult runNext(Transcript transcript, TransactionConnection connection)
-            throws SQLException, TransactionLost {
-        Recorder recorder = new Recorder(transcript, connection);
-        SqlText text = nextText();
-        boolean logsReads = command.key() != null; // a repeat with that key gets all results from the log
-        if (!ExecutionPolicy.writes(text) && !isControl(text) && !logsReads) {
-            return recorder.read(next(), text);
-        }
-        StatementResult result = transaction.state() instanceof Exclusive
-                ? recorder.writeWithLock(next(), text)
-                : recorder.write(next(), text);
-        return isControl(text) && !(result instanceof StatementResult.Failed) ? StatementResult.NOTHING : result;
     }
 
     /** Adds the result of the next statement. A failure stops the rest where it would in a log entry. */

@@ -22,7 +22,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
-import io.lightraft.sql.transaction.rowid.RowidInserts;
+import io.lightraft.sql.transaction.statement.GeneratedRowids;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -117,10 +117,7 @@ public final class TransactionCommit {
         TransactionRecord record = transaction.record();
         boolean isLong = record.loggedBytes() >= Command.PART_BYTES;
         List<byte[]> command = transaction.onOwnConnection(connection -> {
-            RowidInserts inserts = connection.inserts();
-            if (inserts != null) {
-                record.rowids().reserveUntilApplied(inserts);
-            }
+            new GeneratedRowids(record, connection).reserveUntilApplied();
             return record.command(key, connection.lastSqlIndex());
         });
         transaction.handOver();

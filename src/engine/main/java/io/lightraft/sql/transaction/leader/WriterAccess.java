@@ -5,17 +5,18 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.leader.TransactionState.Optimistic;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
-import io.lightraft.sql.transaction.replay.SharedWriter;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.WaitReason;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -76,6 +77,16 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             if (!(transaction.state() instanceof Exclusive)) {
                 granted.thenAccept(WriteLock::release); // even if it is granted later
             }
+        }
+    }
+
+    /** Gives the write lock up if others wait for it, and the transaction can do without. */
+    void lendLockIfDue(Duration idle) throws SQLException, TransactionLost, TransactionEndedException {
+        if (transaction.state() instanceof Exclusive exclusive
+                && (exclusive.held().lock().isContended() || leader.writer().hasWaiting())
+                && ExecutionPolicy.lendsLock(
+                        exclusive, transaction.record(), leader.time().nanoTime(), idle, leader.maxIdleHold())) {
+            transaction.releaseLock();
         }
     }
 }

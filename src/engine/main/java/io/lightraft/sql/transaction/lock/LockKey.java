@@ -5,30 +5,48 @@ package io.lightraft.sql.transaction.lock;
  *
  * @param table in lower case
  * @param index the name of the unique index; empty for other kinds
- * @param id the rowid, or a hash of the unique key. Keys with the same hash only wait for each other needlessly
+ * @param id the rowid, or a hash of the key. Keys with the same hash only wait for each other needlessly
  */
 public record LockKey(Kind kind, String table, String index, long id) {
-
     public enum Kind {
         TABLE,
         ROW,
-        UNIQUE_KEY
+        UNIQUE_KEY,
+        /**
+         * The committed rows of a table. A lock on them is a <em>guard</em>: others still write and lock the rows, but
+         * their COMMITs wait. It lets a statement be replayed as it was written.
+         */
+        CONTENT
     }
 
     public static LockKey ofTable(String table) {
         return new LockKey(Kind.TABLE, table, "", 0);
     }
 
-    public static LockKey ofRow(String table, long rowid) {
-        return new LockKey(Kind.ROW, table, "", rowid);
+    public static LockKey ofRow(String table, long id) {
+        return new LockKey(Kind.ROW, table, "", id);
     }
 
     public static LockKey ofUniqueKey(String table, String index, long hash) {
         return new LockKey(Kind.UNIQUE_KEY, table, index, hash);
     }
 
+    public static LockKey ofContent(String table) {
+        return new LockKey(Kind.CONTENT, table, "", 0);
+    }
+
+    /** Whether it stands for a whole table, rather than for one row or key. */
     public boolean isTable() {
-        return kind == Kind.TABLE;
+        return kind == Kind.TABLE || kind == Kind.CONTENT;
+    }
+
+    /** Returns what all keys have in common that differ from this one only in their ids. */
+    LockKey space() {
+        return withId(0);
+    }
+
+    LockKey withId(long newId) {
+        return newId == id ? this : new LockKey(kind, table, index, newId);
     }
 
     @Override
@@ -37,6 +55,7 @@ public record LockKey(Kind kind, String table, String index, long id) {
             case TABLE -> "table " + table;
             case ROW -> "row " + id + " of table " + table;
             case UNIQUE_KEY -> "a new key in index " + index + " of table " + table;
+            case CONTENT -> "the committed rows of table " + table;
         };
     }
 }

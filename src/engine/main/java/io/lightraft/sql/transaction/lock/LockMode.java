@@ -7,25 +7,34 @@ public enum LockMode {
     SHARE,
     NO_KEY_UPDATE,
     UPDATE,
-    /** FOR UPDATE in a serializable transaction, on a table. Those share it, as the database lock keeps them apart. */
+    /** FOR UPDATE in a serializable transaction, on a table. Those share it, as the write lock keeps them apart. */
     SERIALIZABLE,
     /** Keeps others from locking any more of a table. It waits for nobody, and they keep what they have. */
-    REMAINING_ROWS;
+    REMAINING_ROWS,
+    /** Like UPDATE, on a table in which a write has changed rows that SQLite doesn't report. */
+    UNKNOWN_ROWS,
+    /** Like KEY_SHARE, on a table that such rows refer to. */
+    UNKNOWN_PARENTS,
+    /** What a COMMIT takes on the {@linkplain LockKey.Kind#CONTENT content} of the tables that it changes. */
+    COMMIT;
 
     /** Whether a request in this mode has to wait for a holder in the other. */
     public boolean waitsFor(LockMode held) {
+        boolean keepsKeys = held == KEY_SHARE || held == UNKNOWN_PARENTS;
         return switch (this) {
-            case KEY_SHARE -> held != KEY_SHARE && held != SHARE && held != NO_KEY_UPDATE;
-            case SHARE -> held != KEY_SHARE && held != SHARE;
-            case NO_KEY_UPDATE -> held != KEY_SHARE;
-            case UPDATE -> true;
-            case SERIALIZABLE -> held != SERIALIZABLE;
+            case KEY_SHARE, UNKNOWN_PARENTS -> !keepsKeys && held != SHARE && held != NO_KEY_UPDATE;
+            case SHARE -> !keepsKeys && held != SHARE;
+            case NO_KEY_UPDATE -> !keepsKeys;
+            case UPDATE, UNKNOWN_ROWS -> true;
+            case SERIALIZABLE, COMMIT -> held != this;
             case REMAINING_ROWS -> false;
         };
     }
 
     /** Whether a holder in this mode gains nothing from the other. */
     boolean includes(LockMode other) {
-        return this == other || (compareTo(UPDATE) <= 0 && compareTo(other) > 0);
+        return this == other
+                || (compareTo(UPDATE) <= 0 && compareTo(other) > 0)
+                || (this == UNKNOWN_ROWS && other == UNKNOWN_PARENTS);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +21,12 @@ import org.jspecify.annotations.Nullable;
  * is granted at once. A request for a table also waits for earlier waiters, unless that would be a deadlock: a busy
  * table is never free by chance.
  *
+ * <p>Guards and the locks on unknown rows cover more than their statements need, and only spare them a failed replay. So
+ * they are <em>soft</em>: where waiting for one would be a deadlock, the waiter passes it.
+ *
  * @param <T> identifies a transaction
  */
 public final class LockTable<T> {
-
     /** What a request does if the lock is taken. */
     public enum IfTaken {
         WAIT,
@@ -49,43 +52,75 @@ public final class LockTable<T> {
         INTENT
     }
 
-    /** A lock that is held or awaited. */
-    private final class Request {
+    /** What holders and waiters have in common. */
+    private abstract class Claim {
         final Owner owner;
-        final Lock lock;
+        final Space space;
         final LockMode mode;
         final Scope scope;
-        boolean passesWaiters;
 
-        Request(Owner owner, Lock lock, LockMode mode, Scope scope) {
+        Claim(Owner owner, Space space, LockMode mode, Scope scope) {
             this.owner = owner;
-            this.lock = lock;
+            this.space = space;
             this.mode = mode;
             this.scope = scope;
         }
 
-        boolean waitsFor(Request other) {
+        boolean waitsFor(Claim other) {
             return (scope == Scope.WHOLE || other.scope == Scope.WHOLE)
                     && owner != other.owner
                     && mode.waitsFor(other.mode);
         }
+
+        boolean isSoft() {
+            return mode == LockMode.UNKNOWN_ROWS
+                    || mode == LockMode.UNKNOWN_PARENTS
+                    || (space.key.kind() == LockKey.Kind.CONTENT && mode != LockMode.COMMIT);
+        }
     }
 
-    private final class Lock {
+    /** All that one transaction holds in one space and mode. A lock is only a number in it. */
+    private final class Holding extends Claim {
+        final LongSet ids = new LongSet();
+
+        /** Whether it is soft, and has stopped holding others up. */
+        boolean isSuspended;
+
+        Holding(Claim request) {
+            super(request.owner, request.space, request.mode, request.scope);
+        }
+    }
+
+    private final class Request extends Claim {
+        final long id;
+        boolean passesWaiters;
+
+        /** The transactions whose locks it doesn't wait for, if either side is soft. */
+        final List<Owner> passed = new ArrayList<>(0);
+
+        Request(Owner owner, Space space, long id, LockMode mode, Scope scope) {
+            super(owner, space, mode, scope);
+            this.id = id;
+        }
+    }
+
+    /** The locks whose keys differ only in their ids. */
+    private final class Space {
         final LockKey key;
-        final List<Request> holders = new ArrayList<>(1);
+        final List<Holding> holdings = new ArrayList<>();
         final List<Request> waiters = new ArrayList<>(0);
 
-        Lock(LockKey key) {
+        Space(LockKey key) {
             this.key = key;
         }
     }
 
     private final class Owner {
         final T transaction;
+        final List<Holding> holdings = new ArrayList<>();
 
-        /** In the order in which they were granted. */
-        final List<Request> held = new ArrayList<>();
+        /** The holding of each lock, in the order in which they were granted. */
+        final List<Holding> granted = new ArrayList<>();
 
         @Nullable
         Request waiting;
@@ -95,7 +130,7 @@ public final class LockTable<T> {
         }
     }
 
-    private final Map<LockKey, Lock> locks = new HashMap<>();
+    private final Map<LockKey, Space> spaces = new HashMap<>();
     private final Map<T, Owner> owners = new HashMap<>();
     private final Set<Request> waiting = new LinkedHashSet<>();
     private final Consumer<T> wake;
@@ -110,13 +145,16 @@ public final class LockTable<T> {
     public Answer<T> acquire(T transaction, LockSet wanted, IfTaken ifTaken) {
         Owner owner = owners.computeIfAbsent(transaction, Owner::new);
         stopWaiting(owner);
-        for (Map.Entry<LockKey, LockMode> one : wanted.entries()) {
-            LockKey key = one.getKey();
+        for (LockSet.Lock lock : wanted) {
+            LockKey key = lock.key();
+            if (holds(owner, key, mode -> mode == lock.mode())) {
+                continue;
+            }
             Answer<T> answer = key.isTable()
                     ? new Granted<>()
-                    : acquire(owner, LockKey.ofTable(key.table()), one.getValue(), Scope.INTENT, ifTaken);
+                    : acquire(owner, LockKey.ofTable(key.table()), lock.mode(), Scope.INTENT, ifTaken);
             if (answer instanceof Granted) {
-                answer = acquire(owner, key, one.getValue(), Scope.WHOLE, ifTaken);
+                answer = acquire(owner, key, lock.mode(), Scope.WHOLE, ifTaken);
             }
             if (!(answer instanceof Granted)) {
                 return answer;
@@ -125,10 +163,25 @@ public final class LockTable<T> {
         return new Granted<>();
     }
 
+    private boolean holds(Owner owner, LockKey key, Predicate<LockMode> modes) {
+        LockKey space = key.space();
+        for (Holding own : owner.holdings) {
+            if (own.scope == Scope.WHOLE
+                    && !own.isSuspended
+                    && modes.test(own.mode)
+                    && own.space.key.equals(space)
+                    && own.ids.contains(key.id())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private Answer<T> acquire(Owner owner, LockKey key, LockMode mode, Scope scope, IfTaken ifTaken) {
-        Lock lock = locks.computeIfAbsent(key, Lock::new);
-        Request request = new Request(owner, lock, mode, scope);
-        boolean isHolder = !lock.waiters.isEmpty() && lock.holders.stream().anyMatch(held -> held.owner == owner);
+        Space space = spaces.computeIfAbsent(key.space(), Space::new);
+        Request request = new Request(owner, space, key.id(), mode, scope);
+        boolean isHolder = !space.waiters.isEmpty()
+                && owner.holdings.stream().anyMatch(own -> own.space == space && own.ids.contains(key.id()));
         request.passesWaiters = isHolder || !key.isTable();
         if (blockers(request).isEmpty()) {
             grant(request);
@@ -137,7 +190,7 @@ public final class LockTable<T> {
         if (ifTaken == IfTaken.REFUSE) {
             return new Refused<>(describe(request));
         }
-        lock.waiters.add(isHolder ? 0 : lock.waiters.size(), request);
+        space.waiters.add(isHolder ? 0 : space.waiters.size(), request);
         owner.waiting = request;
         waiting.add(request);
         return queueUnlessDeadlocked(request);
@@ -150,23 +203,38 @@ public final class LockTable<T> {
             if (!findPath(request, request.owner, new HashSet<>(), cycle)) {
                 return new Queued<>(describe(request));
             }
-            if (cycle.stream().allMatch(member -> member.passesWaiters)) {
+            if (!cycle.stream().allMatch(member -> member.passesWaiters)) {
+                cycle.forEach(member -> member.passesWaiters = true);
+            } else if (!passSoftLock(cycle)) {
                 Deadlock<T> deadlock =
                         new Deadlock<>(cycle.stream().map(this::describe).toList());
                 stopWaiting(request.owner);
                 return deadlock;
             }
-            cycle.forEach(member -> member.passesWaiters = true);
-            cycle.forEach(member -> serve(member.lock));
+            cycle.forEach(member -> serve(member.space));
         }
         return new Granted<>();
     }
 
+    /** Lets one member of a cycle pass the next one. Returns false if each waits for a lock that is really needed. */
+    private boolean passSoftLock(List<Request> cycle) {
+        for (int i = 0; i < cycle.size(); i++) {
+            Request member = cycle.get(i);
+            Owner next = cycle.get((i + 1) % cycle.size()).owner;
+            if (member.isSoft() || blockers(member).stream().allMatch(held -> held.owner != next || held.isSoft())) {
+                member.passed.add(next);
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean findPath(Request from, Owner to, Set<Owner> visited, List<Request> path) {
         path.add(from);
-        for (Owner blocker : blockers(from)) {
-            Request next = blocker.waiting;
-            if (blocker == to || (next != null && visited.add(blocker) && findPath(next, to, visited, path))) {
+        for (Claim blocker : blockers(from)) {
+            Request next = blocker.owner.waiting;
+            if (blocker.owner == to
+                    || (next != null && visited.add(blocker.owner) && findPath(next, to, visited, path))) {
                 return true;
             }
         }
@@ -174,51 +242,68 @@ public final class LockTable<T> {
         return false;
     }
 
-    private List<Owner> blockers(Request request) {
-        List<Owner> blockers = new ArrayList<>(0);
-        for (Request held : request.lock.holders) {
-            if (request.waitsFor(held)) {
-                blockers.add(held.owner);
+    private List<Claim> blockers(Request request) {
+        List<Claim> blockers = new ArrayList<>(0);
+        for (Holding held : request.space.holdings) {
+            if (isBlockedBy(request, held)) {
+                blockers.add(held);
             }
         }
         if (!request.passesWaiters) {
-            for (Request earlier : request.lock.waiters) {
+            for (Request earlier : request.space.waiters) {
                 if (earlier == request) {
                     break;
                 } else if (request.waitsFor(earlier)) {
-                    blockers.add(earlier.owner);
+                    blockers.add(earlier);
                 }
             }
         }
         return blockers;
     }
 
-    private void grant(Request request) {
-        for (Request held : request.lock.holders) {
-            if (held.owner == request.owner && held.scope == request.scope && held.mode == request.mode) {
-                return;
-            }
-        }
-        request.lock.holders.add(request);
-        request.owner.held.add(request);
-        size++;
+    private boolean isBlockedBy(Request request, Holding held) {
+        return request.waitsFor(held)
+                && !held.isSuspended
+                && held.ids.contains(request.id)
+                && !((request.isSoft() || held.isSoft()) && request.passed.contains(held.owner));
     }
 
-    private void serve(Lock lock) {
-        for (Request request : List.copyOf(lock.waiters)) {
+    private void grant(Request request) {
+        Holding holding = holdingFor(request);
+        holding.isSuspended = false;
+        if (holding.ids.add(request.id)) {
+            request.owner.granted.add(holding);
+            size++;
+        }
+    }
+
+    private Holding holdingFor(Request request) {
+        for (Holding own : request.owner.holdings) {
+            if (own.space == request.space && own.scope == request.scope && own.mode == request.mode) {
+                return own;
+            }
+        }
+        Holding added = new Holding(request);
+        request.owner.holdings.add(added);
+        request.space.holdings.add(added);
+        return added;
+    }
+
+    private void serve(Space space) {
+        for (Request request : List.copyOf(space.waiters)) {
             if (blockers(request).isEmpty()) {
                 dequeue(request);
                 grant(request);
                 wake.accept(request.owner.transaction);
             }
         }
-        if (lock.holders.isEmpty()) {
-            locks.remove(lock.key);
+        if (space.holdings.isEmpty()) {
+            spaces.remove(space.key, space);
         }
     }
 
     private void dequeue(Request request) {
-        request.lock.waiters.remove(request);
+        request.space.waiters.remove(request);
         request.owner.waiting = null;
         waiting.remove(request);
     }
@@ -227,18 +312,31 @@ public final class LockTable<T> {
         Request request = owner.waiting;
         if (request != null) {
             dequeue(request);
-            serve(request.lock);
+            serve(request.space);
         }
     }
 
     /** Whether another transaction holds a row in a way that excludes this mode. Locks on its table don't count. */
     public boolean isTaken(T transaction, LockKey row, LockMode mode) {
-        Lock lock = locks.get(row);
-        if (lock != null) {
-            for (Request held : lock.holders) {
-                if (!held.owner.transaction.equals(transaction) && mode.waitsFor(held.mode)) {
+        Space space = spaces.get(row.space());
+        if (space != null) {
+            for (Holding held : space.holdings) {
+                if (!held.owner.transaction.equals(transaction)
+                        && mode.waitsFor(held.mode)
+                        && held.ids.contains(row.id())) {
                     return true;
                 }
+            }
+        }
+        return false;
+    }
+
+    /** Whether another transaction that asked for these rows and keys would have to wait for this one. */
+    public boolean excludes(T transaction, LockSet locks) {
+        Owner owner = owners.get(transaction);
+        for (LockSet.Lock lock : locks) {
+            if (owner != null && holds(owner, lock.key(), lock.mode()::waitsFor)) {
+                return true;
             }
         }
         return false;
@@ -247,7 +345,7 @@ public final class LockTable<T> {
     /** Returns how many locks and intents a transaction holds. That is also its mark for {@link #releaseAfter}. */
     public int count(T transaction) {
         Owner owner = owners.get(transaction);
-        return owner == null ? 0 : owner.held.size();
+        return owner == null ? 0 : owner.granted.size();
     }
 
     /** Returns how many locks and intents all transactions hold. */
@@ -256,33 +354,75 @@ public final class LockTable<T> {
     }
 
     /** Ends a transaction's wait, and releases what it was granted after a mark, except for the locks to keep. */
-    public void releaseAfter(T transaction, int mark, LockSet keep) {
+    public void releaseAfter(T transaction, int mark, LockSet... keep) {
         Owner owner = owners.get(transaction);
         if (owner == null) {
             return;
         }
         stopWaiting(owner);
-        List<Request> later = owner.held.subList(mark, owner.held.size());
-        List<Request> candidates = List.copyOf(later);
+        List<Holding> later = owner.granted.subList(mark, owner.granted.size());
+        List<Holding> candidates = List.copyOf(later);
         later.clear();
-        LockSet intents = keep.escalated();
-        List<Lock> freed = new ArrayList<>();
-        for (Request held : candidates) {
-            if ((held.scope == Scope.INTENT ? intents : keep).includes(held.lock.key, held.mode)) {
-                owner.held.add(held);
+        long[] ids = new long[candidates.size()];
+        for (int i = ids.length - 1; i >= 0; i--) {
+            ids[i] = candidates.get(i).ids.removeLast();
+        }
+        Set<Holding> reduced = new LinkedHashSet<>();
+        for (int i = 0; i < ids.length; i++) {
+            Holding holding = candidates.get(i);
+            if (isKept(holding, ids[i], keep)) {
+                holding.ids.add(ids[i]);
+                owner.granted.add(holding);
             } else {
-                held.lock.holders.remove(held);
-                freed.add(held.lock);
+                reduced.add(holding);
                 size--;
             }
         }
-        freed.forEach(this::serve);
+        for (Holding holding : reduced) {
+            if (holding.ids.size() == 0) {
+                owner.holdings.remove(holding);
+                holding.space.holdings.remove(holding);
+            }
+        }
+        reduced.forEach(holding -> serve(holding.space));
+    }
+
+    private boolean isKept(Holding holding, long id, LockSet[] keep) {
+        LockKey key = holding.space.key.withId(id);
+        for (LockSet locks : keep) {
+            if (holding.scope == Scope.INTENT
+                    ? locks.needsIntent(key.table(), holding.mode)
+                    : locks.includes(key, holding.mode)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Ends a transaction's wait, releases all its locks, and forgets it. */
     public void releaseAll(T transaction) {
-        releaseAfter(transaction, 0, new LockSet());
-        owners.remove(transaction);
+        Owner owner = owners.remove(transaction);
+        if (owner != null) {
+            stopWaiting(owner);
+            size -= owner.granted.size();
+            owner.holdings.forEach(holding -> holding.space.holdings.remove(holding));
+            owner.holdings.forEach(holding -> serve(holding.space));
+        }
+    }
+
+    /** Lets others pass the guards that a transaction was granted after a mark, until it asks for them again. */
+    public void suspendGuardsAfter(T transaction, int mark) {
+        Owner owner = owners.get(transaction);
+        if (owner == null) {
+            return;
+        }
+        for (Holding holding : List.copyOf(owner.holdings)) {
+            boolean isGuard = holding.space.key.kind() == LockKey.Kind.CONTENT && holding.isSoft();
+            if (isGuard && !holding.isSuspended && owner.granted.indexOf(holding) >= mark) {
+                holding.isSuspended = true;
+                serve(holding.space);
+            }
+        }
     }
 
     public int waiterCount() {
@@ -292,10 +432,12 @@ public final class LockTable<T> {
     /** Whether anybody waits for a lock that a transaction holds. */
     public boolean blocksOthers(T transaction) {
         Owner owner = owners.get(transaction);
-        for (Request request : waiting) {
-            for (Request held : request.lock.holders) {
-                if (held.owner == owner && request.waitsFor(held)) {
-                    return true;
+        if (owner != null) {
+            for (Holding held : owner.holdings) {
+                for (Request request : held.space.waiters) {
+                    if (isBlockedBy(request, held)) {
+                        return true;
+                    }
                 }
             }
         }
@@ -309,9 +451,9 @@ public final class LockTable<T> {
 
     private Wait<T> describe(Request request) {
         List<T> blockers = blockers(request).stream()
+                .map(claim -> claim.owner.transaction)
                 .distinct()
-                .map(owner -> owner.transaction)
                 .toList();
-        return new Wait<>(request.owner.transaction, request.lock.key, request.mode, blockers);
+        return new Wait<>(request.owner.transaction, request.space.key.withId(request.id), request.mode, blockers);
     }
 }

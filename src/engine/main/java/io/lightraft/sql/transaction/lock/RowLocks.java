@@ -10,10 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The leader's {@link LockTable}, with its limits and its totals since the node started. Thread-safe. */
 public final class RowLocks {
 
-    /** A lock takes about 300 bytes. Beyond these limits, transactions lock tables instead of rows. */
-    public static final int MAX_PER_TRANSACTION = 10_000;
-
-    private static final int MAX_IN_ALL = 100_000;
+    /** A million locks take about 30 MB with the hashes of their rows, and twice that while one statement takes them. */
+    private static final int HEAP_BYTES_PER_LOCK = 100;
 
     /** A transaction may have this many in any case, so that large ones don't make small ones lock tables. */
     private static final int MIN_PER_TRANSACTION = 100;
@@ -23,12 +21,16 @@ public final class RowLocks {
     private final LongAdder deadlocks = new LongAdder();
     private final LongAdder escalations = new LongAdder();
 
+    private volatile int capacity =
+            (int) Math.min(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LOCK, Integer.MAX_VALUE / 8);
+
     /** One transaction's access to the locks. */
     public final class Locker {
 
         private final UUID transaction;
         private volatile String statement = "";
         private volatile CompletableFuture<@Nullable Void> woken = new CompletableFuture<>();
+        private volatile String guardCause = "";
         private volatile boolean used;
         private volatile boolean closed;
 
@@ -79,10 +81,37 @@ public final class RowLocks {
 
         /** Whether the transaction may take that many more locks on rows and keys. */
         public boolean hasRoomFor(int more) {
+            return more <= room();
+        }
+
+        /** Returns how many more locks on rows and keys the transaction may take. */
+        public int room() {
             synchronized (table) {
-                int own = table.count(this) + more;
-                return own <= MIN_PER_TRANSACTION || (own <= MAX_PER_TRANSACTION && table.size() + more <= MAX_IN_ALL);
+                return Math.max(MIN_PER_TRANSACTION - table.count(this), capacity - table.size());
             }
+        }
+
+        /** See {@link LockTable#excludes}. */
+        public boolean excludes(LockSet locks) {
+            synchronized (table) {
+                return table.excludes(this, locks);
+            }
+        }
+
+        /** See {@link LockTable#suspendGuardsAfter}. */
+        public void suspendGuardsAfter(int mark) {
+            synchronized (table) {
+                table.suspendGuardsAfter(this, mark);
+            }
+        }
+
+        /** Says why the transaction last took guards, to follow "because". Empty if it never has. */
+        public String guardCause() {
+            return guardCause;
+        }
+
+        public void setGuardCause(String cause) {
+            guardCause = cause;
         }
 
         /** See {@link LockTable#count}. */
@@ -96,7 +125,7 @@ public final class RowLocks {
         }
 
         /** See {@link LockTable#releaseAfter}. */
-        public void releaseAfter(int mark, LockSet keep) {
+        public void releaseAfter(int mark, LockSet... keep) {
             synchronized (table) {
                 table.releaseAfter(this, mark, keep);
             }
@@ -121,6 +150,11 @@ public final class RowLocks {
                 woken.complete(null);
             }
         }
+    }
+
+    /** Sets how many locks all transactions may hold. Beyond that they lock tables instead of rows. */
+    public void setCapacity(int locks) {
+        capacity = locks;
     }
 
     public Locker newLocker(UUID transaction) {

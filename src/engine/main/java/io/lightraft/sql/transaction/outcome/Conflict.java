@@ -17,6 +17,8 @@ public record Conflict(String cause, String statement) {
             new Conflict("the schema, its statistics or the cluster's settings have changed", "");
     public static final Conflict TOO_MUCH_READ =
             new Conflict("the transaction has read too much to be checked for conflicts", "");
+    public static final Conflict EARLIER_WRITE =
+            new Conflict("one of its earlier writes would give a different result now", "");
     public static final Conflict WHEN_APPLIED = new Conflict("the database changed before it was committed", "");
 
     private static final int MAX_SHOWN_CHARS = 300;

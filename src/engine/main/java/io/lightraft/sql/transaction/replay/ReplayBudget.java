@@ -1,7 +1,7 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.command.StatementResult;
+import java.time.Duration;
 
 /**
  * What it costs to keep and replay one transaction, in steps of SQLite's virtual machine. Memory and results are converted
@@ -12,8 +12,8 @@ public final class ReplayBudget {
     /** Beyond this cost, about a tenth of a second, replaying a transaction delays others more than the write lock would. */
     public static final long STEPS = 5_000_000;
 
-    /** Binding a statement's values and fetching its result. */
-    static final int STEPS_PER_STATEMENT = 1_000;
+    /** What a step takes on an idle machine, roughly. */
+    private static final int NANOS_PER_STEP = 20;
 
     /** Results of 1 MB use up the budget. */
     private static final int STEPS_PER_RESULT_BYTE = 5;
@@ -48,10 +48,18 @@ public final class ReplayBudget {
     private long recorded;
     private long replayed;
 
+    /** The steps of the first runs alone. */
+    private long work;
+
+    /** What the first runs took beyond their steps, as in a full-text search. It decides nothing but a replay's limit. */
+    private long slowness;
+
     /** Charges the first run of a statement. */
-    public void chargeRun(long steps, Statement statement, StatementResult result) {
-        recorded += steps + STEPS_PER_RESULT_BYTE * ExpectedResult.bytes(result);
-        chargeMemory(STATEMENT_BYTES + valueBytes(statement));
+    void chargeRun(Execution run) {
+        work += run.steps();
+        slowness += Math.max(0, run.limit() - run.steps());
+        recorded += run.steps() + STEPS_PER_RESULT_BYTE * ExpectedResult.bytes(run.result());
+        chargeMemory(STATEMENT_BYTES + valueBytes(run.recorded().statement()));
     }
 
     public void chargeMemory(long bytes) {
@@ -81,9 +89,31 @@ public final class ReplayBudget {
         return recorded > retention.steps || keptBytes > retention.bytes;
     }
 
-    /** How much one replay may take. The data may have grown since the first run, but others are waiting. */
-    public long stepsForReplay() {
-        return 2 * (STEPS + recorded);
+    /** Whether replays on the shared writer may take this much more. Once they may not, the budget is spent. */
+    public boolean admitsReplay(long steps) {
+        if (replayed + steps > STEPS) {
+            replayed = Math.max(replayed, STEPS + 1);
+        }
+        return replayed <= STEPS;
+    }
+
+    /** Whether {@link #admitsReplay} has said no. */
+    public boolean hasRefusedReplay() {
+        return replayed > STEPS;
+    }
+
+    /**
+     * How much one replay may take. The data may have grown since the first run, but others are waiting.
+     *
+     * @param isGenerous whether to stop only a replay that may never end, because its client doesn't expect conflicts
+     */
+    public long limitOfReplay(boolean isGenerous) {
+        return 2 * (recorded + slowness + (isGenerous ? Retention.LOCK_HOLDER.steps : STEPS));
+    }
+
+    /** Estimates how long a replay of all statements takes. */
+    public Duration replayTime() {
+        return Duration.ofNanos(work * NANOS_PER_STEP);
     }
 
     private static long valueBytes(Statement statement) {

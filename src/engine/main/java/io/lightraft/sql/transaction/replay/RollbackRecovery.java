@@ -4,6 +4,7 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +20,9 @@ final class RollbackRecovery {
     /** @param rollback the failure with which it rolled back the SQLite transaction; null if it didn't */
     private record Done(RecordedStatement statement, StatementResult.@Nullable Failed rollback) {}
 
-    private final SessionValues session;
     private final List<Done> done = new ArrayList<>();
 
-    RollbackRecovery(SessionValues session) {
-        this.session = session;
-    }
-
-    StatementResult write(TransactionConnection connection, RecordedStatement statement)
+    StatementResult write(TransactionConnection connection, RecordedStatement statement, SessionValues session)
             throws SQLException, TransactionLost {
         try {
             StatementResult result = connection.write(statement);

@@ -96,10 +96,6 @@ public final class TableChanges {
         }
     }
 
-    TableSet reads(Settings settings, SqlText text) {
-        return analysis(settings, text).reads();
-    }
-
     public StatementAnalysis analysis(Settings settings, SqlText text) {
         return machine.analyzer().analyze(machine.writeGate().generation(), settings, text);
     }

@@ -1,34 +1,556 @@
 package io.lightraft.sql.transaction.replay;
 
+import io.lightraft.sql.analysis.StatementAnalysis;
+import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.memory.HeapCost;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.Isolation;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.connection.WorkLimit;
+import io.lightraft.sql.transaction.lock.LockKey;
+import io.lightraft.sql.transaction.lock.LockMode;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.RowLocks;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
+import io.lightraft.sql.transaction.rows.CommittedRows;
+import io.lightraft.sql.transaction.rows.RowHashes;
+import io.lightraft.sql.transaction.rows.RowSource;
+import io.lightraft.sql.transaction.rows.WriteLocks;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** What the leader keeps of a transaction in order to commit it, whatever its isolation. */
-public interface TransactionRecord {
+/**
+ * What the leader keeps of a transaction: the statements for the log, and what it takes to replay them on a later state.
+ * The isolation level only decides {@link #recordsReads} and {@link #locksRows}. Used by one thread at a time.
+ */
+public final class TransactionRecord {
+    /** A statement looks at each step, and a step takes much more memory than its entry in the log. */
+    private static final int MAX_UNMERGED_STEPS = 256;
 
-    SessionValues session();
+    private static final int STEP_BYTES = 500;
+    private static final int LOCK_BYTES = 16;
 
-    TransactionRowids rowids();
+    /**
+     * A query that a replay must answer in the same way.
+     *
+     * @param position how many statements the log had when it ran
+     * @param inputs the tables on which its result depends; all, unless it ran without the transaction's writes
+     */
+    record Read(
+            int position,
+            RecordedStatement recorded,
+            SqlText text,
+            Counts counts,
+            ExpectedResult expected,
+            TableSet inputs) {}
 
-    ReplayBudget budget();
+    /** All that ROLLBACK TO goes back to. */
+    private record Savepoint(
+            String name,
+            RecordedLog.End end,
+            int steps,
+            int reads,
+            int hashes,
+            int locks,
+            int settings,
+            boolean replayable,
+            Map<String, LockSet> unstable,
+            @Nullable Schema schema) {}
 
-    /** If it is not, its transaction can't move to another state of the database. */
-    boolean isReplayable();
+    /** What the meaning of a write with row locks depends on. Statistics only change how it finds its rows. */
+    private record Schema(List<String> definitions, Settings settings) {}
 
-    long loggedBytes();
+    private final Isolation isolation;
+    private final TransactionRowids rowids;
+    private final RowLocks.Locker locker;
+    private final RecordServices services;
+    private final RecordedLog log = new RecordedLog();
+    private final ReplayBudget budget = new ReplayBudget();
+    private final RowHashes hashes = new RowHashes();
 
-    /** Estimates the memory that grows with its statements. */
-    long heapBytes();
+    /** Those from while it was replayable, like the reads. */
+    private final Steps steps = new Steps();
 
-    /** Returns the encoded command for the log in pieces, for the state with that {@code last_sql_index}. */
-    List<byte[]> command(IdempotencyKey key, long base);
+    private final List<Read> reads = new ArrayList<>();
+    private final Set<String> texts = new HashSet<>();
+    private final List<Savepoint> savepoints = new ArrayList<>();
+    private final List<Statement> settings = new ArrayList<>();
+    private final Set<String> writtenTables = new TreeSet<>();
 
-    /** Whether all that its writes depend on is locked, so that only writers who ignore row locks can change it. */
-    default boolean isCoveredByLocks() {
-        return false;
+    /** The tables in which a replay may write other rows, each with the guards that would prevent that. */
+    private Map<String, LockSet> unstable = new HashMap<>();
+
+    private SessionValues session;
+    private Counts sessionCounts = log.end().counts();
+    private boolean replayable = true;
+    private boolean followsClock;
+    private @Nullable RollbackRecovery recovery;
+
+    /** The generation of the schema at its first statement. */
+    private int generation;
+
+    /** The {@code last_sql_index} of the committed state on which all answers were last seen together, if that is known. */
+    private OptionalLong validAt = OptionalLong.empty();
+
+    /** Null before its first write with row locks. */
+    private @Nullable Schema schema;
+
+    /** For a schema that the transaction has changed itself; null until they are needed. */
+    private StatementPlanner.@Nullable Cache ownPlans;
+
+    /** Read together with {@link #ownPlans}. */
+    private List<SchemaObject> temporary = List.of();
+
+    public TransactionRecord(
+            Isolation isolation,
+            SessionValues session,
+            TransactionRowids rowids,
+            RowLocks.Locker locker,
+            RecordServices services) {
+        this.isolation = isolation;
+        this.session = session;
+        this.rowids = rowids;
+        this.locker = locker;
+        this.services = services;
+        if (session.rowid() != null) {
+            startWith(session.rowid(), session.changes());
+        }
     }
 
-    RecordCheck checkOn(TransactionConnection connection);
+    /** Whether every answer must be the same in a replay. Failures and what ROLLBACK TO has undone then stay in the log. */
+    public boolean recordsReads() {
+        return isolation == Isolation.SERIALIZABLE;
+    }
+
+    public boolean locksRows() {
+        return isolation == Isolation.READ_COMMITTED;
+    }
+
+    /** Fixes the rowid that a session without one inherits. Otherwise every insert by others would be a conflict. */
+    public void inheritRowid(TransactionConnection connection) throws SQLException {
+        if (session.rowid() == null) {
+            long previous = connection.counts().rowid();
+            session = new SessionValues(previous, 0, session.settings());
+            startWith(previous, 0);
+        }
+    }
+
+    private void startWith(long rowid, long changes) {
+        sessionCounts = new Counts(rowid, changes, 0);
+        log.startWith(sessionCounts);
+    }
+
+    public SessionValues session() {
+        return session;
+    }
+
+    public Settings settings() {
+        return services.connections().settings(session);
+    }
+
+    public TransactionRowids rowids() {
+        return rowids;
+    }
+
+    public ReplayBudget budget() {
+        return budget;
+    }
+
+    public RowLocks.Locker locker() {
+        return locker;
+    }
+
+    public RecordServices services() {
+        return services;
+    }
+
+    public RowHashes hashes() {
+        return hashes;
+    }
+
+    public Steps steps() {
+        return steps;
+    }
+
+    List<Read> reads() {
+        return reads;
+    }
+
+    RecordedLog log() {
+        return log;
+    }
+
+    public Counts logCounts() {
+        return log.end().counts();
+    }
+
+    public Counts sessionCounts() {
+        return sessionCounts;
+    }
+
+    public void setSessionCounts(Counts counts) {
+        sessionCounts = counts;
+    }
+
+    // Running and recording statements.
+
+    /** Runs a statement for the log, which must then be added or undone. */
+    public Execution write(TransactionConnection connection, RecordedStatement write)
+            throws SQLException, TransactionLost {
+        Counts before = logCounts();
+        connection.continueFrom(before);
+        WorkLimit work = connection.measureWork();
+        StatementResult result =
+                recovery == null ? connection.write(write) : recovery.write(connection, write, session);
+        return new Execution(
+                connection, write, before, result, connection.counts(), work.usedSteps(), work.usedLimit());
+    }
+
+    public Execution read(TransactionConnection connection, RecordedStatement query)
+            throws SQLException, TransactionLost {
+        connection.continueFrom(sessionCounts);
+        WorkLimit work = connection.measureWork();
+        StatementResult result = connection.read(query);
+        return new Execution(
+                connection, query, sessionCounts, result, sessionCounts, work.usedSteps(), work.usedLimit());
+    }
+
+    /** Adds a query that replays must answer in the same way; see {@link Read}. */
+    public void addRead(Execution query, SqlText text, TableSet inputs) {
+        if (replayable) {
+            charge(query, text);
+            reads.add(new Read(
+                    log.end().statements(),
+                    query.recorded(),
+                    text,
+                    query.before(),
+                    ExpectedResult.of(query.result()),
+                    inputs));
+        }
+    }
+
+    /** Adds a statement for the log. Only a write with row locks has a plan. */
+    public void addWrite(Execution write, SqlText text, Footprint footprint, Optional<WritePlan> plan)
+            throws SQLException {
+        RecordedLog.End start = log.end();
+        int bytes = log.add(write);
+        if (plan.isPresent()) {
+            writtenTables.addAll(plan.get().effects().written());
+        }
+        if (!replayable) {
+            return;
+        } else if (plan.isPresent() && schema == null) {
+            schema = schemaOf(write.connection());
+        }
+        charge(write, text);
+        budget.chargeMemory(bytes);
+        steps.add(new Step.Single(
+                start,
+                footprint,
+                write.steps(),
+                write.recorded(),
+                text,
+                ExpectedResult.of(write.result()),
+                write.hasFailed(),
+                plan.filter(planned -> planned.effects().passesOn())));
+    }
+
+    private void charge(Execution run, SqlText text) {
+        if (hasRunNothing()) {
+            generation = run.connection().generation();
+        }
+        budget.chargeRun(run);
+        if (recordsReads() && texts.add(text.sql())) {
+            budget.chargeMemory(text.sql().length());
+        }
+    }
+
+    private boolean hasRunNothing() {
+        return steps.size() == 0 && reads.isEmpty();
+    }
+
+    /** Merges the steps since the last savepoint if they are many. Returns whether it has, which changes their positions. */
+    public boolean mergeSteps() {
+        int from = savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).steps;
+        if (recordsReads() || !replayable || steps.size() - from <= MAX_UNMERGED_STEPS) {
+            return false;
+        }
+        steps.merge(from, log.end(), locker::excludes);
+        return true;
+    }
+
+    /** Replaces the statement of each successful write by one that has the same result, where the function gives one. */
+    public void rewrite(Rewriter rewriter) throws SQLException {
+        for (int i = 0; i < steps.size(); i++) {
+            if (steps.get(i) instanceof Step.Single write && !write.fails()) {
+                Counts after = i + 1 < steps.size() ? steps.get(i + 1).start().counts() : logCounts();
+                Optional<Statement> other = rewriter.rewrite(write.recorded().statement(), write.text(), after);
+                if (other.isPresent()) {
+                    replace(
+                            i,
+                            write,
+                            new RecordedStatement(other.get(), write.recorded().moment()));
+                }
+            }
+        }
+        validAt = OptionalLong.empty();
+    }
+
+    public interface Rewriter {
+        Optional<Statement> rewrite(Statement recorded, SqlText sent, Counts after) throws SQLException;
+    }
+
+    private void replace(int position, Step.Single write, RecordedStatement recorded) {
+        log.replace(write.start().statements(), recorded);
+        steps.set(position, write.with(recorded));
+    }
+
+    /** Makes a statement that rolls back the SQLite transaction fail alone, as it does in a log entry. */
+    public void surviveRollbacks() {
+        recovery = new RollbackRecovery();
+    }
+
+    /**
+     * Makes each replay run at the current time. The last one happens under the write lock, so the times of such writes
+     * follow the order of the log, as those of entries do. Only for a client that has seen no result yet.
+     */
+    public void followClock() {
+        followsClock = true;
+    }
+
+    /** Called before a replay. */
+    void updateClock() {
+        for (int i = 0; followsClock && i < steps.size(); i++) {
+            if (steps.get(i) instanceof Step.Single write) {
+                RecordedStatement.Moment now = new RecordedStatement.Moment(
+                        System.currentTimeMillis(), write.recorded().moment().seed());
+                replace(i, write, new RecordedStatement(write.recorded().statement(), now));
+            }
+        }
+    }
+
+    // What a replay depends on.
+
+    /** If it is not, its transaction can't move to another state of the database. */
+    public boolean isReplayable() {
+        return replayable;
+    }
+
+    /** The transaction must have a connection of its own, and keep it. */
+    public void makeUnreplayable() {
+        replayable = false;
+        if (recordsReads()) { // otherwise ROLLBACK TO may make it replayable again
+            budget.spendAll();
+            steps.truncate(0);
+            reads.clear();
+            texts.clear();
+        }
+    }
+
+    /** Stops keeping what a replay needs if that has become too much, as it can only if every answer is recorded. */
+    public void trim(ReplayBudget.Retention retention) {
+        if (recordsReads() && budget.exceeds(retention)) {
+            makeUnreplayable();
+        }
+    }
+
+    /** Whether its answers hold in that generation of the schema. New statistics can change the order of rows. */
+    public boolean fitsGeneration(int schemaGeneration) {
+        return !recordsReads() || hasRunNothing() || generation == schemaGeneration;
+    }
+
+    /** Whether its writes mean the same in the connection's schema. */
+    boolean fitsSchema(TransactionConnection connection) throws SQLException {
+        return fitsGeneration(connection.generation()) && (schema == null || schema.equals(schemaOf(connection)));
+    }
+
+    private Schema schemaOf(TransactionConnection connection) throws SQLException {
+        return new Schema(planner(connection).definitions(), connection.settings(session));
+    }
+
+    void markValidAt(OptionalLong lastSqlIndex) {
+        validAt = lastSqlIndex;
+    }
+
+    boolean isValidAt(long lastSqlIndex) {
+        return recordsReads() && validAt.isPresent() && validAt.getAsLong() == lastSqlIndex;
+    }
+
+    /** Whether no applied entry has written these tables since all answers were last seen together. */
+    public boolean areUnchanged(TableSet tables) {
+        return validAt.isPresent() && !tables.isAll() && !services.tables().changedSince(validAt.getAsLong(), tables);
+    }
+
+    /** Notes that a replay may write other rows in a table, unless the transaction holds these guards. */
+    public void addUnstable(String table, LockSet guards) {
+        unstable.merge(
+                table, guards, (known, more) -> new LockSet().addAll(known).addAll(more));
+    }
+
+    /** See {@link #addUnstable}. */
+    public Map<String, LockSet> unstable() {
+        return Collections.unmodifiableMap(unstable);
+    }
+
+    public StatementAnalysis analysis(SqlText text) {
+        return services.tables().analysis(settings(), text);
+    }
+
+    public StatementPlanner planner(TransactionConnection connection) throws SQLException {
+        if (!connection.hasChangedSchema()) {
+            return services.plans().on(connection);
+        } else if (ownPlans == null) {
+            ownPlans = new StatementPlanner.Cache(SchemaCatalog.read(connection.sqlite()));
+            temporary = SchemaReader.of(connection.sqlite()).temporaryObjects();
+        }
+        return new StatementPlanner(ownPlans, connection.sqlite());
+    }
+
+    /** Whether a TEMP object hides a table or is a trigger on it, which its plans don't know. */
+    public boolean hasTemporary(String table) {
+        return ownPlans != null
+                && temporary.stream()
+                        .anyMatch(object -> AsciiCase.lower(object.table()).equals(table));
+    }
+
+    public void willChangeSchema(TransactionConnection connection) {
+        connection.willChangeSchema();
+        ownPlans = null;
+    }
+
+    /** Prepares to find the locks of a write that has just run on the connection. */
+    public WriteLocks locksOf(WritePlan plan, TransactionConnection writer, RowSource committed) throws SQLException {
+        return new WriteLocks(
+                plan,
+                planner(writer),
+                RowSource.of(writer),
+                committed,
+                hashes,
+                settings().has(Setting.FOREIGN_KEYS));
+    }
+
+    public CommittedRows committedRows() {
+        return new CommittedRows(services.connections(), session);
+    }
+
+    // Savepoints, unless reads are recorded.
+
+    public void addSetting(Statement pragma) {
+        settings.add(pragma);
+    }
+
+    /** Marks the present, after the SAVEPOINT itself was added. */
+    public void addSavepoint(String name) {
+        savepoints.add(new Savepoint(
+                name,
+                log.end(),
+                steps.size(),
+                reads.size(),
+                hashes.size(),
+                locker.count(),
+                settings.size(),
+                replayable,
+                Map.copyOf(unstable),
+                schema));
+    }
+
+    public OptionalInt findSavepoint(String name) {
+        return IntStream.iterate(savepoints.size() - 1, i -> i >= 0, i -> i - 1)
+                .filter(i -> savepoints.get(i).name.equals(name))
+                .findFirst();
+    }
+
+    public void release(int savepoint) {
+        savepoints.subList(savepoint, savepoints.size()).clear();
+    }
+
+    /** Forgets what came after a savepoint, and releases its locks. Returns the settings, which must run again. */
+    public List<Statement> rollBackTo(int savepoint) {
+        Savepoint saved = savepoints.get(savepoint);
+        release(savepoint + 1);
+        log.truncate(saved.end);
+        steps.truncate(saved.steps);
+        reads.subList(saved.reads, reads.size()).clear();
+        hashes.truncate(saved.hashes);
+        locker.releaseAfter(saved.locks);
+        replayable = saved.replayable;
+        unstable = new HashMap<>(saved.unstable);
+        schema = saved.schema;
+        ownPlans = null;
+        List<Statement> later = settings.subList(saved.settings, settings.size());
+        List<Statement> lasting = List.copyOf(later);
+        later.clear();
+        return lasting;
+    }
+
+    // The COMMIT.
+
+    /** Whether COMMIT and ROLLBACK would be the same. */
+    public boolean isEmpty() {
+        return locksRows() && log.end().statements() == 0 && locker.count() == 0;
+    }
+
+    public long loggedBytes() {
+        return log.bytes();
+    }
+
+    /** Estimates the memory that grows with its statements. */
+    public long heapBytes() {
+        long unbounded =
+                locksRows() ? (long) STEP_BYTES * (steps.size() + reads.size()) + (long) LOCK_BYTES * hashes.size() : 0;
+        return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
+    }
+
+    /** Returns the locks with which its COMMIT waits for the guards of others. */
+    public LockSet commitLocks() {
+        LockSet locks = new LockSet();
+        writtenTables.forEach(table -> locks.add(LockKey.ofContent(table), LockMode.COMMIT));
+        return locks;
+    }
+
+    /**
+     * Whether all that its writes depend on is locked, so that only writers who ignore row locks can change it. Without
+     * foreign keys a row doesn't lock its parent, and deferred ones are checked only when it is applied.
+     */
+    public boolean isCoveredByLocks() {
+        Settings own = settings();
+        return locksRows()
+                && replayable
+                && reads.isEmpty()
+                && steps.areCoveredByLocks()
+                && own.has(Setting.FOREIGN_KEYS)
+                && !own.has(Setting.DEFER_FOREIGN_KEYS);
+    }
+
+    /** Returns the encoded command for the log in pieces, for the state with that {@code last_sql_index}. */
+    public List<byte[]> command(IdempotencyKey key, long base) {
+        return log.command(session, key, base);
+    }
 }

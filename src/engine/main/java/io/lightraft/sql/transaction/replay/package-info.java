@@ -1,6 +1,6 @@
 /**
- * Runs a transaction's statements on SQLite, and runs them again. {@code Recorder} writes a {@code Transcript}, {@code
- * Validator} replays it, and {@code ReplayBudget} says how long that is worthwhile.
+ * What the leader keeps of a transaction ({@code TransactionRecord}), and how it runs that again on a later state ({@code
+ * Replayer}). {@code Steps} knows which earlier writes a statement needs, and {@code ReplayBudget} what they cost.
  */
 @NullMarked
 package io.lightraft.sql.transaction.replay;

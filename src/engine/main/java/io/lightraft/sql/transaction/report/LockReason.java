@@ -8,8 +8,8 @@ public enum LockReason {
     HEAVY_WRITE("it is a write that is too heavy for one log entry"),
     SCHEMA_CHANGE("a statement changes more than rows, such as the schema"),
     GENERATED_ROWIDS("an INSERT generates rowids that can't be reserved"),
-    UNREPEATABLE_WRITE("a write could change other rows if it ran again later"),
-    WRITTEN_BY_TRIGGERS("a statement uses a table that its triggers have written"),
+    UNREPEATABLE_WRITE("the log must keep an answer that a replay could not repeat"),
+
     TOO_MANY_ROWS("it writes too many rows to lock each"),
     SLOW_STATEMENT("a statement is too slow to run beside other transactions"),
     REPLAY_BUDGET("it has become too large to replay");

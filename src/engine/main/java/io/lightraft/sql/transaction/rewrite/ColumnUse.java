@@ -36,10 +36,8 @@ public final class ColumnUse {
         return isStar || isInTable || tokens.areAt(at, "NATURAL");
     }
 
-    /** Whether a write to one of the query's tables may change its result. */
-    public boolean isAffectedBy(WriteEffects write) {
-        return write.onlyColumns()
-                .map(columns -> columns.stream().anyMatch(mayRead))
-                .orElse(true);
+    /** Whether an UPDATE of only these columns may change the query's result. */
+    public boolean isAffectedBy(Set<String> columns) {
+        return columns.stream().anyMatch(mayRead);
     }
 }

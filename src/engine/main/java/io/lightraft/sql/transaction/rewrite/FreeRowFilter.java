@@ -3,6 +3,10 @@ package io.lightraft.sql.transaction.rewrite;
 import io.lightraft.sql.text.SqlText;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.core.Codes;
 
@@ -13,13 +17,13 @@ public final class FreeRowFilter extends Function {
 
     public interface Test {
         /** Whether a row of one of the plan's sources can be locked at once. */
-        boolean isFree(int source, long rowid);
+        boolean isFree(int source, List<@Nullable Object> key);
     }
 
-    private Test test = (source, rowid) -> true;
+    private Test test = (source, key) -> true;
 
     public void defineOn(Connection connection) throws SQLException {
-        create(connection, NAME, this, 2, 0);
+        create(connection, NAME, this, /* nArgs= */ -1, 0);
     }
 
     public void use(Test newTest) {
@@ -28,7 +32,18 @@ public final class FreeRowFilter extends Function {
 
     @Override
     protected void xFunc() throws SQLException {
-        boolean hasRow = value_type(1) != Codes.SQLITE_NULL; // an outer join may have none
-        result(!hasRow || test.isFree(value_int(0), value_long(1)) ? 1 : 0);
+        List<@Nullable Object> key = new ArrayList<>(1);
+        for (int i = 1; i < args(); i++) {
+            key.add(
+                    switch (value_type(i)) {
+                        case Codes.SQLITE_INTEGER -> Long.valueOf(value_long(i));
+                        case Codes.SQLITE_FLOAT -> Double.valueOf(value_double(i));
+                        case Codes.SQLITE_TEXT -> value_text(i);
+                        case Codes.SQLITE_BLOB -> Objects.requireNonNullElse(value_blob(i), new byte[0]);
+                        default -> null;
+                    });
+        }
+        boolean hasRow = key.get(0) != null; // an outer join may have none
+        result(!hasRow || test.isFree(value_int(0), key) ? 1 : 0);
     }
 }

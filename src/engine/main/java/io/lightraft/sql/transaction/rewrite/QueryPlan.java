@@ -2,7 +2,6 @@ package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import java.util.ArrayList;
@@ -12,31 +11,51 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A SELECT that also returns the rowids of its rows. It is the statement's first SELECT with a locking clause, or the
+ * A SELECT that also returns the keys of its rows. It is the statement's first SELECT with a locking clause, or the
  * whole statement if there is no such clause.
  *
- * @param query ends its rows with a rowid for each source
+ * @param query ends its rows with a key for each source
  * @param isKeyed whether it reads only one row of one table, by a whole unique key
  * @param outer the rest of the statement, if the SELECT is only a part of it
  */
 public record QueryPlan(
         SqlFragment query, List<Source> sources, boolean isKeyed, ParameterNames parameters, Optional<Outer> outer) {
 
-    /** A table whose rows are locked, and the expression for their rowids. */
-    public record Source(TableShape table, String rowid, LockMode mode, boolean skipsLocked) {}
+    /** A table whose rows are locked. */
+    public record Source(TableShape table, String alias, LockMode mode, boolean skipsLocked) {}
 
     /** The statement up to the end of the SELECT's condition, and from there on, without the SELECT's locking clauses. */
     public record Outer(SqlFragment before, SqlFragment after) {}
 
-    /** Returns the rowids of one source in the query's result. An outer join may have none for a row. */
-    public List<Long> rowids(StatementResult.Rows result, int source) {
-        List<Long> rowids = new ArrayList<>();
-        for (List<@Nullable Object> row : result.rows()) {
-            if (row.get(row.size() - sources.size() + source) instanceof Long rowid) {
-                rowids.add(rowid);
-            }
+    /** Returns the rows of one source in the query's result. */
+    public List<RowId> rows(StatementResult.Rows result, int source) {
+        return result.rows().stream()
+                .flatMap(row -> rowOf(row, source).stream())
+                .toList();
+    }
+
+    /** An outer join may have none. */
+    private Optional<RowId> rowOf(List<@Nullable Object> row, int source) {
+        TableShape table = sources.get(source).table;
+        int start = row.size() - keyWidthFrom(source);
+        return row.get(start) == null
+                ? Optional.empty()
+                : Optional.of(table.row(new ArrayList<>(row.subList(start, start + table.keyWidth()))));
+    }
+
+    private int keyWidthFrom(int source) {
+        int width = 0;
+        for (Source later : sources.subList(source, sources.size())) {
+            width += later.table.keyWidth();
         }
-        return rowids;
+        return width;
+    }
+
+    /** Whether the keys in the query's result can be bound to another statement. */
+    public boolean hasExactKeys(StatementResult.Rows result) {
+        int width = keyWidthFrom(0);
+        return result.rows().stream()
+                .allMatch(row -> SqlFragment.areExact(row.subList(row.size() - width, row.size())));
     }
 
     /** Returns the locks on the rows of the query's result, in their order. */
@@ -56,10 +75,10 @@ public record QueryPlan(
     private LockSet locks(StatementResult.Rows result, Predicate<Source> isWanted) {
         LockSet locks = new LockSet();
         for (List<@Nullable Object> row : result.rows()) {
-            int column = row.size() - sources.size();
-            for (Source source : sources) {
-                if (row.get(column++) instanceof Long rowid && isWanted.test(source)) {
-                    locks.add(LockKey.ofRow(source.table.name(), rowid), source.mode);
+            for (int i = 0; i < sources.size(); i++) {
+                Source source = sources.get(i);
+                if (isWanted.test(source)) {
+                    rowOf(row, i).ifPresent(id -> locks.add(source.table.lockOf(id), source.mode));
                 }
             }
         }
@@ -67,8 +86,8 @@ public record QueryPlan(
     }
 
     /** Returns the query's result as the client expects it. */
-    public StatementResult.Rows withoutRowids(StatementResult.Rows result) {
-        int width = result.columns().size() - sources.size();
+    public StatementResult.Rows withoutKeys(StatementResult.Rows result) {
+        int width = result.columns().size() - keyWidthFrom(0);
         List<List<@Nullable Object>> rows = new ArrayList<>(result.rows().size());
         result.rows().forEach(row -> rows.add(row.subList(0, width)));
         return new StatementResult.Rows(result.columns().subList(0, width), rows);
@@ -79,10 +98,10 @@ public record QueryPlan(
         List<@Nullable Object> values = new ArrayList<>(given);
         SqlFragment text = outer.orElseThrow().before;
         for (int i = 0; i < sources.size(); i++) {
-            String rowid = sources.get(i).rowid;
-            text = text.then("AND (" + rowid + " IN")
-                    .then(SqlFragment.set(rowids(result, i), values))
-                    .then("OR " + rowid + " IS NULL)");
+            Source source = sources.get(i);
+            text = text.then("AND (")
+                    .then(source.table.isAmong(source.alias, rows(result, i), values))
+                    .then("OR " + source.table.isMissing(source.alias) + ")");
         }
         return text.then(outer.orElseThrow().after).bind(values);
     }

@@ -1,13 +1,16 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.text.ForUpdate;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Makes the {@link QueryPlan} of one statement. */
 final class QueryPlanner {
@@ -75,6 +78,9 @@ final class QueryPlanner {
         if (!schema.accepts(query.sql()) || schema.accepts(filtered.sql() + " HAVING 1")) {
             return Optional.empty();
         }
+        if (!isWhole && !schema.accepts(withStrictNames(query.sql()))) {
+            return Optional.empty();
+        }
         boolean isKeyed = isWhole
                 && select == 0
                 && items.size() == 1
@@ -86,6 +92,33 @@ final class QueryPlanner {
                 : Optional.of(new QueryPlan.Outer(
                         source.cut(0, where).then(condition()), source.cutWithout(afterWhere, tokens.size(), clauses)));
         return Optional.of(new QueryPlan(query, sources, isKeyed, source.parameters(), outer));
+    }
+
+    /** By itself, a subquery would read a column of an outer query in double quotes as a text, and one named TRUE as 1. */
+    private String withStrictNames(String query) {
+        StringJoiner strict = new StringJoiner("");
+        int copied = 0;
+        for (Token token : SqlLexer.tokens(query)) {
+            boolean isTruth = token.isWord("TRUE") || token.isWord("FALSE");
+            if (query.charAt(token.start()) == '"' || (isTruth && mayBeColumn(token.text()))) {
+                strict.add(query.substring(copied, token.start()))
+                        .add("`" + token.text().replace("`", "``") + "`");
+                copied = token.end();
+            }
+        }
+        return strict.add(query.substring(copied)).toString();
+    }
+
+    /** A name that is a keyword can't be defined without quotes. */
+    private boolean mayBeColumn(String name) {
+        return Stream.concat(Stream.of(source.sql), schema.definitions().stream())
+                .flatMap(sql -> SqlLexer.tokens(sql).stream())
+                .anyMatch(token ->
+                        token.kind() == Token.Kind.QUOTED && token.text().equalsIgnoreCase(name));
+    }
+
+    private static String keyOf(QueryPlan.Source locked) {
+        return locked.table().keyList(locked.alias());
     }
 
     private boolean combinesRows() {
@@ -137,7 +170,7 @@ final class QueryPlanner {
             TableShape table = item.table.get();
             sources.add(new QueryPlan.Source(
                     table,
-                    Token.quoted(item.alias) + "." + table.rowid(),
+                    item.alias,
                     StatementPlanner.strongest(own),
                     own.stream().anyMatch(ForUpdate::skipsLocked)));
         }
@@ -151,18 +184,17 @@ final class QueryPlanner {
                 || !items.stream().map(Item::alias).toList().containsAll(clause.of());
     }
 
-    /** Returns the SELECT up to the end of its condition, with the rowids and the filters of SKIP LOCKED. */
+    /** Returns the SELECT up to the end of its condition, with the keys and the filters of SKIP LOCKED. */
     private SqlFragment filtered(List<QueryPlan.Source> sources) {
         int start = group == 0 ? select : group;
         SqlFragment text = source.cutWithout(0, tokens.verb(), allClauses).then(source.cut(start, from));
         for (QueryPlan.Source locked : sources) {
-            text = text.then(", " + locked.rowid());
+            text = text.then(", " + keyOf(locked));
         }
         text = text.then(source.cut(from, where)).then(condition());
         for (int i = 0; i < sources.size(); i++) {
             if (sources.get(i).skipsLocked()) {
-                text = text.then("AND " + FreeRowFilter.NAME + "(" + i + ", "
-                        + sources.get(i).rowid() + ")");
+                text = text.then("AND " + FreeRowFilter.NAME + "(" + i + ", " + keyOf(sources.get(i)) + ")");
             }
         }
         return text;

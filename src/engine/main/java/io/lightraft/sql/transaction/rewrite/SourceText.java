@@ -4,6 +4,7 @@ import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.text.ForUpdate;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,9 @@ final class SourceText {
     private final int[] sources;
 
     private int parameterCount;
+
+    /** The names to give to result columns, by their last tokens. */
+    private final Map<Integer, String> aliases = new HashMap<>();
 
     SourceText(String sql) {
         this.sql = sql;
@@ -56,6 +60,23 @@ final class SourceText {
         return new ParameterNames(Parameters.names(sql));
     }
 
+    /**
+     * Makes the result columns in a range keep their names. They are named by their text, in which a cut turns each
+     * parameter into a plain one.
+     */
+    void keepColumnNames(int from, int to, StatementPlanner schema) throws SQLException {
+        for (int start = from; start < to; start = tokens.findComma(start, to) + 1) {
+            int last = tokens.findComma(start, to) - 1;
+            int end = tokens.get(last).end();
+            String name = sql.substring(tokens.get(start).start(), end);
+            boolean wouldChange = !cut(start, last + 1).sql().equals(name);
+            if (wouldChange
+                    && schema.accepts(sql.substring(0, end) + " AS x" + sql.substring(end))) { // it has no alias
+                aliases.put(last, name);
+            }
+        }
+    }
+
     /** Keeps the spaces between tokens, as a result's columns are named by their text. */
     SqlFragment cut(int from, int to) {
         StringBuilder text = new StringBuilder();
@@ -68,6 +89,9 @@ final class SourceText {
                 used.add(sources[at]);
             } else {
                 text.append(sql, start, token.end());
+            }
+            if (aliases.containsKey(at)) {
+                text.append(" AS ").append(Token.quoted(aliases.get(at)));
             }
         }
         return new SqlFragment(text.toString(), used);

@@ -48,13 +48,18 @@ public record SqlFragment(String sql, List<Integer> sources) {
         return new SqlFragment("(" + String.join(", ", Collections.nCopies(row.size(), "?")) + ")", sources);
     }
 
-    /** Returns the right side of IN for some rowids, which are appended to the values. */
-    static SqlFragment set(List<Long> rowids, List<@Nullable Object> values) {
-        List<Long> padded = new ArrayList<>(rowids);
+    /** Repeats the first item of a list for IN, up to the next length that is prepared. */
+    static <T> List<T> padded(List<T> items) {
+        List<T> padded = new ArrayList<>(items);
         while (padded.size() < MAX_PADDED && Integer.bitCount(padded.size()) > 1) {
-            padded.add(rowids.get(0));
+            padded.add(items.get(0));
         }
-        return row(padded, values);
+        return padded;
+    }
+
+    /** Whether values that a query has returned can be bound again. A text that is not valid UTF-8 has changed in Java. */
+    public static boolean areExact(List<@Nullable Object> values) {
+        return values.stream().noneMatch(value -> value instanceof String text && text.indexOf('\uFFFD') >= 0);
     }
 
     SqlFragment then(SqlFragment next) {

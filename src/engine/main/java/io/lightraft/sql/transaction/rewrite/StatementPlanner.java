@@ -4,12 +4,14 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.ForUpdate;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.Tokens;
 import io.lightraft.sql.transaction.lock.LockMode;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Plans statements with the help of one connection, and keeps the plans in a {@link Cache}. */
 public final class StatementPlanner {
 
-    /** A longer write is too large to replay anyway, and its tokens would take too much memory. */
+    /** The tokens of a longer write would take too much memory. */
     private static final int MAX_REWRITTEN_CHARS = 128 << 10;
 
     /** The plans for one version of the schema, which connections share. Thread-safe. */
@@ -71,13 +73,37 @@ public final class StatementPlanner {
     }
 
     private WritePlan planLong(WriteText outline) throws SQLException {
+        Optional<TableShape> table = table(outline.table);
+        boolean inserts = outline.verb == WriteText.Verb.INSERT;
+        boolean isReported =
+                table.isEmpty() || (table.get().reportsRows() && !table.get().isKeyAmong(outline.assigned()));
         return new WritePlan(
                 outline.table,
-                outline.verb == WriteText.Verb.INSERT,
-                new WritePlan.Unrepeatable(),
+                inserts,
+                Unrepeatable.TOO_LONG,
+                table.filter(shape -> inserts && shape.definition().hasRowid())
+                        .map(shape -> new Numbering(
+                                shape, List.of(new Numbering.Absent()), Optional.empty(), /* isOneRow= */ false)),
+                isReported ? new WritePlan.Reported() : new WritePlan.Unreported(),
                 WriteEffects.of(outline, this),
                 new ParameterNames(List.of()),
                 Optional.empty());
+    }
+
+    /** Whether a range of a statement may compute JSON. Bound as a parameter, that would be mere text to JSON functions. */
+    boolean mayMakeJson(Tokens tokens, int from, int to) {
+        for (int at = from; at < to; at++) {
+            Token token = tokens.get(at);
+            SchemaObject object = token.isName() ? cache.catalog.find(token.text()) : null;
+            boolean isFunction = token.isName()
+                    && token.startsWith("json")
+                    && tokens.get(at + 1).isOther('(');
+            boolean isArrow = token.source().startsWith("->", token.start());
+            if (isFunction || isArrow || (object != null && object.type() == SchemaObject.Type.VIEW)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Plans a SELECT, or any statement with locking clauses. Empty if it can only lock whole tables. */
@@ -103,7 +129,7 @@ public final class StatementPlanner {
         return known != null ? known : cache.columns.put(query, ColumnUse.of(query, cache.catalog));
     }
 
-    /** Describes one of the user's stored tables. Empty for any other name, including a virtual table's own tables. */
+    /** Describes one of the user's tables. Empty for any other name, including a virtual table's own tables. */
     public Optional<TableShape> table(String name) throws SQLException {
         Optional<TableShape> known = cache.tables.get(name);
         if (known != null) {
@@ -125,9 +151,14 @@ public final class StatementPlanner {
         SchemaReader reader = SchemaReader.of(connection);
         boolean isShadow = cache.catalog.objects().stream().anyMatch(owner -> owner.ownsShadow(table.name()))
                 && !reader.tableNames().contains(table.name());
-        return !table.isStoredTable() || table.isInternal() || isShadow
-                ? Optional.empty()
-                : Optional.of(new TableShape(reader.table(table), reader.foreignKeys(table.name())));
+        if (table.type() != SchemaObject.Type.TABLE || table.isInternal() || isShadow) {
+            return Optional.empty();
+        } else if (table.isVirtualTable()) {
+            TableDefinition definition = new TableDefinition(
+                    table.name(), table.sql(), reader.columns(table.name()), List.of(), /* hasRowid= */ true);
+            return Optional.of(new TableShape(table, definition, List.of()));
+        }
+        return Optional.of(new TableShape(table, reader.table(table), reader.foreignKeys(table.name())));
     }
 
     /** See {@link #tablesNamedIn(String, SchemaCatalog)}. */
@@ -143,6 +174,7 @@ public final class StatementPlanner {
         Deque<String> texts = new ArrayDeque<>(List.of(sql));
         while (!texts.isEmpty()) {
             SqlLexer lexer = new SqlLexer(texts.remove());
+
             for (Token token = lexer.next(); token != null; token = lexer.next()) {
                 SchemaObject object = catalog.find(token.text());
                 if (object != null && seen.add(object.name())) {

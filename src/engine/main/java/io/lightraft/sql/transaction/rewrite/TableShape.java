@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.schema.ForeignKey;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.schema.TableText;
@@ -8,16 +9,18 @@ import io.lightraft.sql.schema.UniqueIndex;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
-import io.lightraft.sql.transaction.rowid.RowidInserts;
+import io.lightraft.sql.transaction.lock.LockKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** What row locks need to know about a stored table. Names are in lower case unless they are SQL. Immutable. */
+/** What row locks need to know about a table, stored or virtual. Names are in lower case unless they are SQL. Immutable. */
 public final class TableShape {
 
     private final TableDefinition definition;
@@ -28,24 +31,44 @@ public final class TableShape {
     private final Set<String> uniqueColumns = new HashSet<>();
     private final Set<String> referringColumns = new HashSet<>();
     private final Set<String> parents = new HashSet<>();
-    private final boolean hasRowLocks;
+    private final boolean isVirtual;
+    private final boolean hidesConflicts;
     private final String rowid;
+
+    /** The rowid, or the columns of the primary key, as SQL. Empty if its rows can't be told apart. */
+    private final List<String> keyTerms;
+
+    private final Set<String> keyNames;
     private final String rowQuery;
     private final String keysQuery;
     private final String lastRowidQuery;
 
-    TableShape(TableDefinition definition, List<ForeignKey> foreignKeys) {
+    TableShape(SchemaObject object, TableDefinition definition, List<ForeignKey> foreignKeys) {
         this.definition = definition;
         this.foreignKeys = foreignKeys;
+        isVirtual = object.isVirtualTable();
+        hidesConflicts = object.resolvesConflictsBy("REPLACE") || object.resolvesConflictsBy("IGNORE");
         name = AsciiCase.lower(definition.name());
         rowidNames = definition.rowidNames().stream().map(AsciiCase::lower).toList();
-        collations = TableText.of(definition.sql()).collations();
+        collations = isVirtual ? List.of() : TableText.of(definition.sql()).collations();
         Optional<String> alias = rowidNames.stream()
                 .filter(TableDefinition.ROWID_ALIASES::contains)
                 .findFirst();
-        // The update hook garbles names with surrogate pairs.
-        hasRowLocks = alias.isPresent() && name.chars().noneMatch(letter -> Character.isSurrogate((char) letter));
         rowid = alias.orElse("rowid");
+        if (definition.hasRowid()) {
+            // The update hook garbles names with surrogate pairs.
+            boolean isGarbled = name.chars().anyMatch(letter -> Character.isSurrogate((char) letter));
+            keyTerms = alias.isEmpty() || isGarbled ? List.of() : List.of(rowid);
+            keyNames = Set.copyOf(rowidNames);
+        } else {
+            List<UniqueIndex.Term> terms = primaryIndex().terms();
+            keyTerms = terms.stream().allMatch(this::hasCollationOfColumn)
+                    ? terms.stream().map(UniqueIndex.Term::sql).toList()
+                    : List.of();
+            keyNames = definition.keyColumns().stream()
+                    .map(column -> AsciiCase.lower(column.name()))
+                    .collect(Collectors.toSet());
+        }
         List<String> keys = new ArrayList<>();
         for (UniqueIndex index : definition.uniqueIndexes()) {
             for (UniqueIndex.Term term : index.terms()) {
@@ -68,12 +91,31 @@ public final class TableShape {
         }
         keysQuery = ofRow(keys);
         rowQuery = ofRow(storedColumns().stream().map(Token::quoted).toList());
-        lastRowidQuery = RowidInserts.lastRowidQuery(definition, rowid);
+        lastRowidQuery = lastRowidQuery(definition, rowid);
+    }
+
+    private UniqueIndex primaryIndex() {
+        return Objects.requireNonNull(definition.primaryIndex());
+    }
+
+    private boolean hasCollationOfColumn(UniqueIndex.Term term) {
+        return collations.get(definition.columns().indexOf(term.column())).equalsIgnoreCase(term.collation());
     }
 
     private String ofRow(List<String> expressions) {
-        return "SELECT " + String.join("\n, ", expressions) + "\nFROM main." + Token.quoted(name) + " WHERE " + rowid
-                + " = ?";
+        return select(String.join("\n, ", expressions), hasKey(0).sql());
+    }
+
+    private String select(String results, String condition) {
+        return "SELECT " + results + "\nFROM main." + Token.quoted(name) + " WHERE " + condition;
+    }
+
+    private static String lastRowidQuery(TableDefinition table, String rowid) {
+        String highest = "(SELECT coalesce(max(" + rowid + "), 0) FROM main." + Token.quoted(table.name()) + ")";
+        return table.hasAutoincrement()
+                ? "SELECT max(" + highest + ", coalesce((SELECT CAST(seq AS INTEGER) FROM main.sqlite_sequence"
+                        + " WHERE name = " + Token.literal(table.name()) + "), 0))"
+                : "SELECT " + highest;
     }
 
     public String name() {
@@ -84,9 +126,97 @@ public final class TableShape {
         return definition;
     }
 
-    /** Whether its rows can be told apart by a rowid. Otherwise only the whole table can be locked. */
+    /** Whether its rows can be told apart. Otherwise only the whole table can be locked. */
     public boolean hasRowLocks() {
-        return hasRowLocks;
+        return !keyTerms.isEmpty();
+    }
+
+    /** Whether SQLite's update hook reports its rows. */
+    public boolean reportsRows() {
+        return hasRowLocks() && definition.hasRowid() && !isVirtual;
+    }
+
+    public boolean isVirtual() {
+        return isVirtual;
+    }
+
+    /** Returns the row that has these values of the {@link #keyList}. */
+    public RowId row(List<@Nullable Object> key) {
+        return definition.hasRowid()
+                ? RowId.ofRowid((Long) Objects.requireNonNull(key.get(0)))
+                : new RowId(ValueHashes.ofKey(primaryIndex(), key), key);
+    }
+
+    public LockKey lockOf(RowId row) {
+        return LockKey.ofRow(name, row.id());
+    }
+
+    /** Selects the key of the row that has given values in a unique index. */
+    public String holderQuery(UniqueIndex index) {
+        String condition = index.terms().stream()
+                .map(term -> "(" + term.sql() + "\n) = ? COLLATE " + Token.quoted(term.collation()))
+                .collect(Collectors.joining(" AND "));
+        return select(keyList(""), index.where() == null ? condition : condition + " AND (" + index.where() + "\n)");
+    }
+
+    /** Selects the first rowid from a given one on. */
+    public String nextRowidQuery() {
+        return select("min(" + rowid + ")", rowid + " >= ?");
+    }
+
+    int keyWidth() {
+        return keyTerms.size();
+    }
+
+    /** Returns the expressions that name a row, separated by commas. The alias may be empty. */
+    String keyList(String alias) {
+        String prefix = alias.isEmpty() ? "" : Token.quoted(alias) + ".";
+        return keyTerms.stream().map(term -> prefix + term).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the condition that a row's key equals the values from that index on. */
+    SqlFragment hasKey(int firstValue) {
+        List<SqlFragment> terms = new ArrayList<>();
+        for (String term : keyTerms) {
+            terms.add(SqlFragment.of(term + " =").then(SqlFragment.parameter(firstValue + terms.size())));
+        }
+        return SqlFragment.join(" AND ", terms);
+    }
+
+    /** Returns the condition that a row is one of these, whose keys are appended to the values. */
+    SqlFragment isAmong(String alias, List<RowId> rows, List<@Nullable Object> values) {
+        if (keyWidth() == 1) {
+            List<@Nullable Object> keys = new ArrayList<>();
+            SqlFragment.padded(rows).forEach(row -> keys.add(row.key().get(0)));
+            return SqlFragment.of(keyList(alias) + " IN").then(SqlFragment.row(keys, values));
+        } else if (rows.isEmpty()) {
+            return SqlFragment.of("0");
+        }
+        List<SqlFragment> keys = new ArrayList<>();
+        SqlFragment.padded(rows).forEach(row -> keys.add(SqlFragment.row(row.key(), values)));
+        return SqlFragment.of("(" + keyList(alias) + ") IN (SELECT * FROM (VALUES")
+                .then(SqlFragment.join(", ", keys))
+                .then("))");
+    }
+
+    /** Returns the condition that an outer join has found no row. */
+    String isMissing(String alias) {
+        return Token.quoted(alias) + "." + keyTerms.get(0) + " IS NULL";
+    }
+
+    /** Whether setting these columns gives a row another {@link RowId}. */
+    boolean isKeyAmong(Set<String> columns) {
+        return !Collections.disjoint(columns, keyNames);
+    }
+
+    /** Whether one of its constraints replaces or skips rows. */
+    boolean hidesConflicts() {
+        return hidesConflicts;
+    }
+
+    /** Whether a check or a generated column could tell JSON from the same text. */
+    boolean usesJson() {
+        return AsciiCase.contains(definition.sql(), "json_") || AsciiCase.contains(definition.sql(), "jsonb_");
     }
 
     public List<ForeignKey> foreignKeys() {
@@ -102,12 +232,12 @@ public final class TableShape {
         return !foreignKeys.isEmpty() || !definition.uniqueIndexes().isEmpty();
     }
 
-    /** Selects a row by its rowid. It lists the columns, so it gives the same after ADD COLUMN. */
+    /** Selects a row by its key. It lists the columns, so it gives the same after ADD COLUMN. */
     public String rowQuery() {
         return rowQuery;
     }
 
-    /** Selects by rowid the terms of each unique index, NULL outside a partial one, and then each foreign key. */
+    /** Selects for a row the terms of each unique index, NULL outside a partial one, and then each foreign key. */
     public String keysQuery() {
         return keysQuery;
     }
@@ -125,13 +255,14 @@ public final class TableShape {
                 : columns.size() == 1 && rowidNames.contains(AsciiCase.lower(columns.get(0)));
     }
 
-    /** Selects the rowid that the values of a foreign key to this table refer to. */
+    /** Selects the key of the row that the values of a foreign key to this table refer to. */
     public String parentQuery(ForeignKey child) {
         List<String> columns = child.parentColumns().isEmpty()
                 ? definition.keyColumns().stream().map(TableColumn::name).toList()
                 : child.parentColumns();
-        return "SELECT " + rowid + " FROM main." + Token.quoted(name) + " WHERE "
-                + columns.stream().map(column -> Token.quoted(column) + " = ?").collect(Collectors.joining(" AND "));
+        return select(
+                keyList(""),
+                columns.stream().map(column -> Token.quoted(column) + " = ?").collect(Collectors.joining(" AND ")));
     }
 
     /** Returns a name for the rowid that needs no quotes. */
@@ -146,7 +277,7 @@ public final class TableShape {
     /** Returns the columns that an INSERT without a list of columns fills. */
     List<String> storedColumns() {
         return definition.columns().stream()
-                .filter(column -> !column.generated())
+                .filter(column -> column.kind() == TableColumn.Kind.ORDINARY)
                 .map(column -> AsciiCase.lower(column.name()))
                 .toList();
     }

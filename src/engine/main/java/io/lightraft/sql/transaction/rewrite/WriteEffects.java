@@ -21,6 +21,10 @@ import java.util.stream.IntStream;
 public final class WriteEffects {
 
     private final Set<String> unobserved = new TreeSet<>();
+    private final Set<String> emptied = new TreeSet<>();
+    private final Set<String> written = new TreeSet<>();
+    private final Set<String> readByTriggers = new TreeSet<>();
+    private final Set<String> withReplacedRows = new HashSet<>();
     private final Set<String> withMovedRows = new HashSet<>();
     private final Set<String> withChangedKeys = new HashSet<>();
     private final Set<String> writtenByTriggers = new HashSet<>();
@@ -28,7 +32,8 @@ public final class WriteEffects {
     private Optional<Set<String>> onlyColumns = Optional.empty();
     private boolean passesOn;
     private boolean hasEarlyTriggers;
-    private boolean writesVirtualTables;
+    private boolean escapesHook;
+    private boolean mayRollBack;
     private boolean triggersRead;
     private boolean mayFailPartly;
     private boolean triggersAffectRowids;
@@ -47,11 +52,36 @@ public final class WriteEffects {
     }
 
     /** Returns the columns that it sets, if it changes nothing else: no key, no generated column and no other table. */
-    Optional<Set<String>> onlyColumns() {
+    public Optional<Set<String>> onlyColumns() {
         return onlyColumns;
     }
 
-    /** Returns the tables in which it may change rows that the update hook doesn't report. */
+    /** Returns those of the {@link #unobserved} tables from which a trigger deletes without a WHERE. */
+    public Set<String> emptied() {
+        return emptied;
+    }
+
+    /** Returns all tables that it may change. */
+    public Set<String> written() {
+        return written;
+    }
+
+    /** Returns the tables that its triggers name, if they {@linkplain #triggersRead read}. */
+    public Set<String> readByTriggers() {
+        return readByTriggers;
+    }
+
+    /** Whether it may delete rows of a table by REPLACE, which the update hook doesn't report. */
+    public boolean mayReplaceRowsOf(String table) {
+        return withReplacedRows.contains(table);
+    }
+
+    /** Whether a failure may roll back the whole transaction. */
+    boolean mayRollBack() {
+        return mayRollBack;
+    }
+
+    /** Returns the stored tables in which its triggers and cascades may change rows that the update hook doesn't report. */
     public Set<String> unobserved() {
         return unobserved;
     }
@@ -87,7 +117,7 @@ public final class WriteEffects {
 
     /** Whether it may write although the update hook reports nothing. */
     public boolean mayEscapeHook() {
-        return writesVirtualTables || !unobserved.isEmpty();
+        return escapesHook || !unobserved.isEmpty();
     }
 
     /** Whether its triggers have subqueries, and so depend on rows that nobody locks. */
@@ -107,6 +137,8 @@ public final class WriteEffects {
 
     private enum Cause {
         STATEMENT,
+        /** A foreign key action that the statement has set off itself. */
+        CASCADE,
         TRIGGER
     }
 
@@ -137,8 +169,11 @@ public final class WriteEffects {
                 numberedByTriggers.add(write.table);
             }
             boolean truncates = write.verb == Verb.DELETE && write.where() == write.returning;
-            if (truncates && cause == Cause.TRIGGER) {
+            if (truncates
+                    && cause == Cause.TRIGGER
+                    && schema.table(write.table).filter(TableShape::isVirtual).isEmpty()) {
                 unobserved.add(write.table);
+                emptied.add(write.table);
             }
         }
 
@@ -152,12 +187,15 @@ public final class WriteEffects {
                 triggersAffectRowids |= change.verb == Verb.INSERT && change.table.equals(target);
             }
             passesOn |= object.runsCode();
-            writesVirtualTables |= object.isVirtualTable();
+            mayRollBack |= change.resolution.equals("rollback") || object.resolvesConflictsBy("ROLLBACK");
             mayFailPartly |= change.resolution.equals("fail") || object.resolvesConflictsBy("FAIL");
             Optional<TableShape> table = schema.table(change.table);
             if (table.isPresent()) {
-                addToStored(change, object, table.get());
+                written.add(change.table);
+                escapesHook |= !table.get().reportsRows();
+                addToTable(change, object, table.get());
             }
+
             for (SchemaObject trigger : schema.catalog().objects(SchemaObject.Type.TRIGGER)) {
                 if (AsciiCase.lower(trigger.table()).equals(change.table)) {
                     addTrigger(change, new SourceText(trigger.sql()));
@@ -165,17 +203,20 @@ public final class WriteEffects {
             }
         }
 
-        private void addToStored(Change change, SchemaObject object, TableShape table) throws SQLException {
+        private void addToTable(Change change, SchemaObject object, TableShape table) throws SQLException {
             boolean replaces = change.verb != Verb.DELETE
                     && (change.resolution.equals("replace") || object.resolvesConflictsBy("REPLACE"));
-            if (replaces || !table.hasRowLocks()) {
-                unobserved.add(change.table);
-            }
             if (replaces) {
+                withReplacedRows.add(change.table);
                 add(new Change(change.table, Verb.DELETE, Set.of(), "", change.cause));
             }
-            if (!Collections.disjoint(change.assigned, table.rowidNames())) {
+            boolean movesRows = table.isKeyAmong(change.assigned);
+            if (movesRows) {
                 withMovedRows.add(change.table);
+            }
+            // A virtual table that triggers keep up to date follows rows that are locked.
+            if (change.cause != Cause.STATEMENT && !table.isVirtual() && (movesRows || !table.reportsRows())) {
+                unobserved.add(change.table);
             }
             boolean changesKey = change.verb == Verb.UPDATE && table.mayChangeUniqueKey(change.assigned);
             if (changesKey
@@ -193,6 +234,7 @@ public final class WriteEffects {
         private void addActions(Change parent, SchemaObject child) throws SQLException {
             String name = AsciiCase.lower(child.name());
             Tokens tokens = new Tokens(child.sql());
+            Cause cause = parent.cause == Cause.STATEMENT ? Cause.CASCADE : parent.cause;
             String referenced = "";
             for (int at = 0; at < tokens.size(); at++) {
                 if (tokens.areAt(at, "REFERENCES")) {
@@ -205,8 +247,8 @@ public final class WriteEffects {
                             schema.table(name).map(TableShape::referringColumns).orElse(Set.of());
                     add(
                             tokens.areAt(at + 1, "DELETE", "CASCADE")
-                                    ? new Change(name, Verb.DELETE, Set.of(), "", parent.cause)
-                                    : new Change(name, Verb.UPDATE, columns, "", parent.cause));
+                                    ? new Change(name, Verb.DELETE, Set.of(), "", cause)
+                                    : new Change(name, Verb.UPDATE, columns, "", cause));
                 }
             }
         }
@@ -236,7 +278,12 @@ public final class WriteEffects {
             }
             passesOn = true;
 
-            triggersRead |= tokens.hasSubquery(on, end) || tokens.find(on, end, "FROM") < end;
+            if (tokens.hasSubquery(on, end) || tokens.find(on, end, "FROM") < end) {
+                triggersRead = true;
+                readByTriggers.addAll(
+                        schema.tablesNamedIn(trigger.cut(on + 2, end).sql()));
+            }
+            mayRollBack |= tokens.names(on, end).contains("rollback");
             mayFailPartly |= tokens.names(on, end).contains("fail");
             boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
             hasEarlyTriggers |= !isAfter;

@@ -4,14 +4,14 @@ import io.lightraft.sql.command.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How an INSERT, UPDATE or DELETE runs so that a replay on a later state does the same.
  *
  * @param table the table or view that it names, in lower case
+ * @param numbering present for an INSERT into a table with rowids
+ * @param ownRows how to learn which rows of that table it changes
  * @param withCounts the statement with two more values in place of {@code last_insert_rowid()} and {@code changes()};
  *     empty if it calls neither
  */
@@ -19,37 +19,54 @@ public record WritePlan(
         String table,
         boolean inserts,
         Method method,
+        Optional<Numbering> numbering,
+        OwnRows ownRows,
         WriteEffects effects,
         ParameterNames parameters,
         Optional<SqlFragment> withCounts) {
+    /** The most rows that are listed in a rewritten statement. */
+    public static final int MAX_LISTED_ROWS = 10_000;
 
-    public sealed interface Method {}
+    public sealed interface Method permits Unrepeatable, Keyed, Searched, Computed, Selected, Values {}
 
-    /** It may do something else on a later state, so it needs the database lock until its transaction ends. */
-    public record Unrepeatable() implements Method {}
+    /** An UPDATE or DELETE with a whole unique key, which is recorded as it is. */
+    public record Keyed() implements Method {}
 
     /**
-     * An UPDATE or DELETE with a whole unique key, which is recorded as it is.
+     * Any other UPDATE or DELETE. Its search selects the keys of the rows, and it is recorded with those.
      *
-     * @param row selects the row, if it has no rowid by which its hash could be kept
+     * @param search stops after more than {@link #MAX_LISTED_ROWS}
+     * @param largeSearch selects the number of the rows, and their rowids as a JSON array
      */
-    public record Keyed(Optional<SqlFragment> row) implements Method {}
-
-    /** Any other UPDATE or DELETE. Its search selects the rowids, and it is recorded with those. */
-    public record Searched(SqlFragment search, ColumnUse columns, SqlFragment before, SqlFragment after)
+    public record Searched(
+            TableShape table,
+            SqlFragment search,
+            Optional<SqlFragment> largeSearch,
+            ColumnUse columns,
+            SqlFragment before,
+            SqlFragment after)
             implements Method {
-
-        public Statement ofRows(List<Long> rowids, List<@Nullable Object> given) {
+        public Statement ofRows(List<RowId> rows, List<@Nullable Object> given) {
             List<@Nullable Object> values = new ArrayList<>(given);
-            return before.then(SqlFragment.set(rowids, values)).then(after).bind(values);
+            return before.then(table.isAmong("", rows, values)).then(after).bind(values);
+        }
+
+        public Statement ofRowids(String jsonArray, List<@Nullable Object> given) {
+            List<@Nullable Object> values = new ArrayList<>(given);
+            values.add(jsonArray);
+            return before.then(table.rowid() + " IN (SELECT value FROM json_each(")
+                    .then(SqlFragment.parameter(given.size()))
+                    .then("))")
+                    .then(after)
+                    .bind(values);
         }
     }
 
     /**
      * An UPDATE with subqueries in SET. If it finds one row, it is planned again with that row's new values. With more, a
-     * subquery may see the rows that were updated before, so it can't be replayed.
+     * subquery may see the rows that were updated before.
      *
-     * @param query selects the rowid and the new values, of at most two rows
+     * @param query selects the key and the new values, of at most two rows
      * @param update takes the statement's values, followed by a row of the query
      */
     public record Computed(SqlFragment query, SqlFragment update) implements Method {
@@ -62,7 +79,6 @@ public record WritePlan(
 
     /** An INSERT whose rows come from a query. That runs first, and the INSERT is planned again with its rows. */
     public record Selected(SqlFragment query, SqlFragment before, SqlFragment after) implements Method {
-
         public Statement ofRows(List<List<@Nullable Object>> rows, List<@Nullable Object> given) {
             List<@Nullable Object> values = new ArrayList<>(given);
             List<SqlFragment> texts = new ArrayList<>();
@@ -73,32 +89,24 @@ public record WritePlan(
         }
     }
 
-    /** An INSERT of VALUES for which SQLite chooses no rowid. It is recorded as it is. */
-    public record Values(int rows) implements Method {}
-
     /**
-     * An INSERT of VALUES that may leave rowids to SQLite, and is given them instead.
+     * An INSERT of VALUES. It is given the rowids that it leaves to SQLite.
      *
-     * @param text takes the statement's values, followed by a rowid for each row
-     * @param skippable the parts of the text, if the rows that it skips have no effect
-     * @param ownRowids for each row, gets its own rowid from the statement's values; null if it has none
+     * @param maySkipSome whether the rows that it skips have no effect, so that they can be left out
      */
-    public record Numbered(TableShape table, SqlFragment text, List<OwnRowid> ownRowids, Optional<RowTexts> skippable)
-            implements Method {}
+    public record Values(int rows, boolean maySkipSome) implements Method {}
 
-    public record RowTexts(SqlFragment before, List<SqlFragment> rows, SqlFragment after) {
-        /** Returns the INSERT of the rows at some positions. */
-        public SqlFragment only(IntPredicate isKept) {
-            List<SqlFragment> kept = IntStream.range(0, rows.size())
-                    .filter(isKept)
-                    .mapToObj(rows::get)
-                    .toList();
-            return before.then(SqlFragment.join(", ", kept)).then(after);
-        }
-    }
+    /** SQLite's update hook misses tables without rowids, the old rowid of a moved row, and a row that an upsert only met. */
+    public sealed interface OwnRows {}
 
-    public interface OwnRowid {
-        @Nullable
-        Object in(List<@Nullable Object> values);
-    }
+    public record Reported() implements OwnRows {}
+
+    /** @param probes variants of the statement that return the keys of those rows. Their writes must be undone */
+    public record Probed(List<SqlFragment> probes) implements OwnRows {}
+
+    /** One row of a virtual table, whose rowid is the last that was inserted. */
+    public record LastInserted() implements OwnRows {}
+
+    /** Only its search can tell, if it has one. */
+    public record Unreported() implements OwnRows {}
 }

@@ -3,12 +3,13 @@ package io.lightraft.sql.transaction.rewrite;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 
 /**
  * The clauses of an INSERT, UPDATE or DELETE that SQLite accepts, as positions of tokens. A clause that is missing
@@ -103,14 +104,61 @@ final class WriteText {
         return tokens.get(afterTarget).isOther('(') ? tokens.after(afterTarget) : afterTarget;
     }
 
+    /** Returns the opening parenthesis of each row of an INSERT. Empty unless all are in one VALUES clause. */
+    List<Integer> valueRows() {
+        List<Integer> found = new ArrayList<>();
+        int at = rows();
+        while (found.isEmpty() ? tokens.areAt(at, "VALUES") : tokens.get(at).isOther(',')) {
+            found.add(at + 1);
+            at = tokens.after(at + 1);
+        }
+        return at < upsert() ? List.of() : found;
+    }
+
+    /** Returns the position of the value for a column, in a row of {@link #valueRows}. */
+    int valueAt(int row, int column) {
+        int close = tokens.after(row) - 1;
+        int start = row + 1;
+        for (int i = 0; i < column; i++) {
+            start = tokens.findComma(start, close) + 1;
+        }
+        return start;
+    }
+
+    /** Returns the columns that an INSERT has values for, in lower case. */
+    List<String> columns(TableShape shape) {
+        if (tokens.areAt(rows(), "DEFAULT")) {
+            return List.of();
+        } else if (rows() == afterTarget) {
+            return shape.storedColumns();
+        }
+        return IntStream.range(afterTarget, rows())
+                .filter(tokens::isName)
+                .mapToObj(tokens::name)
+                .toList();
+    }
+
+    /** Returns which of the {@link #columns} mean the rowid. */
+    int[] rowidColumns(TableShape shape) {
+        List<String> columns = columns(shape);
+        return IntStream.range(0, columns.size())
+                .filter(i -> shape.rowidNames().contains(columns.get(i)))
+                .toArray();
+    }
+
     /** Whether it is an INSERT that has no value for the rowid, or a NULL that may be that value. */
     boolean mayGenerateRowids(TableShape shape) {
-        if (verb != Verb.INSERT) {
+        if (verb != Verb.INSERT || !shape.reportsRows()) {
             return false;
         }
-        Collection<String> columns = rows() == afterTarget ? shape.storedColumns() : tokens.names(afterTarget, rows());
-        return Collections.disjoint(columns, shape.rowidNames())
-                || tokens.names(rows(), upsert()).contains("null");
+        int[] named = rowidColumns(shape);
+        List<Integer> rows = valueRows();
+        if (named.length == 0) {
+            return true;
+        } else if (rows.isEmpty()) {
+            return tokens.names(rows(), upsert()).contains("null");
+        }
+        return rows.stream().anyMatch(row -> tokens.areAt(valueAt(row, named[0]), "NULL"));
     }
 
     int upsert() {

@@ -10,6 +10,8 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RowidReservations {
 
-    /** By the table's name as the schema spells it. Tables without reservations are absent. */
-    private final Map<String, NavigableMap<Long, Owner>> tables = new ConcurrentHashMap<>();
+    /** By the table's name as the schema spells it, and by their first rowids. Tables without reservations are absent. */
+    private final Map<String, NavigableMap<Long, Range>> tables = new ConcurrentHashMap<>();
 
     /** By table, the sizes of all {@link Room}s together. Guarded by {@link #tables}. */
     private final Map<String, Long> roomSizes = new HashMap<>();
@@ -33,28 +35,45 @@ public final class RowidReservations {
         long ceiling;
     }
 
+    /** Consecutive rowids of one transaction. */
+    private static final class Range {
+        final Owner owner;
+        final String table;
+        final long first;
+        long last;
+
+        Range(Owner owner, String table, long rowid) {
+            this.owner = owner;
+            this.table = table;
+            first = rowid;
+            last = rowid;
+        }
+    }
+
     /** The reservations of one transaction. */
     final class Owner {
 
-        private final List<Map.Entry<String, Long>> reserved = new ArrayList<>();
+        private final List<Range> reserved = new ArrayList<>();
         private final Map<String, Room> rooms = new HashMap<>();
         private boolean released;
         private volatile boolean isCommitting;
         private volatile @Nullable String lostIn;
         private final Set<Map.Entry<String, Long>> lost = new HashSet<>();
 
-        /** Returns the highest rowid of a table that another transaction has reserved, or null if there is none. */
-        @Nullable
-        Long highestOfOthers(String table) {
+        /** Returns a table's last rowid, or the highest that another transaction has reserved if that is higher. */
+        long highestOfOthers(String table, long last) {
             synchronized (tables) {
-                NavigableMap<Long, Owner> rowids = tables.getOrDefault(table, Collections.emptyNavigableMap());
-                for (Map.Entry<Long, Owner> rowid : rowids.descendingMap().entrySet()) {
-                    if (rowid.getValue() != this) {
-                        return rowid.getKey();
-                    }
-                }
-                return null;
+                return ofOthers(table)
+                        .findFirst()
+                        .map(range -> Math.max(range.last, last))
+                        .orElse(last);
             }
+        }
+
+        /** Highest first. */
+        private Stream<Range> ofOthers(String table) {
+            return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().values().stream()
+                    .filter(range -> range.owner != this);
         }
 
         void reserve(String table, long rowid) {
@@ -62,17 +81,22 @@ public final class RowidReservations {
                 if (released) {
                     return;
                 }
-                NavigableMap<Long, Owner> rowids = tables.computeIfAbsent(table, name -> new TreeMap<>());
-                if (rowids.putIfAbsent(rowid, this) == null) {
-                    reserved.add(Map.entry(table, rowid));
+                NavigableMap<Long, Range> rowids = tables.computeIfAbsent(table, name -> new TreeMap<>());
+                Range below = floor(rowids, rowid);
+                if (below != null && below.owner == this && below.last == rowid - 1) {
+                    below.last = rowid;
+                } else if (below == null || below.last < rowid) {
+                    Range range = new Range(this, table, rowid);
+                    rowids.put(rowid, range);
+                    reserved.add(range);
                 }
             }
         }
 
-        List<Long> makeRoom(String table, long first, long count) {
+        LongStream makeRoom(String table, long first, long count) {
             synchronized (tables) {
                 if (released) {
-                    return List.of();
+                    return LongStream.empty();
                 }
                 Room room = rooms.computeIfAbsent(table, name -> new Room());
                 if (count > room.pending) {
@@ -82,11 +106,11 @@ public final class RowidReservations {
                     room.pending = count;
                     room.ceiling = highestTaken(table, Long.MIN_VALUE);
                 }
-                return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().entrySet().stream()
-                        .takeWhile(rowid -> rowid.getKey() >= first)
-                        .filter(rowid -> rowid.getKey() <= room.ceiling && rowid.getValue() != this)
-                        .map(Map.Entry::getKey)
+                List<LongStream> inTheWay = ofOthers(table)
+                        .takeWhile(range -> range.last >= first)
+                        .map(range -> descending(Math.min(range.last, room.ceiling), Math.max(range.first, first)))
                         .toList();
+                return inTheWay.stream().flatMapToLong(rowids -> rowids);
             }
         }
 
@@ -117,9 +141,9 @@ public final class RowidReservations {
         void release() {
             synchronized (tables) {
                 released = true;
-                for (Map.Entry<String, Long> rowid : reserved) {
-                    tables.computeIfPresent(rowid.getKey(), (table, rowids) -> {
-                        rowids.remove(rowid.getValue());
+                for (Range range : reserved) {
+                    tables.computeIfPresent(range.table, (table, rowids) -> {
+                        rowids.remove(range.first);
                         return rowids.isEmpty() ? null : rowids;
                     });
                 }
@@ -131,14 +155,25 @@ public final class RowidReservations {
         }
     }
 
+    private static @Nullable Range floor(NavigableMap<Long, Range> ranges, long rowid) {
+        Map.Entry<Long, Range> entry = ranges.floorEntry(rowid);
+        return entry == null ? null : entry.getValue();
+    }
+
+    private static LongStream descending(long highest, long lowest) {
+        return highest < lowest
+                ? LongStream.empty()
+                : LongStream.rangeClosed(0, highest - lowest).map(i -> highest - i);
+    }
+
     boolean isEmpty() {
         return tables.isEmpty();
     }
 
     long highestTaken(String table, long last) {
         synchronized (tables) {
-            NavigableMap<Long, Owner> rowids = tables.get(table);
-            return rowids == null ? last : Math.max(last, rowids.lastKey());
+            NavigableMap<Long, Range> rowids = tables.get(table);
+            return rowids == null ? last : Math.max(last, rowids.lastEntry().getValue().last);
         }
     }
 
@@ -151,8 +186,8 @@ public final class RowidReservations {
     /** Whether {@link #written} has to be told of a table's rows. */
     public boolean canBeLostIn(String table) {
         synchronized (tables) {
-            NavigableMap<Long, Owner> rowids = tables.get(table);
-            return rowids != null && rowids.values().stream().anyMatch(owner -> !owner.isCommitting);
+            NavigableMap<Long, Range> rowids = tables.get(table);
+            return rowids != null && rowids.values().stream().anyMatch(range -> !range.owner.isCommitting);
         }
     }
 
@@ -167,10 +202,11 @@ public final class RowidReservations {
      * @param writer the transaction that wrote the row, or null if a log entry did
      */
     public void written(String table, long rowid, @Nullable TransactionRowids writer) {
-        NavigableMap<Long, Owner> rowids = tables.get(table);
+        NavigableMap<Long, Range> rowids = tables.get(table);
         if (rowids != null) {
             synchronized (tables) {
-                Owner owner = rowids.get(rowid);
+                Range range = floor(rowids, rowid);
+                Owner owner = range != null && rowid <= range.last ? range.owner : null;
                 boolean isOwnRow = writer != null && owner == writer.owner;
                 if (owner != null && !isOwnRow) {
                     owner.lostIn = table;

@@ -1,0 +1,164 @@
+package io.lightraft.sql.transaction.connection;
+
+import io.lightraft.node.api.Deadline;
+import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.transaction.outcome.Ending;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.watchdog.Watchdog;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The pool of connections for transactions. Opening one takes milliseconds, so idle ones are kept for a while. Thread-safe. */
+public final class TransactionConnections {
+
+    private static final int MIN_IDLE = 4;
+    private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** How many connections keep all their statements prepared. This bounds the memory of hundreds of snapshots. */
+    private static final int MAX_FULL_CACHES = 40;
+
+    private record Idle(TransactionConnection connection, long sinceNanos) {}
+
+    private final SqliteStateMachine machine;
+    private final Watchdog watchdog;
+    /** Most recently used first. */
+    private final Deque<Idle> idle = new ArrayDeque<>();
+
+    /** The connection that wrote last, kept for the next writer: its cache has the pages that writers need. */
+    private @Nullable TransactionConnection writer;
+
+    private int lent;
+    private volatile @Nullable Ending closedFor;
+
+    public TransactionConnections(SqliteStateMachine machine, Watchdog watchdog) {
+        this.watchdog = watchdog;
+        this.machine = machine;
+    }
+
+    /** Lends a connection whose first statement takes a snapshot. */
+    public TransactionConnection beginReading(SessionValues session) throws SQLException, TransactionEndedException {
+        return begin(session, /* writes= */ false);
+    }
+
+    /** Lends a connection that has SQLite's write lock. The caller must have entered the gate. */
+    public TransactionConnection beginWriting(SessionValues session) throws SQLException, TransactionEndedException {
+        return begin(session, /* writes= */ true);
+    }
+
+    /** @throws TransactionEndedException if the pool is closed */
+    private TransactionConnection begin(SessionValues session, boolean writes)
+            throws SQLException, TransactionEndedException {
+        TransactionConnection connection;
+        boolean isOneOfMany;
+        synchronized (this) {
+            if (closedFor != null) {
+                throw new TransactionEndedException(closedFor);
+            }
+            lent++;
+            isOneOfMany = !writes && lent > MAX_FULL_CACHES;
+            connection = takeIdle(writes);
+        }
+        try {
+            if (connection != null && connection.isOutdated()) {
+                connection.close();
+                connection = null;
+            }
+            if (connection == null) {
+                connection = new TransactionConnection(machine, watchdog);
+            }
+            connection.keepFewStatements(isOneOfMany);
+            connection.begin(session, writes);
+            connection.start(session);
+            return connection;
+        } catch (SQLException | RuntimeException | Error e) {
+            if (connection != null) {
+                connection.close();
+            }
+            returned();
+            throw e;
+        }
+    }
+
+    /** Takes the best idle connection out of the pool, or returns null if there is none. */
+    private synchronized @Nullable TransactionConnection takeIdle(boolean writes) {
+        TransactionConnection lastWriter = writer;
+        if (writes && lastWriter != null) {
+            writer = null;
+            return lastWriter;
+        }
+        return idle.isEmpty() ? null : idle.removeFirst().connection;
+    }
+
+    /** Returns the settings that a session's statements begin with. */
+    public Settings settings(SessionValues session) {
+        return Objects.requireNonNullElse(session.settings(), machine.limits().settings());
+    }
+
+    /** Rolls a connection back, and takes it back. */
+    public void release(TransactionConnection connection) {
+        connection.rollback();
+        synchronized (this) {
+            if (closedFor == null && !connection.isOutdated()) {
+                if (writer == null && connection.beganAsWriter()) {
+                    writer = connection;
+                } else {
+                    connection.useCache(PageCache.SMALL);
+                    idle.addFirst(new Idle(connection, System.nanoTime()));
+                }
+                lent--;
+                return;
+            }
+        }
+        connection.close();
+        returned();
+    }
+
+    private synchronized void returned() {
+        lent--;
+        notifyAll();
+    }
+
+    /** Closes a connection that has long been idle, if there is one. */
+    public synchronized void shrink() {
+        if (idle.size() > MIN_IDLE && System.nanoTime() - idle.getLast().sinceNanos > MAX_IDLE_NANOS) {
+            idle.removeLast().connection.close();
+        }
+    }
+
+    /** Returns why no transaction can begin now, or null if they can. */
+    public @Nullable Ending closedFor() {
+        return closedFor;
+    }
+
+    /** Closes the idle connections, and the others as they come back. None is lent until {@link #reopen}. */
+    public synchronized void close(Ending reason) {
+        closedFor = reason;
+        idle.forEach(one -> one.connection.close());
+        idle.clear();
+        if (writer != null) {
+            writer.close();
+            writer = null;
+        }
+    }
+
+    /** Waits for the lent connections of a closed pool. Returns whether all are back. */
+    public synchronized boolean awaitClosed(long millis) throws InterruptedException {
+        Deadline deadline = Deadline.in(Duration.ofMillis(millis));
+        while (lent > 0 && !deadline.hasPassed()) {
+            wait(deadline.remaining().toMillis() + 1);
+        }
+        return lent == 0;
+    }
+
+    public void reopen() {
+        closedFor = null;
+    }
+}

@@ -1,0 +1,255 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.LockingClause;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.transaction.connection.SharedWriter;
+import io.lightraft.sql.transaction.connection.WorkLimit;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Decision;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Escalate;
+import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
+import io.lightraft.sql.transaction.lock.LockTable;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.replay.ReplayBudget;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.statement.Attempt;
+import io.lightraft.sql.transaction.statement.CommittedRead;
+import io.lightraft.sql.transaction.statement.Finding;
+import io.lightraft.sql.transaction.statement.KeyedLockingRead;
+import io.lightraft.sql.transaction.statement.Outcome;
+import io.lightraft.sql.transaction.statement.Workspace;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the statements of one request. It attempts each where {@link ExecutionPolicy} says, until it has a result. */
+final class StatementLoop {
+    /** NOWAIT still waits this long for the write lock, which most holders need only for one statement. */
+    private static final Duration MIN_WRITER_WAIT = Duration.ofMillis(250);
+
+    /** Others wait for a turn on the shared writer, so it ends with the statement that exceeds this. */
+    private static final long TURN_STEPS = ReplayBudget.STEPS / 4;
+
+    private final LeaderTransaction transaction;
+    private final LeaderServices leader;
+    private final WriterAccess writer;
+    private final TransactionRecord record;
+    private final RequestStatements statements;
+    private final RequestDeadline deadline;
+    private final Attempt.Logging logging;
+
+    /** The count of the transaction's locks before the next statement. */
+    private int lockMark;
+
+    /** The lock that the last attempt did not get; null once it was waited for. */
+    private Outcome.@Nullable Blocked obstacle;
+
+    /** The limit of the next statement's NOWAIT or WAIT. */
+    private Optional<RequestDeadline> lockTimeout = Optional.empty();
+
+    StatementLoop(WriterAccess writer, RequestStatements statements, RequestDeadline deadline)
+            throws TransactionEndedException {
+        transaction = writer.transaction();
+        leader = writer.leader();
+        this.writer = writer;
+        record = transaction.record();
+        this.statements = statements;
+        this.deadline = deadline;
+        boolean isOneWrite =
+                statements.hasNext() && statements.isAtLast() && ExecutionPolicy.writes(statements.nextText());
+        logging = statements.hasKey() && !isOneWrite ? Attempt.Logging.EVERY_STATEMENT : Attempt.Logging.WRITES;
+    }
+
+    /** The COMMIT of a transaction that holds locks proves that this node led. For any other, each request has to. */
+    void run() throws SQLException, TransactionLost, TransactionEndedException {
+        boolean seesNewCommits = record.locksRows() && writer.freshness().hasWaited();
+        boolean onlyReads = record.isEmpty()
+                && statements.hasNext()
+                && statements.decide() == Run.ON_COMMITTED_STATE
+                && !locksRows();
+        if (onlyReads) {
+            writer.freshness().reset();
+        } else if (seesNewCommits) {
+            writer.freshness().awaitApplied(deadline);
+        }
+        beginStatement();
+        try {
+            while (statements.hasNext()) {
+                advance();
+            }
+        } catch (ReplicaException e) {
+            transaction.locker().releaseAfter(lockMark);
+            throw e;
+        }
+        if (seesNewCommits && !onlyReads && record.isEmpty()) {
+            writer.freshness().doubt();
+        }
+    }
+
+    private void beginStatement() {
+        if (statements.hasNext()) {
+            lockMark = transaction.locker().count();
+            lockTimeout = statements
+                    .nextText()
+                    .lockTimeout()
+                    .filter(timeout -> record.locksRows() && timeout.compareTo(deadline.remaining()) < 0)
+                    .map(timeout -> RequestDeadline.in(timeout, leader.time()));
+        }
+    }
+
+    private void answer(StatementResult result) {
+        statements.answer(result);
+        beginStatement();
+    }
+
+    private void advance() throws SQLException, TransactionLost, TransactionEndedException {
+        Outcome.Blocked blocked = obstacle;
+        obstacle = null;
+        if (blocked != null) {
+            Optional<StatementResult.Failed> failure =
+                    new LockWaits(transaction, leader).await(blocked, lockMark, lockTimeout.orElse(deadline));
+            if (failure.isPresent()) {
+                giveUp(failure.get());
+            }
+            return;
+        }
+        writer.lendLockIfDue(Duration.ZERO);
+        Decision decision = statements.decide();
+        boolean isLimited = lockTimeout.isPresent() && leader.stats().isLocked();
+        try {
+            carryOut(
+                    decision,
+                    isLimited
+                            ? RequestDeadline.in(
+                                    lockTimeout.orElseThrow().remaining().plus(MIN_WRITER_WAIT), leader.time())
+                            : deadline);
+        } catch (ReplicaException.Busy e) {
+            if (!isLimited) {
+                throw e;
+            }
+            giveUp(LockWaits.notAvailable(
+                    "database is locked: another transaction holds the write lock (NOWAIT, or lock timeout)"));
+        } catch (SQLException e) {
+            boolean hasWorkLimit =
+                    decision == Run.ON_SHARED_WRITER || (decision == Run.ON_COMMITTED_STATE && record.recordsReads());
+            if (!hasWorkLimit || !SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                throw e;
+            }
+            statements.found(
+                    record.locksRows() && record.budget().hasRefusedReplay()
+                            ? Finding.REPLAY_TOO_LONG
+                            : Finding.TOO_SLOW);
+        }
+    }
+
+    private void giveUp(StatementResult.Failed failure) throws TransactionLost {
+        if (logging == Attempt.Logging.EVERY_STATEMENT) {
+            throw new TransactionLost(failure); // no statement in the log could give this result
+        }
+        transaction.locker().releaseAfter(lockMark);
+        answer(failure);
+    }
+
+    private void carryOut(Decision decision, RequestDeadline until)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (decision instanceof Escalate escalate) {
+            writer.takeLock(escalate.reason(), until);
+        } else if (decision instanceof ExecutionPolicy.Refuse refuse) {
+            answer(refuse.failure());
+        } else if (decision == Run.NOWHERE) {
+            answer(StatementResult.NOTHING);
+        } else if (decision == Run.ON_OWN_CONNECTION) {
+            runOnOwnConnection();
+        } else if (decision == Run.ON_COMMITTED_STATE) {
+            runOnReader(until);
+        } else {
+            if (ExecutionPolicy.writes(statements.nextText()) || !record.locksRows()) {
+                writer.freshness().awaitForWrite(deadline);
+            } else {
+                writer.freshness().awaitConfirmed(deadline);
+            }
+            writer.runShared(this::takeTurn, until);
+        }
+    }
+
+    private boolean locksRows() {
+        return record.locksRows() && statements.nextText().lock() != LockingClause.Lock.NONE;
+    }
+
+    private void runOnOwnConnection() throws SQLException, TransactionLost, TransactionEndedException {
+        writer.freshness().await(deadline);
+        boolean hasWriteLock = transaction.state().writeLock().isPresent();
+        Outcome outcome = transaction.onOwnConnection(connection -> attempt(Workspace.own(connection, hasWriteLock)));
+        if (!hasWriteLock && RequestStatements.isControl(statements.nextText())) {
+            writer.freshness().reset(); // it has taken no snapshot
+        }
+        accept(outcome);
+    }
+
+    private void runOnReader(RequestDeadline until) throws SQLException, TransactionLost, TransactionEndedException {
+        CommittedRead read = new CommittedRead(record, statements.next(), statements.nextText());
+        if (logging == Attempt.Logging.EVERY_STATEMENT || !read.mayRun()) {
+            statements.found(Finding.NEEDS_WRITER);
+        } else if (locksRows()) {
+            writer.freshness().awaitConfirmed(deadline);
+            writer.becomeOptimistic(until);
+            long index = leader.machine().appliedIndex();
+            // The holder of the write lock may have changed rows without locking them.
+            BooleanSupplier isCurrent =
+                    () -> !leader.stats().isLocked() && leader.machine().appliedIndex() == index;
+            accept(transaction.onCommittedState(
+                    reader -> new KeyedLockingRead(record, nextRequest()).run(reader, isCurrent)));
+        } else {
+            writer.freshness().await(deadline);
+            accept(transaction.onCommittedState(read::run));
+        }
+    }
+
+    private void takeTurn(SharedWriter.Turn turn) throws SQLException, TransactionLost, TransactionEndedException {
+        WorkLimit limit = WorkLimit.ofCpu(TURN_STEPS);
+        Workspace workspace =
+                Workspace.shared(turn, record, () -> !transaction.state().isOpen());
+        do {
+            accept(attempt(workspace));
+        } while (obstacle == null && statements.hasNext() && !limit.isExceeded() && continuesTurn(statements.decide()));
+    }
+
+    /** A recorded read has a limit on its work anyway, and would soon need the writer back. */
+    private boolean continuesTurn(Decision next) {
+        return next == Run.ON_SHARED_WRITER || (next == Run.ON_COMMITTED_STATE && record.recordsReads());
+    }
+
+    private Outcome attempt(Workspace workspace) throws SQLException, TransactionLost, TransactionEndedException {
+        return new Attempt(record, workspace, nextRequest()).run();
+    }
+
+    private Attempt.Request nextRequest() {
+        SqlText text = statements.nextText();
+        LockTable.IfTaken ifTaken =
+                text.lock() == LockingClause.Lock.NOWAIT ? LockTable.IfTaken.REFUSE : LockTable.IfTaken.WAIT;
+        return new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark);
+    }
+
+    private void accept(Outcome outcome) throws TransactionLost, TransactionEndedException {
+        transaction.checkSize();
+        if (outcome instanceof Outcome.Done done) {
+            answer(done.result());
+        } else if (outcome instanceof Outcome.Unfit unfit) {
+            statements.found(unfit.finding());
+        } else if (outcome instanceof Outcome.Blocked blocked) {
+            obstacle = blocked;
+        } else if (outcome instanceof Outcome.LostRace race) {
+            if (deadline.hasPassed()) {
+                giveUp(LockWaits.timedOut(race.avoided()));
+            }
+        } else {
+            throw new IllegalStateException("unexpected outcome of an attempt: " + outcome);
+        }
+    }
+}

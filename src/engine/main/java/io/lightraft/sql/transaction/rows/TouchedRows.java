@@ -1,0 +1,106 @@
+package io.lightraft.sql.transaction.rows;
+
+import io.lightraft.sql.transaction.lock.LongSet;
+import io.lightraft.sql.transaction.rewrite.TableShape;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.sqlite.SQLiteUpdateListener;
+
+/** The rows that SQLite's update hook reports during one statement. Tables are spelled as in the schema. */
+public final class TouchedRows implements SQLiteUpdateListener {
+    enum Change {
+        /** It did not exist before the statement, unless it was replaced. */
+        INSERTED,
+        UPDATED,
+        /** It may have been inserted again. */
+        DELETED
+    }
+
+    /** The rows of one table, in their order. */
+    static final class Rows {
+        final LongSet rowids = new LongSet();
+        final List<Change> changes = new ArrayList<>(1);
+        boolean hasInserts;
+    }
+
+    private static final Rows NONE = new Rows();
+
+    private final Map<String, Rows> tables = new LinkedHashMap<>();
+    private final int limit;
+    private int size;
+
+    /** @param limit the most rows that can be locked */
+    public TouchedRows(int limit) {
+        this.limit = limit;
+    }
+
+    @Override
+    public void onUpdate(Type type, String database, String table, long rowid) {
+        if (!database.equals("main")) {
+            return;
+        }
+        Rows rows = tables.computeIfAbsent(table, name -> new Rows());
+        rows.hasInserts |= type == Type.INSERT;
+        if (areTooMany()) {
+            return;
+        }
+        Change change = switch (type) {
+            case INSERT -> Change.INSERTED;
+            case UPDATE -> Change.UPDATED;
+            case DELETE -> Change.DELETED;
+        };
+        if (rows.rowids.add(rowid)) {
+            rows.changes.add(change);
+            size++;
+        } else if (change != Change.UPDATED) {
+            int position = rows.rowids.positionOf(rowid);
+            if (rows.changes.get(position) == Change.UPDATED) {
+                rows.changes.set(position, Change.DELETED);
+            }
+        }
+    }
+
+    /** Whether there are more than can be locked. Only their tables are all known then. */
+    public boolean areTooMany() {
+        return isOverLimit(size);
+    }
+
+    boolean isOverLimit(int rows) {
+        return rows > limit;
+    }
+
+    public boolean isEmpty() {
+        return tables.isEmpty();
+    }
+
+    Map<String, Rows> tables() {
+        return tables;
+    }
+
+    private Rows of(TableShape table) {
+        return tables.getOrDefault(table.definition().name(), NONE);
+    }
+
+    public boolean hasInsertedInto(TableShape table) {
+        return of(table).hasInserts;
+    }
+
+    public boolean contains(TableShape table, long rowid) {
+        return of(table).rowids.contains(rowid);
+    }
+
+    public LongStream insertedRowids(TableShape table) {
+        Rows rows = of(table);
+        return IntStream.range(0, rows.rowids.size())
+                .filter(position -> rows.changes.get(position) == Change.INSERTED)
+                .mapToLong(rows.rowids::get);
+    }
+
+    public int countIn(TableShape table) {
+        return of(table).rowids.size();
+    }
+}

@@ -1,0 +1,256 @@
+package io.lightraft.sql.transaction.rows;
+
+import io.lightraft.sql.schema.ForeignKey;
+import io.lightraft.sql.schema.UniqueIndex;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.transaction.lock.LockKey;
+import io.lightraft.sql.transaction.lock.LockMode;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.rewrite.RowId;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.TableShape;
+import io.lightraft.sql.transaction.rewrite.ValueHashes;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
+import io.lightraft.sql.transaction.rows.TouchedRows.Change;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the locks of a write that has just run, by comparing the rows that it touched with the committed ones. It adds
+ * their hashes to the transaction's; the caller removes them again if the write is undone.
+ */
+public final class WriteLocks {
+    private final WritePlan plan;
+    private final StatementPlanner planner;
+    private final RowSource written;
+    private final RowSource committed;
+    private final RowHashes hashes;
+    private final boolean enforcesForeignKeys;
+    private final LockSet locks = new LockSet();
+
+    /** @param written has the state after the write */
+    public WriteLocks(
+            WritePlan plan,
+            StatementPlanner planner,
+            RowSource written,
+            RowSource committed,
+            RowHashes hashes,
+            boolean enforcesForeignKeys) {
+        this.plan = plan;
+        this.planner = planner;
+        this.written = written;
+        this.committed = committed;
+        this.hashes = hashes;
+        this.enforcesForeignKeys = enforcesForeignKeys;
+    }
+
+    /** Locks rows of the statement's own table that the update hook may have missed: it has changed them, or only met them. */
+    public WriteLocks addOwnRows(List<RowId> rows, TouchedRows touched) throws SQLException, TransactionEndedException {
+        for (RowId row : rows) {
+            TableShape table = planner.table(plan.table()).orElseThrow();
+            if (!table.reportsRows() || !touched.contains(table, row.id())) {
+                boolean isGone = written.row(table.rowQuery(), row.key()).isEmpty();
+                addExisting(table, row, isGone ? Change.DELETED : Change.UPDATED, /* isNamed= */ true);
+            }
+        }
+        return this;
+    }
+
+    /** Locks a table in which the write may have changed rows that nobody can name. */
+    public WriteLocks addUnknownRows(String name) throws SQLException {
+        Optional<TableShape> table = planner.table(name);
+        if (table.isPresent()) {
+            locks.add(LockKey.ofTable(table.get().name()), LockMode.UNKNOWN_ROWS);
+            if (plan.effects().maySetKeysOf(table.get().name())) {
+                for (ForeignKey key : enforcedKeys(table.get())) {
+                    locks.add(LockKey.ofTable(AsciiCase.lower(key.parent())), LockMode.UNKNOWN_PARENTS);
+                }
+            }
+        }
+        return this;
+    }
+
+    /** Locks what the update hook has reported, and what triggers and cascades may have changed besides. */
+    public WriteLocks addTouched(TouchedRows touched) throws SQLException, TransactionEndedException {
+        for (String name : plan.effects().unobserved()) {
+            addUnknownRows(name);
+        }
+        for (String name : plan.effects().emptied()) {
+            Optional<TableShape> table = planner.table(name).filter(TableShape::reportsRows);
+            if (table.isPresent()) {
+                addEmptied(table.get(), touched);
+            }
+        }
+        for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
+            Optional<TableShape> table = planner.table(rows.getKey()).filter(TableShape::reportsRows);
+            if (touched.areTooMany()) {
+                addUnknownRows(rows.getKey());
+            } else if (table.isPresent()) {
+                addReported(table.get(), rows.getValue());
+            }
+        }
+        // These come last, so that no statement waits while it holds a rowid that the next INSERT would choose too.
+        Optional<TableShape> own = planner.table(plan.table());
+        if (plan.inserts() && own.isPresent() && !touched.areTooMany()) {
+            touched.insertedRowids(own.get())
+                    .forEach(rowid -> locks.add(LockKey.ofRow(plan.table(), rowid), LockMode.UPDATE));
+        }
+        return this;
+    }
+
+    public LockSet locks() {
+        return locks;
+    }
+
+    private List<ForeignKey> enforcedKeys(TableShape child) {
+        return enforcesForeignKeys ? child.foreignKeys() : List.of();
+    }
+
+    /** A DELETE without WHERE reports no row. It has removed all that were committed, unless its trigger did not run. */
+    private void addEmptied(TableShape table, TouchedRows touched) throws SQLException, TransactionEndedException {
+        long from = Long.MIN_VALUE;
+        while (from < Long.MAX_VALUE && !touched.isOverLimit(locks.size())) {
+            List<@Nullable Object> next = committed.row(table.nextRowidQuery(), List.of(from));
+            if (next.isEmpty() || !(next.get(0) instanceof Long rowid)) {
+                return;
+            }
+            RowId row = RowId.ofRowid(rowid);
+            if (!touched.contains(table, rowid)
+                    && !written.row(table.rowQuery(), row.key()).isEmpty()) {
+                return;
+            }
+            hashes.add(table, row, committed.row(table.rowQuery(), row.key()));
+            locks.add(table.lockOf(row), LockMode.UPDATE);
+            from = rowid + 1;
+        }
+    }
+
+    private void addReported(TableShape table, TouchedRows.Rows rows) throws SQLException, TransactionEndedException {
+        for (int i = 0; i < rows.rowids.size(); i++) {
+            RowId row = RowId.ofRowid(rows.rowids.get(i));
+            if (rows.changes.get(i) == Change.INSERTED) {
+                addInserted(table, row);
+            } else {
+                addExisting(table, row, rows.changes.get(i), plan.effects().mayMoveRowsOf(table.name()));
+            }
+        }
+    }
+
+    /** If a trigger leaves the rowid to SQLite, it may get another in each replay. Only the row's keys are locked then. */
+    private void addInserted(TableShape table, RowId row) throws SQLException, TransactionEndedException {
+        boolean isOwn = plan.inserts() && table.name().equals(plan.table());
+        if (isOwn || !plan.effects().numberedByTriggers().contains(table.name())) {
+            boolean mayHaveReplaced = plan.effects().mayReplaceRowsOf(table.name());
+            hashes.add(table, row, mayHaveReplaced ? committed.row(table.rowQuery(), row.key()) : List.of());
+            if (!isOwn) {
+                locks.add(table.lockOf(row), LockMode.UPDATE);
+            }
+        }
+        if (table.hasKeys()) {
+            addKeys(table, row, List.of());
+        }
+    }
+
+    /** @param isNamed whether the row has the same id in each replay, even if it is not committed */
+    private void addExisting(TableShape table, RowId row, Change change, boolean isNamed)
+            throws SQLException, TransactionEndedException {
+        LockKey key = table.lockOf(row);
+        if (!hashes.contains(key)) {
+            List<@Nullable Object> before = committed.row(table.rowQuery(), row.key());
+            if (before.isEmpty() && !isNamed) { // an earlier trigger has inserted it
+                addKeysIfSet(table, row);
+                return;
+            }
+            hashes.add(table, row, before);
+        }
+        boolean keepsRow = change != Change.DELETED
+                && !hashes.isNew(key)
+                && !plan.effects().mayReplaceRowsOf(table.name());
+        locks.add(key, keepsRow ? LockMode.NO_KEY_UPDATE : LockMode.UPDATE);
+        addKeysIfSet(table, row);
+    }
+
+    private void addKeysIfSet(TableShape table, RowId row) throws SQLException, TransactionEndedException {
+        if (table.hasKeys() && plan.effects().maySetKeysOf(table.name())) {
+            addKeys(table, row, committed.row(table.keysQuery(), row.key()));
+        }
+    }
+
+    /** Locks a row's new unique keys and its new parents. {@code before} is empty if the row is not committed. */
+    private void addKeys(TableShape table, RowId row, List<@Nullable Object> before)
+            throws SQLException, TransactionEndedException {
+        List<@Nullable Object> after = written.row(table.keysQuery(), row.key());
+        if (after.isEmpty()) {
+            if (plan.effects().mayReplaceRowsOf(table.name())) {
+                addUnknownRows(table.name()); // it may have replaced a row before it was replaced itself
+            }
+            return;
+        }
+        int start = 0;
+        for (UniqueIndex index : table.definition().uniqueIndexes()) {
+            int end = start + index.terms().size();
+            if (differ(before, after, start, end)) {
+                if (!before.isEmpty() && canBeReferredTo(index)) {
+                    locks.add(table.lockOf(row), LockMode.UPDATE);
+                }
+                addUniqueKey(table, index, after.subList(start, end));
+            }
+            start = end;
+        }
+        for (ForeignKey key : enforcedKeys(table)) {
+            int end = start + key.columns().size();
+            if (differ(before, after, start, end) && !after.subList(start, end).contains(null)) {
+                addParent(key, after.subList(start, end));
+            }
+            start = end;
+        }
+    }
+
+    private void addUniqueKey(TableShape table, UniqueIndex index, List<@Nullable Object> values)
+            throws SQLException, TransactionEndedException {
+        if (values.contains(null)) {
+            return;
+        }
+        locks.add(LockKey.ofUniqueKey(table.name(), index.name(), ValueHashes.ofKey(index, values)), LockMode.UPDATE);
+        if (plan.effects().mayReplaceRowsOf(table.name())) {
+            List<@Nullable Object> holder = committed.row(table.holderQuery(index), values);
+            if (!holder.isEmpty()) {
+                RowId replaced = table.row(holder);
+                hashes.add(table, replaced, committed.row(table.rowQuery(), replaced.key()));
+                locks.add(table.lockOf(replaced), LockMode.UPDATE);
+            }
+        }
+    }
+
+    private static boolean differ(List<@Nullable Object> before, List<@Nullable Object> after, int start, int end) {
+        return before.isEmpty()
+                || !Arrays.deepEquals(
+                        before.subList(start, end).toArray(),
+                        after.subList(start, end).toArray());
+    }
+
+    private static boolean canBeReferredTo(UniqueIndex index) {
+        return index.where() == null && index.terms().stream().allMatch(term -> term.column() != null);
+    }
+
+    private void addParent(ForeignKey key, List<@Nullable Object> values)
+            throws SQLException, TransactionEndedException {
+        TableShape parent = planner.table(key.parent()).orElse(null);
+        if (parent == null) {
+            return;
+        } else if (!parent.hasRowLocks()) {
+            locks.add(LockKey.ofTable(parent.name()), LockMode.UNKNOWN_PARENTS);
+            return;
+        }
+        boolean isRowid = values.get(0) instanceof Long && parent.isRowid(key);
+        List<@Nullable Object> found = isRowid ? values : written.row(parent.parentQuery(key), values);
+        if (!found.isEmpty()) { // a deferred key may have no parent yet
+            locks.add(parent.lockOf(parent.row(found)), LockMode.KEY_SHARE);
+        }
+    }
+}

@@ -1,0 +1,401 @@
+package io.lightraft.sql.transaction.statement;
+
+import io.lightraft.sql.analysis.StatementAnalysis;
+import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.text.FeedPragma;
+import io.lightraft.sql.text.LockingClause;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.TransactionControl;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.lock.LockKey;
+import io.lightraft.sql.transaction.lock.LockMode;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.LockTable;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.Execution;
+import io.lightraft.sql.transaction.replay.Footprint;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.rewrite.ColumnUse;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
+import io.lightraft.sql.transaction.statement.Outcome.Done;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** One attempt to run a statement, to get its locks, and to record it. It never waits. */
+public final class Attempt {
+    /** Which statements go into the log. */
+    public enum Logging {
+        WRITES,
+        /** For a request of several statements with an idempotency key: its repeat gets all results from the log. */
+        EVERY_STATEMENT
+    }
+
+    /**
+     * What all attempts at one statement share.
+     *
+     * @param lockMark the count of the transaction's locks before the first attempt
+     */
+    public record Request(
+            Statement statement, SqlText text, LockTable.IfTaken ifTaken, Logging logging, int lockMark) {}
+
+    final TransactionRecord record;
+    final Workspace workspace;
+    final Request request;
+    final StatementLocks locks;
+    private final long clockMillis = System.currentTimeMillis();
+
+    /** The queries that a replay must answer in the same way, if the statement succeeds. */
+    private final List<Execution> checks = new ArrayList<>(0);
+
+    /** Whether it uses rows that a replay of an earlier write could make differently. */
+    private boolean usesUnstableRows;
+
+    public Attempt(TransactionRecord record, Workspace workspace, Request request) {
+        this.record = record;
+        this.workspace = workspace;
+        this.request = request;
+        locks = new StatementLocks(record, request);
+    }
+
+    /** Runs the statement. One that changes more than rows needs the write lock. */
+    public Outcome run() throws SQLException, TransactionLost, TransactionEndedException {
+        workspace.mergeSteps(record);
+        record.inheritRowid(workspace.any());
+        if (request.text.control().isSavepoint() && !record.recordsReads()) {
+            return savepoint(request.text.control());
+        }
+        boolean isDone = false;
+        try {
+            Optional<Outcome> blocked = stabilizeInputs();
+            Outcome outcome = blocked.isPresent() ? blocked.get() : run(request.statement, request.text);
+            if (outcome instanceof Done) {
+                recordChecks();
+                locks.settle();
+                isDone = true;
+            }
+            return outcome;
+        } finally {
+            if (!isDone) {
+                locks.forgetRows();
+            }
+        }
+    }
+
+    /** What a client has seen of its writes must be what gets committed. So their replays may no longer differ. */
+    private Optional<Outcome> stabilizeInputs() throws SQLException, TransactionEndedException {
+        if (record.unstable().isEmpty() || !record.isReplayable()) {
+            return Optional.empty();
+        }
+        Set<String> used = tablesUsed();
+        LockSet guards = new LockSet();
+        used.stream().map(record.unstable()::get).filter(Objects::nonNull).forEach(guards::addAll);
+        if (guards.isEmpty()) {
+            return Optional.empty();
+        }
+        usesUnstableRows = true;
+        used.forEach(table -> guards.add(LockKey.ofContent(table), LockMode.SHARE));
+        return locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
+    }
+
+    /** Returns the tables that the statement both names and reads. A column or a text may be spelled like a table. */
+    Set<String> tablesUsed() throws SQLException, TransactionEndedException {
+        return TableLocks.used(planner().tablesNamedIn(request.text.sql()), record.analysis(request.text));
+    }
+
+    /** Runs the statement, or what is left of it once some of its subqueries have locked their rows. */
+    Outcome run(Statement statement, SqlText text) throws SQLException, TransactionLost, TransactionEndedException {
+        if (record.locksRows() && text.lock() != LockingClause.Lock.NONE) {
+            return new LockingQuery(this, statement, text).run();
+        }
+        return runWithoutClauses(statement, text);
+    }
+
+    Outcome runWithoutClauses(Statement statement, SqlText text)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (text.kind() == Kind.SETTING || text.kind() == Kind.CONTROL) {
+            return control(statement);
+        } else if (text.kind() != Kind.WRITE && text.kind() != Kind.TEMPORARY) {
+            return logsEverything()
+                    ? runAsWritten(statement)
+                    : answer(read(statement).result());
+        }
+        SqlHead head = text.head();
+        String violation = ShadowTables.isSuspect(head) ? workspace.any().violation(statement.sql()) : null;
+        if (violation != null) {
+            return answer(new StatementResult.Failed(SqlErrors.REFUSED, violation));
+        } else if (head.changesSchema()) {
+            record.willChangeSchema(workspace.any());
+        } else if (head.countsRows()) {
+            return record.locksRows() ? new RowWrite(this).run(statement) : writeWithoutLocks(statement);
+        } else if (FeedPragma.of(head) == FeedPragma.CONSUMED) {
+            return runBarrier(statement);
+        }
+        return runAsWritten(statement);
+    }
+
+    /** Runs an INSERT, UPDATE or DELETE whose replay is checked by its answer alone. */
+    private Outcome writeWithoutLocks(Statement statement)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        TransactionConnection connection = workspace.with(neededSteps());
+        GeneratedRowids rowids = new GeneratedRowids(record, connection);
+        if (!workspace.hasWriteLock() && rowids.needWriteLock(statement, request.text)) {
+            return new Outcome.Unfit(Finding.UNRESERVABLE_ROWIDS);
+        }
+        Optional<GeneratedRowids.Choice> choice = rowids.choose(statement, request.text, workspace.hasWriteLock());
+        Execution run = record.write(
+                connection, now(choice.map(GeneratedRowids.Choice::statement).orElse(statement)));
+        choice.ifPresent(chosen -> rowids.ran(chosen, run));
+        record.setSessionCounts(run.after());
+        keep(run, run.hasFailed() ? barrier() : Footprint.ofRows(analysis()), Optional.empty());
+        return new Done(run.result());
+    }
+
+    private Outcome control(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
+        if (!record.recordsReads()) {
+            record.addSetting(statement);
+        }
+        Done done = runBarrier(statement);
+        return done.result() instanceof StatementResult.Failed ? done : new Done(StatementResult.NOTHING);
+    }
+
+    /** Runs a statement that locks no rows, and that any later one may depend on. */
+    private Done runBarrier(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
+        Execution run = write(workspace.with(record.steps().neededFor(TableSet.ALL)), statement);
+        if (run.hasFailed() && !record.recordsReads()) {
+            workspace.undoTrial();
+        } else {
+            keepBarrier(run);
+        }
+        return answer(withSessionRowid(run.result()));
+    }
+
+    /** Runs a statement that has no plan. With row locks it can't be replayed, but needs no write lock in order to fail. */
+    Outcome runAsWritten(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
+        if (record.recordsReads()) {
+            if (request.text.head().changesSchema()) {
+                record.makeUnreplayable();
+            }
+            return runBarrier(statement);
+        }
+        Execution run = write(workspace.any(), statement);
+        if (run.hasFailed() && !logsEverything()) {
+            workspace.undoTrial();
+        } else if (workspace.hasWriteLock()) {
+            record.makeUnreplayable();
+            keepBarrier(run);
+        } else {
+            workspace.undoTrial();
+            return new Outcome.Unfit(Finding.NOT_REPLAYABLE);
+        }
+        return answer(withSessionRowid(run.result()));
+    }
+
+    /** The log gets SAVEPOINT and RELEASE, so that a replay has the savepoints. ROLLBACK TO shortens the record instead. */
+    private Outcome savepoint(TransactionControl control)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        OptionalInt savepoint = record.findSavepoint(control.savepoint());
+        if (savepoint.isEmpty() && control.kind() != TransactionControl.Kind.SAVEPOINT) {
+            return new Done(new StatementResult.Failed(SqlErrors.ERROR, "no such savepoint: " + control.text()));
+        }
+        Counts counts = record.logCounts();
+        RecordedStatement statement = now(request.statement);
+        // The shared writer may lack the savepoint, but SQLite must check the syntax of a new one.
+        Execution run = workspace.hasWriteLock() || control.kind() == TransactionControl.Kind.SAVEPOINT
+                ? record.write(workspace.any(), statement)
+                : new Execution(
+                        workspace.any(),
+                        statement,
+                        counts,
+                        new StatementResult.Changed(counts.rowsAffected(), counts.rowid()),
+                        counts,
+                        0,
+                        0);
+        if (run.hasFailed()) {
+            return new Done(run.result());
+        } else if (control.kind() == TransactionControl.Kind.ROLLBACK_TO) {
+            rollBackTo(savepoint.getAsInt());
+        } else {
+            keep(run, Footprint.ofInert(analysis()), Optional.empty());
+            if (control.kind() == TransactionControl.Kind.SAVEPOINT) {
+                record.addSavepoint(control.savepoint());
+            } else {
+                record.release(savepoint.getAsInt());
+            }
+        }
+        return new Done(StatementResult.NOTHING);
+    }
+
+    private void rollBackTo(int savepoint) throws SQLException, TransactionLost, TransactionEndedException {
+        if (!workspace.hasWriteLock()) {
+            workspace.undoTrial();
+        }
+        for (Statement pragma : record.rollBackTo(savepoint)) {
+            control(pragma);
+        }
+    }
+
+    // For the parts of a statement.
+
+    StatementPlanner planner() throws SQLException, TransactionEndedException {
+        return record.planner(workspace.any());
+    }
+
+    boolean logsEverything() {
+        return request.logging == Logging.EVERY_STATEMENT;
+    }
+
+    /** Returns the steps that the statement may depend on, to judge by its tables. */
+    BitSet neededSteps() {
+        return workspace.hasAllSteps()
+                ? new BitSet()
+                : record.steps().neededFor(record.analysis(request.text).reads());
+    }
+
+    Execution read(Statement query) throws SQLException, TransactionLost, TransactionEndedException {
+        return checked(read(workspace.with(neededSteps()), query));
+    }
+
+    /** Runs a query that uses only some columns of the statement's tables. */
+    Execution read(Statement query, ColumnUse columns) throws SQLException, TransactionLost, TransactionEndedException {
+        BitSet needed = workspace.missing(neededSteps()).isEmpty()
+                ? new BitSet()
+                : record.steps().neededFor(record.analysis(request.text).reads(), columns);
+        return checked(read(workspace.with(needed), query));
+    }
+
+    /** Notes a query for replays if its answer has to stay the same. */
+    Execution checked(Execution query) {
+        if (record.recordsReads() || (usesUnstableRows && !query.hasFailed())) {
+            addCheck(query);
+        }
+        return query;
+    }
+
+    void addCheck(Execution query) {
+        if (!checks.contains(query)) {
+            checks.add(query);
+        }
+    }
+
+    private void recordChecks() {
+        checks.forEach(query -> record.addRead(query, request.text, TableSet.ALL));
+        checks.clear();
+    }
+
+    Execution read(TransactionConnection connection, Statement query) throws SQLException, TransactionLost {
+        boolean neededReopen = connection.needsReopen();
+        Execution run = record.read(connection, now(query));
+        boolean staysOnConnection = record.recordsReads() || workspace.hasWriteLock();
+        if (staysOnConnection && !neededReopen && connection.needsReopen() && !logsEverything()) {
+            keepBarrier(write(connection, LongPatterns.usedBy(query))); // all nodes must replace LIKE too
+        }
+        return run;
+    }
+
+    /** Runs a write, which must then be kept or undone. */
+    Execution write(TransactionConnection connection, Statement statement) throws SQLException, TransactionLost {
+        if (!record.recordsReads()) { // otherwise it is kept whatever happens
+            workspace.beginTrial();
+        }
+        return record.write(connection, now(statement));
+    }
+
+    /** Runs a variant of the statement only for its result. */
+    StatementResult probe(TransactionConnection connection, Statement variant, long seed)
+            throws SQLException, TransactionLost {
+        connection.execute("SAVEPOINT _lightraft_probe");
+        StatementResult result =
+                record.write(connection, withSeed(variant, seed)).result();
+        connection.execute("ROLLBACK TO _lightraft_probe");
+        connection.execute("RELEASE _lightraft_probe");
+        return result;
+    }
+
+    /** Like {@link #write}, with the random numbers of its probes. */
+    Execution write(TransactionConnection connection, Statement statement, long seed)
+            throws SQLException, TransactionLost {
+        workspace.beginTrial();
+        return record.write(connection, withSeed(statement, seed));
+    }
+
+    private RecordedStatement withSeed(Statement statement, long seed) {
+        return new RecordedStatement(statement, new RecordedStatement.Moment(clockMillis, seed));
+    }
+
+    void keep(Execution write, Footprint footprint, Optional<WritePlan> plan) throws SQLException {
+        recordChecks();
+        record.addWrite(write, request.text, footprint, plan);
+        workspace.keepWrite();
+    }
+
+    private void keepBarrier(Execution write) throws SQLException {
+        if (record.recordsReads()) {
+            record.setSessionCounts(write.after());
+        }
+        keep(write, barrier(), Optional.empty());
+    }
+
+    private Footprint barrier() {
+        if (request.text.kind() != Kind.SETTING) {
+            return Footprint.ofBarrier(analysis());
+        }
+        Supplier<StatementAnalysis> own = analysis(); // but it changes what all later statements do
+        return Footprint.ofBarrier(() ->
+                new StatementAnalysis(TableSet.ALL, TableSet.ALL, own.get().cost()));
+    }
+
+    /** It must not keep this attempt, and so the statement's rows, in memory. */
+    Supplier<StatementAnalysis> analysis() {
+        TransactionRecord owner = record;
+        SqlText text = request.text;
+        return () -> owner.analysis(text);
+    }
+
+    /** The parts of a statement share its time, but not its random numbers. */
+    private RecordedStatement now(Statement statement) {
+        return Execution.at(clockMillis, statement);
+    }
+
+    /** Ends the statement. If it has failed, it keeps no lock. */
+    Done answer(StatementResult result) {
+        if (result instanceof StatementResult.Failed) {
+            dropLocks();
+        }
+        return new Done(result);
+    }
+
+    /** For a statement that has had no effect. */
+    void dropLocks() {
+        if (record.locksRows()) {
+            locks.drop();
+            checks.clear();
+        }
+    }
+
+    StatementResult withSessionRowid(StatementResult result) {
+        long rowid = record.sessionCounts().rowid();
+        if (result instanceof StatementResult.Changed changed) {
+            return new StatementResult.Changed(changed.rowsAffected(), rowid);
+        }
+        return result instanceof StatementResult.Rows rows
+                ? new StatementResult.Rows(rows.columns(), rows.rows(), rows.rowsAffected(), rowid)
+                : result;
+    }
+}

@@ -1,0 +1,25 @@
+package io.lightraft.sql.transaction.statement;
+
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.LockTable;
+import io.lightraft.sql.transaction.lock.RowLocks;
+
+/** What has become of an attempt to run a statement. Unless it is {@link Done}, the statement has changed nothing. */
+public sealed interface Outcome {
+
+    record Done(StatementResult result) implements Outcome {}
+
+    /**
+     * One of its locks is taken.
+     *
+     * @param beforeRetry further locks to wait for before the next attempt
+     */
+    record Blocked(LockTable.Answer<RowLocks.Locker> answer, LockSet beforeRetry) implements Outcome {}
+
+    /** SKIP LOCKED has chosen a row that another transaction then locked first. The next attempt will skip it. */
+    record LostRace(LockTable.Wait<RowLocks.Locker> avoided) implements Outcome {}
+
+    /** It can't run where it was attempted. */
+    record Unfit(Finding finding) implements Outcome {}
+}

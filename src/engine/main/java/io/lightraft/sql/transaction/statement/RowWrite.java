@@ -1,0 +1,431 @@
+package io.lightraft.sql.transaction.statement;
+
+import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.lock.LockKey;
+import io.lightraft.sql.transaction.lock.LockMode;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.Execution;
+import io.lightraft.sql.transaction.replay.Footprint;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.rewrite.Numbering;
+import io.lightraft.sql.transaction.rewrite.RowId;
+import io.lightraft.sql.transaction.rewrite.SqlFragment;
+import io.lightraft.sql.transaction.rewrite.TableShape;
+import io.lightraft.sql.transaction.rewrite.Unrepeatable;
+import io.lightraft.sql.transaction.rewrite.WriteEffects;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
+import io.lightraft.sql.transaction.rowid.TransactionRowids;
+import io.lightraft.sql.transaction.statement.Trial.Form;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Runs an INSERT, UPDATE or DELETE by its {@link WritePlan}, locks what it has touched, and records it. */
+final class RowWrite {
+    private static final TableSet SEQUENCES = TableSet.of("sqlite_sequence");
+
+    /** The rowids in a form depend on the rows that the connection has. */
+    private interface FormSource {
+        Form on(TransactionConnection connection) throws SQLException;
+    }
+
+    private final Attempt attempt;
+    private final TransactionRecord record;
+    private final Workspace workspace;
+    private final StatementLocks locks;
+
+    /** The number of the record's hashes before any trial. */
+    private final int hashMark;
+
+    RowWrite(Attempt attempt) {
+        this.attempt = attempt;
+        record = attempt.record;
+        workspace = attempt.workspace;
+        locks = attempt.locks;
+        hashMark = record.hashes().size();
+    }
+
+    Outcome run(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
+        WritePlan plan = attempt.planner().write(statement.sql()).orElse(null);
+        if (plan == null) {
+            return attempt.runAsWritten(statement); // for SQLite's error
+        }
+        List<@Nullable Object> values = plan.parameters().valuesOf(statement).orElse(null);
+        if (values == null) {
+            return plan.method() instanceof Unrepeatable why
+                    ? runGuarded(plan, statement, why)
+                    : runForResult(plan, statement);
+        }
+        if (plan.withCounts().isPresent() && !record.sessionCounts().equals(record.logCounts())) {
+            values.add(record.sessionCounts().rowid());
+            values.add(record.sessionCounts().changes());
+            return run(plan.withCounts().get().bind(values));
+        }
+        WritePlan.Method method = record.hasTemporary(plan.table()) ? Unrepeatable.NO_EQUAL_FORM : plan.method();
+        if (method instanceof Unrepeatable why) {
+            return runGuarded(plan, statement, why);
+        } else if (method instanceof WritePlan.Searched searched) {
+            return search(plan, searched, statement, values);
+        } else if (method instanceof WritePlan.Computed computed) {
+            return compute(plan, computed, statement, values);
+        } else if (method instanceof WritePlan.Selected selected) {
+            return select(plan, selected, statement, values);
+        } else if (method instanceof WritePlan.Values insert) {
+            return insert(plan, insert, statement, values);
+        }
+        return finish(tryWithFewSteps(plan, connection -> Form.of(statement, 1)));
+    }
+
+    /** Runs a statement as it was written. It takes its guards first, as it may be too slow to run twice. */
+    private Outcome runGuarded(WritePlan plan, Statement statement, Unrepeatable why)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Optional<Outcome> blocked = guard(plan, why);
+        return blocked.isPresent() ? blocked.get() : finish(tryWithAllSteps(plan, Form.asWritten(statement, why)));
+    }
+
+    /** Runs a statement as it was written that is expected to fail, or to find no row. */
+    private Outcome runForResult(WritePlan plan, Statement statement)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return finish(tryWithAllSteps(plan, Form.asWritten(statement, Unrepeatable.NO_EQUAL_FORM)));
+    }
+
+    private Outcome insert(WritePlan plan, WritePlan.Values insert, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Optional<Numbering> numbering = plan.numbering().filter(rowids -> rowids.generates(values));
+        if (numbering.isEmpty()) {
+            return finish(tryWithFewSteps(plan, connection -> Form.of(statement, insert.rows())));
+        } else if (numbering.get().text().isEmpty()) {
+            return runGuarded(plan, statement, Unrepeatable.GENERATED_ROWIDS);
+        }
+        Trial trial = tryWithFewSteps(
+                plan,
+                connection -> new GeneratedRowids(record, connection)
+                        .number(numbering.get(), values)
+                        .map(Form::of)
+                        .orElse(Form.asWritten(statement, Unrepeatable.GENERATED_ROWIDS)));
+        List<Long> rowids =
+                trial.form().numbered().map(Numbering.Numbered::rowids).orElse(List.of());
+        boolean hasSkippedSome =
+                trial.hasWritten() && !trial.run().hasFailed() && trial.flaw().isPresent();
+        if (!hasSkippedSome || !insert.maySkipSome() || Set.copyOf(rowids).size() < insert.rows()) {
+            return finish(trial);
+        }
+        // Rowids tell the skipped rows apart, and a replay can repeat the INSERT of the others.
+        TableShape table = numbering.get().table();
+        undo();
+        return run(numbering.get().only(rowid -> trial.touched().contains(table, rowid), rowids, values));
+    }
+
+    private Outcome compute(
+            WritePlan plan, WritePlan.Computed computed, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!(attempt.read(computed.query().bind(values)).result() instanceof StatementResult.Rows found)
+                || found.rows().isEmpty()) {
+            return runForResult(plan, statement);
+        }
+        return found.rows().size() == 1
+                ? runInstead(computed.ofRow(found.rows().get(0), values), plan, statement)
+                : runGuarded(plan, statement, Unrepeatable.SUBQUERY_IN_SET);
+    }
+
+    private Outcome search(
+            WritePlan plan, WritePlan.Searched searched, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!(attempt.read(searched.search().bind(values), searched.columns()).result()
+                instanceof StatementResult.Rows found)) {
+            return runForResult(plan, statement);
+        } else if (found.rows().size() > WritePlan.MAX_LISTED_ROWS) {
+            return searchMany(plan, searched, statement, values);
+        } else if (!found.rows().stream().allMatch(SqlFragment::areExact)) {
+            return runGuarded(plan, statement, Unrepeatable.NO_EQUAL_FORM);
+        }
+        List<RowId> rows = found.rows().stream().map(searched.table()::row).toList();
+        Form form = Form.ofSearch(searched.ofRows(rows, values), rows);
+        return finish(
+                rows.isEmpty()
+                        ? Trial.run(attempt, workspace.any(), plan, form)
+                        : tryWithFewSteps(plan, connection -> form));
+    }
+
+    private Outcome searchMany(
+            WritePlan plan, WritePlan.Searched searched, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (searched.largeSearch().isPresent()
+                && attempt.read(searched.largeSearch().get().bind(values), searched.columns())
+                                .result()
+                        instanceof StatementResult.Rows found
+                && found.rows().get(0).get(0) instanceof Long count
+                && found.rows().get(0).get(1) instanceof String rowids) {
+            return finish(tryWithAllSteps(plan, Form.of(searched.ofRowids(rowids, values), count)));
+        }
+        return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
+    }
+
+    private Outcome select(
+            WritePlan plan, WritePlan.Selected selected, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (!(attempt.read(selected.query().bind(values)).result() instanceof StatementResult.Rows found)
+                || found.rows().isEmpty()) {
+            return runForResult(plan, statement);
+        }
+        return found.rows().size() > WritePlan.MAX_LISTED_ROWS
+                ? runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS)
+                : runInstead(selected.ofRows(found.rows(), values), plan, statement);
+    }
+
+    /** Runs a statement that has the results of the original's queries as its values. */
+    private Outcome runInstead(Statement withResults, WritePlan plan, Statement statement)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        boolean isEqual = SqlFragment.areExact(withResults.positional())
+                && attempt.planner()
+                        .write(withResults.sql())
+                        .filter(other -> other.method() != Unrepeatable.TOO_LONG)
+                        .isPresent();
+        return isEqual ? run(withResults) : runGuarded(plan, statement, Unrepeatable.NO_EQUAL_FORM);
+    }
+
+    private Trial tryWithAllSteps(WritePlan plan, Form form)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return Trial.run(attempt, workspace.with(attempt.neededSteps()), plan, form);
+    }
+
+    /** First tries a write of given rows without the earlier ones. That stands if it shares no row or key with them. */
+    private Trial tryWithFewSteps(WritePlan plan, FormSource form)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        BitSet needed = attempt.neededSteps();
+        if (!workspace.missing(needed).isEmpty() && !plan.effects().passesOn()) {
+            Optional<TableShape> table = attempt.planner().table(plan.table());
+            Set<String> parents = table.map(TableShape::parents).orElse(Set.of());
+            TransactionConnection connection = workspace.with(record.steps().indispensable(needed, parents));
+            BitSet leftOut = workspace.missing(needed);
+            try {
+                Trial trial = Trial.run(attempt, connection, plan, form.on(connection));
+                if (leftOut.isEmpty()
+                        || (trial.isSelfContained(table) && record.steps().commute(leftOut, trial.locks()))) {
+                    return trial;
+                }
+            } catch (TransactionLost lost) {
+                // OR ROLLBACK may have met a row that an earlier write has removed.
+            }
+            undo();
+        }
+        TransactionConnection connection = workspace.with(needed);
+        return Trial.run(attempt, connection, plan, form.on(connection));
+    }
+
+    private void undo() throws SQLException {
+        workspace.undoTrial();
+        record.hashes().truncate(hashMark);
+    }
+
+    private Outcome finish(Trial trial) throws SQLException, TransactionEndedException {
+        boolean isLogged = trial.hasWritten() || attempt.logsEverything();
+        boolean isTooLarge = trial.touched().areTooMany()
+                || !record.locker().hasRoomFor(trial.locks().size());
+        boolean endsReplays = isTooLarge || (isLogged && !trial.hasWritten());
+        if (endsReplays && !workspace.hasWriteLock()) {
+            undo();
+            return new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.NOT_REPLAYABLE);
+        }
+        Optional<Outcome> obstacle = lock(trial, /* needsGuards= */ isLogged && !endsReplays);
+        if (obstacle.isPresent()) {
+            undo();
+            return obstacle.get();
+        }
+        if (endsReplays) {
+            record.makeUnreplayable();
+        }
+        if (isTooLarge) {
+            holdTablesInstead(trial.locks());
+        } else {
+            locks.hold(trial.locks());
+        }
+        StatementResult result = count(trial);
+        if (isLogged) {
+            keep(trial);
+        } else {
+            forget(trial);
+        }
+        return new Outcome.Done(result);
+    }
+
+    private Optional<Outcome> lock(Trial trial, boolean needsGuards) throws SQLException, TransactionEndedException {
+        Optional<Outcome> obstacle = makeRoom(trial);
+        if (obstacle.isEmpty() && !trial.locks().isEmpty()) {
+            boolean isSlow = workspace.hasWriteLock() && !trial.plan().inserts();
+            obstacle = isSlow ? locks.acquireBeforeRetry(trial.locks()) : locks.acquire(trial.locks());
+        }
+        if (obstacle.isEmpty() && needsGuards && trial.flaw().isPresent()) {
+            obstacle = guard(trial.plan(), trial.flaw().get());
+        }
+        return obstacle;
+    }
+
+    /** Keeps others from committing changes to the tables of a write that is replayed as it was written. */
+    private Optional<Outcome> guard(WritePlan plan, Unrepeatable why) throws SQLException, TransactionEndedException {
+        return record.isReplayable()
+                ? locks.guard(guardsOf(plan, plan.effects().written(), attempt.tablesUsed()), why.explanation())
+                : Optional.empty();
+    }
+
+    private static LockSet guardsOf(WritePlan plan, Set<String> written, Set<String> read) {
+        LockSet guards = new LockSet();
+        Set<String> tables = new TreeSet<>(written); // in one order, so that guards don't deadlock each other
+        tables.addAll(read);
+        tables.addAll(plan.effects().readByTriggers());
+        tables.forEach(table ->
+                guards.add(LockKey.ofContent(table), written.contains(table) ? LockMode.UPDATE : LockMode.SHARE));
+        return guards;
+    }
+
+    /**
+     * Waits for uncommitted rows whose rowids SQLite could choose for it, or for its triggers. It locks its own rows later,
+     * as their holder may want them.
+     */
+    private Optional<Outcome> makeRoom(Trial trial) throws SQLException {
+        LockSet inTheWay = new LockSet();
+        for (String name : numberedBySqlite(trial)) {
+            TableShape table =
+                    record.planner(trial.run().connection()).table(name).orElseThrow();
+            LongSummaryStatistics inserted =
+                    trial.touched().insertedRowids(table).summaryStatistics();
+            if (inserted.getCount() > 0) {
+                record.rowids()
+                        .makeRoom(table.definition().name(), inserted.getMin(), inserted.getCount())
+                        .mapToObj(rowid -> LockKey.ofRow(name, rowid))
+                        .filter(row -> record.locker().isTaken(row, LockMode.KEY_SHARE))
+                        .findFirst()
+                        .ifPresent(row -> inTheWay.add(row, LockMode.KEY_SHARE));
+            }
+        }
+        return inTheWay.isEmpty() ? Optional.empty() : locks.acquire(inTheWay);
+    }
+
+    private Set<String> numberedBySqlite(Trial trial) {
+        WritePlan plan = trial.plan();
+        boolean lacksRowids = trial.form().flaw().isPresent()
+                && plan.method() != Unrepeatable.TOO_LONG
+                && plan.numbering()
+                        .filter(rowids -> rowids.own().contains(new Numbering.Absent()))
+                        .isPresent();
+        if (!lacksRowids) {
+            return plan.effects().numberedByTriggers();
+        }
+        Set<String> tables = new TreeSet<>(plan.effects().numberedByTriggers());
+        tables.add(plan.table());
+        return tables;
+    }
+
+    /**
+     * Its rows are free, and nobody can take them while it has the write lock. It only has to keep others out from
+     * then until it is applied. A lock on the table would also wait for the holders of other rows, who can't commit.
+     */
+    private void holdTablesInstead(LockSet rows) {
+        record.hashes().truncate(hashMark);
+        LockSet tables = new LockSet();
+        rows.tables().forEach(table -> tables.add(LockKey.ofTable(table), LockMode.REMAINING_ROWS));
+        int before = record.locker().count();
+        locks.acquire(tables);
+        locks.hold(tables);
+        if (record.locker().count() > before) {
+            record.services().locks().countEscalation();
+        }
+    }
+
+    /** Ends a write that has changed nothing. It keeps only the rows that it has met, as in PostgreSQL. */
+    private void forget(Trial trial) throws SQLException {
+        // An INSERT that skips its row may still advance AUTOINCREMENT.
+        if (trial.run().hasFailed()
+                || record.analysis(attempt.request.text()).writes().intersects(SEQUENCES)) {
+            workspace.undoTrial();
+        } else {
+            workspace.forgetTrial();
+        }
+        if (trial.locks().isEmpty()) {
+            attempt.dropLocks();
+        }
+    }
+
+    private void keep(Trial trial) throws SQLException, TransactionEndedException {
+        WritePlan plan = trial.plan();
+        Optional<TableShape> table = target(trial);
+        if (plan.inserts() && table.isPresent()) {
+            reserveRowids(trial, table.get());
+        }
+        if (!numberedBySqlite(trial).isEmpty()) {
+            record.rowids().useRoom();
+        }
+        if (record.isReplayable()) {
+            noteUnstableTables(trial, table);
+        }
+        Optional<LockSet> covering = trial.isSelfContained(table) ? Optional.of(trial.locks()) : Optional.empty();
+        attempt.keep(trial.run(), Footprint.ofRows(attempt.analysis(), plan, covering), Optional.of(plan));
+    }
+
+    private void reserveRowids(Trial trial, TableShape table) {
+        String name = table.definition().name();
+        TransactionRowids rowids = record.rowids();
+        if (record.isReplayable()) {
+            // An upsert's too, which it may not have used.
+            trial.form()
+                    .numbered()
+                    .ifPresent(insert -> insert.generated().forEach(rowid -> rowids.reserve(name, rowid)));
+            trial.touched().insertedRowids(table).forEach(rowid -> rowids.reserve(name, rowid));
+        } else {
+            rowids.insertedWithLock(name);
+        }
+    }
+
+    /** Triggers see the data of each replay. They need guards only once the transaction uses what they have written. */
+    private void noteUnstableTables(Trial trial, Optional<TableShape> table)
+            throws SQLException, TransactionEndedException {
+        WritePlan plan = trial.plan();
+        WriteEffects effects = plan.effects();
+        if (trial.flaw().isPresent()) {
+            LockSet guards = guardsOf(plan, effects.written(), attempt.tablesUsed());
+            effects.written().forEach(written -> record.addUnstable(written, guards));
+        } else if (!effects.writtenByTriggers().isEmpty()) {
+            Set<String> unstable = new TreeSet<>(effects.writtenByTriggers());
+            // A trigger that only stamps the statement's own rows does the same in each replay.
+            boolean onlyStamps = unstable.equals(Set.of(plan.table()))
+                    && !effects.triggersRead()
+                    && table.filter(own -> trial.touched().countIn(own)
+                                    == trial.run().after().rowsAffected())
+                            .isPresent();
+            if (!onlyStamps) {
+                LockSet guards = guardsOf(plan, unstable, Set.of());
+                unstable.forEach(written -> record.addUnstable(written, guards));
+            }
+        }
+    }
+
+    private Optional<TableShape> target(Trial trial) throws SQLException {
+        return record.planner(trial.run().connection()).table(trial.plan().table());
+    }
+
+    /** Updates the session's counts, and returns the result for the client. */
+    private StatementResult count(Trial trial) throws SQLException {
+        Execution run = trial.run();
+        Counts after = run.after();
+        boolean hasInserted = after.rowid() != run.before().rowid()
+                || (trial.plan().inserts()
+                        && !run.hasFailed()
+                        && target(trial)
+                                .filter(trial.touched()::hasInsertedInto)
+                                .isPresent());
+        record.setSessionCounts(new Counts(
+                hasInserted ? after.rowid() : record.sessionCounts().rowid(), after.changes(), after.rowsAffected()));
+        return attempt.withSessionRowid(run.result());
+    }
+}

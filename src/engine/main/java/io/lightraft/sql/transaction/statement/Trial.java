@@ -1,0 +1,199 @@
+package io.lightraft.sql.transaction.statement;
+
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.Execution;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.rewrite.Numbering;
+import io.lightraft.sql.transaction.rewrite.OriginalText;
+import io.lightraft.sql.transaction.rewrite.RowId;
+import io.lightraft.sql.transaction.rewrite.SqlFragment;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.TableShape;
+import io.lightraft.sql.transaction.rewrite.Unrepeatable;
+import io.lightraft.sql.transaction.rewrite.WriteEffects;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
+import io.lightraft.sql.transaction.rows.CommittedRows;
+import io.lightraft.sql.transaction.rows.TouchedRows;
+import io.lightraft.sql.transaction.rows.WriteLocks;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write with row locks that has run, and is yet to be kept or undone.
+ *
+ * @param ownRows the rows of its table that a search or a probe has named
+ * @param hasWritten errs towards yes
+ * @param locks what it needs if it is kept
+ */
+record Trial(
+        WritePlan plan,
+        Form form,
+        Execution run,
+        TouchedRows touched,
+        List<RowId> ownRows,
+        boolean hasWritten,
+        LockSet locks) {
+    /**
+     * The statement as it is recorded.
+     *
+     * @param rows how many rows it must write or lock for a replay to do the same
+     * @param searched the rows that its search has found, if it has one
+     * @param flaw why a replay could do something else whatever it has done now
+     */
+    record Form(
+            Statement statement,
+            long rows,
+            Optional<List<RowId>> searched,
+            Optional<Numbering.Numbered> numbered,
+            Optional<Unrepeatable> flaw) {
+        static Form of(Statement statement, long rows) {
+            return new Form(statement, rows, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        static Form ofSearch(Statement statement, List<RowId> found) {
+            return new Form(statement, found.size(), Optional.of(found), Optional.empty(), Optional.empty());
+        }
+
+        static Form of(Numbering.Numbered insert) {
+            return new Form(
+                    insert.statement(),
+                    insert.rowids().size(),
+                    Optional.empty(),
+                    Optional.of(insert),
+                    Optional.empty());
+        }
+
+        static Form asWritten(Statement statement, Unrepeatable why) {
+            return new Form(statement, 0, Optional.empty(), Optional.empty(), Optional.of(why));
+        }
+    }
+
+    /** Runs a write on the connection, and finds its locks. */
+    static Trial run(Attempt attempt, TransactionConnection connection, WritePlan plan, Form form)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        TransactionRecord record = attempt.record;
+        long seed = ThreadLocalRandom.current().nextLong();
+        Optional<List<RowId>> ownRows = probe(attempt, connection, plan, form, seed);
+        TouchedRows touched =
+                new TouchedRows(record.locker().room() + record.hashes().size());
+        Execution run;
+        connection.onRowChanged(touched);
+        try {
+            run = attempt.write(connection, OriginalText.addTo(form.statement, attempt.request.statement()), seed);
+        } finally {
+            connection.onRowChanged(null);
+        }
+        boolean hasWritten = hasWritten(plan, run, touched);
+        if (plan.ownRows() instanceof WritePlan.LastInserted && !run.hasFailed()) {
+            ownRows = Optional.of(hasWritten ? List.of(RowId.ofRowid(run.after().rowid())) : List.of());
+        }
+        List<RowId> named = ownRows.orElse(List.of());
+        if (!hasWritten && (run.hasFailed() || named.isEmpty())) {
+            return new Trial(plan, form, run, touched, List.of(), /* hasWritten= */ false, new LockSet());
+        }
+        try (CommittedRows committed = record.committedRows()) {
+            WriteLocks locks = record.locksOf(plan, connection, committed).addOwnRows(named, touched);
+            if (hasWritten) {
+                if (ownRows.isEmpty() || hasMissedRows(plan, run, touched, record.planner(connection))) {
+                    locks.addUnknownRows(plan.table());
+                }
+                locks.addTouched(touched);
+            }
+            return new Trial(plan, form, run, touched, named, hasWritten, locks.locks());
+        }
+    }
+
+    /** Returns the rows of its table that the update hook will miss. Empty if nobody can tell them. */
+    private static Optional<List<RowId>> probe(
+            Attempt attempt, TransactionConnection connection, WritePlan plan, Form form, long seed)
+            throws SQLException, TransactionLost {
+        if (plan.ownRows() instanceof WritePlan.Reported) {
+            return Optional.of(form.searched.orElse(List.of()));
+        }
+        StatementPlanner planner = attempt.record.planner(connection);
+        TableShape table = planner.table(plan.table()).orElseThrow();
+        boolean setsKeys = !table.reportsRows() && plan.effects().mayMoveRowsOf(table.name());
+        if (form.searched.isPresent() && !setsKeys) {
+            return form.searched;
+        }
+        WritePlan ofForm = planner.write(form.statement.sql()).orElse(plan);
+        Optional<List<@Nullable Object>> values = ofForm.parameters().valuesOf(form.statement);
+        boolean lacksOldKeys = setsKeys && !plan.inserts() && form.searched.isEmpty();
+        if (!(ofForm.ownRows() instanceof WritePlan.Probed probed)
+                || values.isEmpty()
+                || lacksOldKeys
+                || attempt.record.hasTemporary(plan.table())) {
+            return Optional.empty();
+        }
+        List<RowId> rows = new ArrayList<>(form.searched.orElse(List.of()));
+        for (SqlFragment probe : probed.probes()) {
+            if (!(attempt.probe(connection, probe.bind(values.get()), seed) instanceof StatementResult.Rows keys)
+                    || keys.rows().size() > WritePlan.MAX_LISTED_ROWS
+                    || !keys.rows().stream().allMatch(SqlFragment::areExact)) {
+                return Optional.empty();
+            }
+            keys.rows().forEach(key -> rows.add(table.row(key)));
+        }
+        return Optional.of(rows);
+    }
+
+    /** A DELETE without WHERE reports no row. Of a row that REPLACE has written twice, only the last keys are known. */
+    private static boolean hasMissedRows(WritePlan plan, Execution run, TouchedRows touched, StatementPlanner planner)
+            throws SQLException {
+        Optional<TableShape> table = planner.table(plan.table()).filter(TableShape::reportsRows);
+        if (table.isEmpty()) {
+            return false;
+        }
+        int reported = touched.countIn(table.get());
+        return (reported == 0 || plan.effects().mayReplaceRowsOf(plan.table()))
+                && reported < run.after().rowsAffected();
+    }
+
+    /** OR FAIL and triggers can write without a count. */
+    private static boolean hasWritten(WritePlan plan, Execution run, TouchedRows touched) {
+        WriteEffects effects = plan.effects();
+        boolean mayHaveTemporaryTriggers = run.connection().hasChangedSchema();
+        if (run.result() instanceof StatementResult.Failed failed) {
+            boolean mayHaveBegun = !touched.isEmpty() || effects.mayEscapeHook();
+            return SqlErrors.isConstraint(failed.code())
+                    && ((effects.mayFailPartly() && mayHaveBegun) || mayHaveTemporaryTriggers);
+        }
+        return run.after().rowsAffected() > 0
+                || !touched.isEmpty()
+                || (effects.hasEarlyTriggers() && effects.mayEscapeHook())
+                || mayHaveTemporaryTriggers;
+    }
+
+    /** Returns why a replay could do something else. One that has skipped rows without locking them may not skip them again. */
+    Optional<Unrepeatable> flaw() {
+        if (form.flaw.isPresent()) {
+            return form.flaw;
+        }
+        boolean hasMetAllRows =
+                plan.inserts() && ownRows.size() == form.rows && !plan.effects().mayMoveRowsOf(plan.table());
+        boolean isComplete = !run.hasFailed() && (run.after().rowsAffected() == form.rows || hasMetAllRows);
+        return isComplete ? Optional.empty() : Optional.of(Unrepeatable.SKIPS_ROWS);
+    }
+
+    /** Whether its locks cover all that it has read and written. Of a row that it wrote twice, they have only the last keys. */
+    boolean isSelfContained(Optional<TableShape> table) {
+        long distinctRows = table.filter(TableShape::reportsRows).isPresent()
+                ? touched.countIn(table.get())
+                : ownRows.stream().mapToLong(RowId::id).distinct().count();
+        return hasWritten
+                && flaw().isEmpty()
+                && !plan.effects().passesOn()
+                && distinctRows >= form.rows
+                && !locks.hasTable();
+    }
+}

@@ -1,0 +1,232 @@
+package io.lightraft.sql.transaction.statement;
+
+import io.lightraft.sql.transaction.connection.SharedWriter;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.ReplayBudget;
+import io.lightraft.sql.transaction.replay.Replayer;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Where a statement runs on top of its transaction's writes. If it writes, nothing is applied meanwhile. */
+public abstract sealed class Workspace {
+    /** Returns the workspace of a transaction whose own connection has all its writes. */
+    public static Workspace own(TransactionConnection connection, boolean hasWriteLock) {
+        return new Own(connection, hasWriteLock);
+    }
+
+    /** @param isCancelled stops the statement, for which the apply worker waits */
+    public static Workspace shared(SharedWriter.Turn turn, TransactionRecord record, BooleanSupplier isCancelled) {
+        return new Shared(turn, record, isCancelled);
+    }
+
+    abstract boolean hasWriteLock();
+
+    /** Whether the connection has all steps, so that nobody needs to know which of them a statement depends on. */
+    abstract boolean hasAllSteps();
+
+    /**
+     * Returns a connection that has at least the steps at these positions. Earlier ones may no longer be used.
+     *
+     * @throws SQLException with SQLITE_INTERRUPT if the replay is too long for the shared writer
+     */
+    abstract TransactionConnection with(BitSet steps) throws SQLException, TransactionEndedException;
+
+    TransactionConnection any() throws SQLException, TransactionEndedException {
+        return with(new BitSet());
+    }
+
+    /** Returns those of some steps that the connection doesn't have. */
+    abstract BitSet missing(BitSet steps);
+
+    /** Comes before a write that may have to be undone. */
+    abstract void beginTrial() throws SQLException;
+
+    /** Keeps a write, which has become the record's last step. */
+    abstract void keepWrite() throws SQLException;
+
+    abstract void undoTrial() throws SQLException;
+
+    /** Ends a write that has changed nothing. Unlike {@link #undoTrial}, it leaves the earlier steps on the connection. */
+    abstract void forgetTrial() throws SQLException;
+
+    /** Keeps the record's steps few. */
+    abstract void mergeSteps(TransactionRecord record);
+
+    private static final class Own extends Workspace {
+        private final TransactionConnection connection;
+        private final boolean hasWriteLock;
+        private boolean isInTrial;
+
+        Own(TransactionConnection connection, boolean hasWriteLock) {
+            this.connection = connection;
+            this.hasWriteLock = hasWriteLock;
+        }
+
+        @Override
+        boolean hasWriteLock() {
+            return hasWriteLock;
+        }
+
+        @Override
+        boolean hasAllSteps() {
+            return true;
+        }
+
+        @Override
+        TransactionConnection with(BitSet steps) {
+            return connection;
+        }
+
+        @Override
+        BitSet missing(BitSet steps) {
+            return new BitSet();
+        }
+
+        @Override
+        void beginTrial() throws SQLException {
+            connection.execute("SAVEPOINT _lightraft_attempt");
+            isInTrial = true;
+        }
+
+        @Override
+        void keepWrite() throws SQLException {
+            if (isInTrial) {
+                isInTrial = false;
+                connection.execute("RELEASE _lightraft_attempt");
+            }
+        }
+
+        @Override
+        void undoTrial() throws SQLException {
+            connection.execute("ROLLBACK TO _lightraft_attempt");
+            keepWrite();
+        }
+
+        @Override
+        void forgetTrial() throws SQLException {
+            undoTrial();
+        }
+
+        @Override
+        void mergeSteps(TransactionRecord record) {
+            record.mergeSteps();
+        }
+    }
+
+    /** The steps of a record that the shared writer's connection has. */
+    private record Contents(TransactionRecord record, BitSet steps) implements SharedWriter.Contents {}
+
+    private static final class Shared extends Workspace {
+        private final SharedWriter.Turn turn;
+        private final TransactionRecord record;
+        private final BooleanSupplier isCancelled;
+
+        Shared(SharedWriter.Turn turn, TransactionRecord record, BooleanSupplier isCancelled) {
+            this.turn = turn;
+            this.record = record;
+            this.isCancelled = isCancelled;
+        }
+
+        private Optional<BitSet> present() {
+            return turn.contents() instanceof Contents contents && contents.record == record
+                    ? Optional.of(contents.steps)
+                    : Optional.empty();
+        }
+
+        @Override
+        boolean hasWriteLock() {
+            return false;
+        }
+
+        @Override
+        boolean hasAllSteps() {
+            return present().map(BitSet::cardinality).orElse(0)
+                    == record.steps().size();
+        }
+
+        @Override
+        TransactionConnection with(BitSet steps) throws SQLException, TransactionEndedException {
+            if (present().isEmpty()) {
+                resume();
+            }
+            if (!steps.isEmpty() && !missing(steps).isEmpty()) {
+                replay(steps);
+            }
+            turn.connection().limitWork(ReplayBudget.STEPS).orUntil(isCancelled);
+            return turn.connection();
+        }
+
+        /** Recorded answers are all checked on a later state. Otherwise the transaction would see two states. */
+        private void resume() throws SQLException, TransactionEndedException {
+            Replayer replayer = new Replayer(record, turn.begin(record.session()));
+            if (record.recordsReads() && !replayer.isCurrent()) {
+                replayer.replayOnCommitted();
+                turn.setContents(new Contents(record, record.steps().all()));
+            } else {
+                replayer.checkObstacles();
+                turn.setContents(new Contents(record, new BitSet()));
+            }
+        }
+
+        /** Steps must run in their order, so those that are present run again. */
+        private void replay(BitSet steps) throws SQLException, TransactionEndedException {
+            BitSet all = (BitSet) present().orElseThrow().clone();
+            boolean isEmpty = all.isEmpty();
+            all.or(steps);
+            if (record.locksRows()
+                    && !record.budget().admitsReplay(record.steps().work(all))) {
+                throw TransactionConnection.interrupted();
+            }
+            TransactionConnection connection = isEmpty ? turn.connection() : turn.begin(record.session());
+            connection
+                    .limitWork(record.budget().limitOfReplay(/* isGenerous= */ false))
+                    .orUntil(isCancelled);
+            new Replayer(record, connection).replay(all);
+            turn.setContents(new Contents(record, all));
+        }
+
+        @Override
+        BitSet missing(BitSet steps) {
+            BitSet missing = new BitSet();
+            missing.or(steps);
+            present().ifPresent(missing::andNot);
+            return missing;
+        }
+
+        @Override
+        void beginTrial() {
+            // It is undone with all the others, which are replayed when they are needed.
+        }
+
+        @Override
+        void keepWrite() {
+            present().orElseThrow().set(record.steps().size() - 1);
+        }
+
+        @Override
+        void undoTrial() {
+            turn.rollBack();
+        }
+
+        @Override
+        void forgetTrial() {
+            // The connection is as it was.
+        }
+
+        @Override
+        void mergeSteps(TransactionRecord own) {
+            boolean hadAll = hasAllSteps();
+            if (record.mergeSteps()) {
+                if (hadAll) {
+                    turn.setContents(new Contents(record, record.steps().all()));
+                } else {
+                    turn.rollBack();
+                }
+            }
+        }
+    }
+}
