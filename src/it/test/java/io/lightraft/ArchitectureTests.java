@@ -392,6 +392,7 @@ class ArchitectureTests {
                         ROOT + "jdbc.resend",
                         ROOT + "jdbc.text",
                         ROOT + "jdbc.keys",
+                        ROOT + "jdbc.postgres",
                         ROOT + "jdbc.transaction",
                         ROOT + "jdbc.url",
                         "java..",

@@ -3,6 +3,7 @@ package io.lightraft.jdbc;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.text.SelectList;
+import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,20 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Asks a node where the columns of a query come from, and caches that, since some programs ask after every query. */
 final class ColumnOrigins {
 
+    /** See {@link Origin#integerType}. */
+    interface IntegerTypes {
+        DeclaredType of(String query, String label) throws SQLException;
+    }
+
     private static final int MAX_QUERIES = 100;
 
     private final Map<String, List<Column>> described = new ConcurrentHashMap<>();
     private final DriverSession session;
     private final GeneratedKeys.Tables tables;
+    private final IntegerTypes integerTypes;
 
-    ColumnOrigins(DriverSession session, GeneratedKeys.Tables tables) {
+    ColumnOrigins(DriverSession session, GeneratedKeys.Tables tables, IntegerTypes integerTypes) {
+        this.integerTypes = integerTypes;
         this.session = session;
         this.tables = tables;
     }
@@ -30,6 +38,11 @@ final class ColumnOrigins {
                 String table =
                         columns.size() < column ? null : columns.get(column - 1).table();
                 return table == null ? "" : table;
+            }
+
+            @Override
+            public DeclaredType integerType(String label) throws SQLException {
+                return integerTypes.of(query, label);
             }
 
             @Override

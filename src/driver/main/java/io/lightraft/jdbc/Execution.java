@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /** One execution of a JDBC statement. Rewrites its SQL for SQLite, and runs it on the connection's session. */
-final class Execution {
+final class Execution implements Runner {
 
     /** @param returnsKeys whether a RETURNING clause was added for the generated keys */
     private record Rewritten(String sql, boolean returnsKeys) {}
@@ -41,8 +41,8 @@ final class Execution {
         session = connection.session();
     }
 
-    /** @param rows how many rows to wait for. The others arrive while the program reads. */
-    Executed runOne(BoundStatement statement, int rows) throws SQLException {
+    @Override
+    public Executed runOne(BoundStatement statement, int rows) throws SQLException {
         BoundStatement translated = translate(statement);
         Rewritten rewritten = withKeys(translated);
         connection.sequences.lockFor(statement.sql(), session, call);
@@ -76,7 +76,8 @@ final class Execution {
     }
 
     /** Runs the statements of one SQL string. They get no RETURNING clause. */
-    List<Executed> runScript(List<String> given) throws SQLException {
+    @Override
+    public List<Executed> runScript(List<String> given) throws SQLException {
         List<Executed> executed = new ArrayList<>();
         for (List<BoundStatement> part :
                 parts(given.stream().map(BoundStatement::new).toList())) {
@@ -128,7 +129,8 @@ final class Execution {
         return executed;
     }
 
-    List<Executed> runBatch(List<BoundStatement> given) throws BatchUpdateException {
+    @Override
+    public List<Executed> runBatch(List<BoundStatement> given) throws BatchUpdateException {
         List<List<BoundStatement>> parts = parts(given);
         if (parts.size() == 1) {
             return runBatchPart(given);
@@ -154,7 +156,7 @@ final class Execution {
         }
     }
 
-    private static long[] countsBefore(SQLException failure, List<Executed> earlierParts) {
+    static long[] countsBefore(SQLException failure, List<Executed> earlierParts) {
         long[] lastPart = failure instanceof BatchUpdateException batch ? batch.getLargeUpdateCounts() : new long[0];
         return LongStream.concat(
                         earlierParts.stream().mapToLong(ran -> ran.outcome().changedRows()), LongStream.of(lastPart))

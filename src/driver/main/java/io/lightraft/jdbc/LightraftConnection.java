@@ -12,11 +12,13 @@ import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
 import io.lightraft.jdbc.metadata.SchemaNames;
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.text.Escapes;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import io.lightraft.jdbc.value.TypeMode;
 import java.sql.ClientInfoStatus;
@@ -31,6 +33,7 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -47,6 +50,10 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     final SequenceTables sequences;
     final ColumnOrigins origins;
     final ColumnForms forms;
+
+    /** Present with {@code compatibility=postgresql}. */
+    final Optional<Compatibility> compatibility;
+
     private final Map<SchemaNames.Level, SchemaNames.Selection> selected = new ConcurrentHashMap<>();
     private int isolation;
     private int savepoints;
@@ -56,10 +63,13 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.isolation = defaultIsolation();
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
-        this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)));
+        this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)), this::integerType);
         this.dateTimes = new DateTimes(url.zone(), url.writesMillis());
         TypeMode types = url.get(Property.TYPES).equals("declared") ? TypeMode.DECLARED : TypeMode.SQLITE;
         this.forms = new ColumnForms(types, session.tableKeys, dateTimes);
+        this.compatibility = url.isPostgresql()
+                ? Optional.of(new Compatibility(session.tableKeys, dateTimes, url.isOn(Property.CASE_SENSITIVE_LIKE)))
+                : Optional.empty();
     }
 
     static LightraftConnection open(ConnectionUrl url) throws SQLException {
@@ -83,6 +93,17 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     TableKey keyOf(String table, Call call) throws SQLException {
         return session.tableKeys.get(table, queries(call));
+    }
+
+    private DeclaredType integerType(String query, String label) throws SQLException {
+        return compatibility.isPresent()
+                ? compatibility.get().integerType(query, label, this::query)
+                : DeclaredType.of(null);
+    }
+
+    /** Returns a program's statement in SQLite's SQL. */
+    ParsedSql inSqlite(ParsedSql sql, TableKeys.Query query) throws SQLException {
+        return compatibility.isPresent() ? compatibility.get().rewrite(sql, query) : sql;
     }
 
     /** Runs the driver's own queries as part of a call. */
@@ -405,13 +426,19 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
             return type.cast(schemaNames());
         } else if (type == TypeMode.class) {
             return type.cast(forms.mode);
+        } else if (type == Compatibility.class && compatibility.isPresent()) {
+            return type.cast(compatibility.get());
         }
         return type == Changes.class ? type.cast(new Changes(() -> open(url), dateTimes)) : super.unwrap(type);
     }
 
     @Override
     public boolean isWrapperFor(Class<?> type) {
-        return type == Changes.class || type == SchemaNames.class || type == TypeMode.class || super.isWrapperFor(type);
+        return type == Changes.class
+                || type == SchemaNames.class
+                || type == TypeMode.class
+                || (type == Compatibility.class && compatibility.isPresent())
+                || super.isWrapperFor(type);
     }
 
     /** Describes the connection without its credentials. */

@@ -70,7 +70,9 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
             }
             given.add(argument);
         }
-        return connection.forms.bind(sql, given, this::querySchema);
+        // Without parameters it may be a script, whose statements are rewritten when they run.
+        ParsedSql rewritten = given.isEmpty() ? sql : connection.inSqlite(sql, this::querySchema);
+        return connection.forms.bind(rewritten, given, this::querySchema);
     }
 
     private List<@Nullable Object[]> querySchema(String query, Object... values) throws SQLException {

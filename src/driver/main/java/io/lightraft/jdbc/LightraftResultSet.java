@@ -326,7 +326,11 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
         Object value = value(column);
-        return Conversions.byType(declaredType(column), value, moments);
+        DeclaredType type = declaredType(column);
+        if (value instanceof Long && type.name().isEmpty()) {
+            type = origin.integerType(rows.columns().get(column - 1).name());
+        }
+        return Conversions.byType(type, value, moments);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
+import io.lightraft.jdbc.postgres.Refusal;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
 import java.sql.Connection;
@@ -84,16 +85,21 @@ class LightraftStatement extends PlainStatement {
         }
         try {
             return statements.size() > 1 ? runSeveral(statements) : runOne(statement);
+        } catch (Refusal refusal) {
+            throw refusal.within(statement.sql());
         } finally {
             running = null;
         }
     }
 
     /** Starts the query timeout, and lets {@link #cancel} find the call. The caller clears {@link #running}. */
-    private Execution startExecution() {
+    private Runner startExecution() {
         Call call = connection.session().call(timeoutSeconds);
         running = call;
-        return new Execution(connection, keysWanted, call);
+        Runner execution = new Execution(connection, keysWanted, call);
+        return connection.compatibility.isPresent()
+                ? new PostgresExecution(connection, connection.compatibility.get(), execution, call)
+                : execution;
     }
 
     private static List<String> split(BoundStatement statement) {

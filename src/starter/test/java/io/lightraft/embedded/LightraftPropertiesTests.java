@@ -92,6 +92,7 @@ class LightraftPropertiesTests {
 
         List<String> known =
                 new ArrayList<>(List.of("lightraft.enabled", "lightraft.jdbc.isolation", "lightraft.jdbc.begin"));
+        known.add("lightraft.jdbc.compatibility");
         known.addAll(names("lightraft.", LightraftProperties.class));
         known.addAll(names("lightraft.backup.", LightraftProperties.Backup.class));
         known.addAll(names("lightraft.limits.", LightraftProperties.Limits.class));

@@ -1,9 +1,12 @@
 package io.lightraft.jdbc.flyway;
 
 import io.lightraft.jdbc.Driver;
+import io.lightraft.jdbc.postgres.Compatibility;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.sqlite.SQLiteDatabase;
@@ -17,6 +20,7 @@ public final class LightraftDatabaseType extends SQLiteDatabaseType {
 
     private static final Pattern SECRETS = Pattern.compile("[?&](?i:password|token)=([^&]*)");
     private static final String VIRTUAL_TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0";
+    private static final String NAMES = "SELECT name FROM sqlite_schema WHERE type = ? AND name NOT GLOB 'sqlite_*'";
 
     @Override
     public String getName() {
@@ -59,6 +63,17 @@ public final class LightraftDatabaseType extends SQLiteDatabaseType {
                 JdbcTemplate sql = getMainConnection().getJdbcTemplate();
                 for (String table : sql.queryForStringList(VIRTUAL_TABLES)) {
                     sql.execute("DROP TABLE " + quote(table));
+                }
+                // A table takes its sequences with it too, and without CASCADE stays while another references it.
+                if (sql.getConnection().isWrapperFor(Compatibility.class)) {
+                    for (String view : sql.queryForStringList(NAMES, "view")) {
+                        sql.execute("DROP VIEW IF EXISTS " + quote(view) + " CASCADE");
+                    }
+                    List<String> tables = sql.queryForStringList(NAMES, "table");
+                    if (!tables.isEmpty()) {
+                        sql.execute(
+                                tables.stream().map(this::quote).collect(Collectors.joining(", ", "DROP TABLE ", "")));
+                    }
                 }
             }
         };

@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.hibernate;
 
 import io.lightraft.jdbc.metadata.SchemaNames;
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.value.TimeZoneSource;
 import io.lightraft.jdbc.value.TypeMode;
 import java.lang.System.Logger.Level;
@@ -24,15 +25,22 @@ import org.jspecify.annotations.Nullable;
  * @param millis whether it writes them as numbers instead
  * @param unicodeCase whether all nodes have {@code unicode_lower} and {@code unicode_upper}
  * @param schemaNames those that other persistence units use for the cluster
+ * @param isPostgresql whether the URL has {@code compatibility=postgresql}
  */
 record ConnectionTraits(
-        ZoneId zone, boolean millis, boolean unicodeCase, SchemaNames schemaNames, TypeMode types, LockScope locks) {
+        ZoneId zone,
+        boolean millis,
+        boolean unicodeCase,
+        SchemaNames schemaNames,
+        TypeMode types,
+        LockScope locks,
+        boolean isPostgresql) {
 
     /** @param metadata null if Hibernate may not connect while it starts */
     static ConnectionTraits of(@Nullable DatabaseMetaData metadata) {
         if (metadata == null) {
             return new ConnectionTraits(
-                    ZoneOffset.UTC, false, true, new SchemaNames(), TypeMode.SQLITE, LockScope.DATABASE);
+                    ZoneOffset.UTC, false, true, new SchemaNames(), TypeMode.SQLITE, LockScope.DATABASE, false);
         }
         try {
             Connection connection = metadata.getConnection();
@@ -47,7 +55,8 @@ record ConnectionTraits(
                     unwrap(connection, TypeMode.class, TypeMode.SQLITE),
                     metadata.getDefaultTransactionIsolation() == Connection.TRANSACTION_READ_COMMITTED
                             ? LockScope.ROWS
-                            : LockScope.DATABASE);
+                            : LockScope.DATABASE,
+                    connection.isWrapperFor(Compatibility.class));
         } catch (SQLException e) {
             throw new JDBCException("Could not read the settings of the Lightraft connection", e);
         }

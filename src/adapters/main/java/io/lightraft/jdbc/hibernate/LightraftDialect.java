@@ -331,6 +331,11 @@ public class LightraftDialect extends LockingDialect {
     }
 
     @Override
+    public String getCascadeConstraintsString() {
+        return traits.isPostgresql() ? " cascade" : "";
+    }
+
+    @Override
     public boolean dropConstraints() {
         return false;
     }

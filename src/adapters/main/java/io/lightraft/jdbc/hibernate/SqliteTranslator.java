@@ -40,6 +40,7 @@ import org.hibernate.sql.ast.tree.predicate.BetweenPredicate;
 import org.hibernate.sql.ast.tree.predicate.ComparisonPredicate;
 import org.hibernate.sql.ast.tree.predicate.InListPredicate;
 import org.hibernate.sql.ast.tree.predicate.Junction;
+import org.hibernate.sql.ast.tree.predicate.LikePredicate;
 import org.hibernate.sql.ast.tree.select.QueryGroup;
 import org.hibernate.sql.ast.tree.select.QueryPart;
 import org.hibernate.sql.ast.tree.select.QuerySpec;
@@ -479,5 +480,14 @@ final class SqliteTranslator<T extends JdbcOperation> extends AbstractSqlAstTran
     @SuppressWarnings("ProtectedMembersInFinalClass")
     protected boolean supportsSimpleQueryGrouping() {
         return false;
+    }
+
+    /** In HQL a backslash escapes nothing, unless the query says so. */
+    @Override
+    public void visitLikePredicate(LikePredicate like) {
+        super.visitLikePredicate(like);
+        if (traits.isPostgresql() && like.getEscapeCharacter() == null) {
+            appendSql(" escape ''");
+        }
     }
 }

@@ -40,6 +40,12 @@ public final class AlterGenerator extends LightraftGenerator {
                 || statement instanceof DropTableStatement;
     }
 
+    /** For these two, Liquibase would ask PostgreSQL's catalog, or send ALTER TABLE for a view. */
+    @Override
+    boolean isSentAsToPostgresql(AbstractSqlStatement statement) {
+        return !(statement instanceof DropPrimaryKeyStatement || statement instanceof RenameViewStatement);
+    }
+
     @Override
     List<String> generate(
             AbstractSqlStatement statement,

@@ -237,6 +237,9 @@ final class Alteration {
     }
 
     private List<String> dropPrimaryKey(String name) {
+        if (database.isPostgresql()) {
+            return List.of("ALTER TABLE " + quote(name) + " DROP PRIMARY KEY");
+        }
         return rebuild(name, table -> {
             boolean found = table.remove(key -> key.kind().equals("PRIMARY"));
             require(found, "primary key", name);

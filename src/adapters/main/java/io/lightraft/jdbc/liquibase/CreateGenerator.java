@@ -46,6 +46,11 @@ public final class CreateGenerator extends LightraftGenerator {
     }
 
     @Override
+    boolean isSentAsToPostgresql(AbstractSqlStatement statement) {
+        return true;
+    }
+
+    @Override
     List<String> generate(
             AbstractSqlStatement statement,
             LightraftDatabase database,

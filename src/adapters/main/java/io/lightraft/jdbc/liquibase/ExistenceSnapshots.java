@@ -37,7 +37,7 @@ public final class ExistenceSnapshots implements SnapshotGenerator {
 
     private static boolean isSequence(LightraftDatabase database, String name) {
         Set<String> columns = database.schema().columnTypes(name).keySet();
-        return columns.size() == 1 && columns.contains("next_val");
+        return columns.contains("next_val") && (columns.size() == 1 || columns.contains("increment_by"));
     }
 
     /** A constraint that was added later is an index. The others have their names only in CREATE TABLE. */

@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.liquibase;
 
 import io.lightraft.jdbc.Driver;
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.text.ColumnDefaults;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -19,14 +20,19 @@ import liquibase.database.DatabaseConnection;
 import liquibase.database.core.SQLiteDatabase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
+import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.statement.DatabaseFunction;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
 import liquibase.structure.core.Index;
 import liquibase.structure.core.Schema;
+import liquibase.structure.core.Table;
 import org.jspecify.annotations.Nullable;
 
-/** Lightraft as Liquibase sees it. It is still {@code sqlite} in a changelog's {@code dbms}, and has SQLite's types. */
+/**
+ * Lightraft as Liquibase sees it. It is still {@code sqlite} in a changelog's {@code dbms}, and has SQLite's types. With
+ * {@code compatibility=postgresql} it is {@code postgresql}, and has the types of that.
+ */
 public class LightraftDatabase extends SQLiteDatabase {
 
     static final ColumnDefaults FUNCTIONS = new ColumnDefaults("CURRENT_TIMESTAMP", "uuid4()");
@@ -42,10 +48,42 @@ public class LightraftDatabase extends SQLiteDatabase {
                     + " WHERE")
             .split(" "));
 
+    private boolean isPostgresql;
+
     /** Liquibase registers an unconnected instance, and only one for each name. SQLite's own must stay registered. */
     @Override
     public String getShortName() {
-        return getConnection() == null ? "lightraft" : super.getShortName();
+        if (getConnection() == null) {
+            return "lightraft";
+        }
+        return isPostgresql ? "postgresql" : super.getShortName();
+    }
+
+    @Override
+    public void setConnection(DatabaseConnection connection) {
+        try {
+            isPostgresql = connection instanceof JdbcConnection jdbc
+                    && jdbc.getUnderlyingConnection().isWrapperFor(Compatibility.class);
+        } catch (SQLException e) {
+            throw new UnexpectedLiquibaseException("Could not read the settings of the Lightraft connection", e);
+        }
+        if (isPostgresql) {
+            sequenceNextValueFunction = "nextval('%s')";
+            sequenceCurrentValueFunction = "currval('%s')";
+        }
+        super.setConnection(connection);
+    }
+
+    /** Whether the driver takes PostgreSQL's DDL. */
+    boolean isPostgresql() {
+        return isPostgresql;
+    }
+
+    /** The sequence of a serial column goes with its table, so {@code dropAll} must not see it. */
+    @Override
+    public boolean isSystemObject(@Nullable DatabaseObject object) {
+        return super.isSystemObject(object)
+                || (isPostgresql && object instanceof Table && schema().isOwnedSequence(object.getName()));
     }
 
     @Override
@@ -115,7 +153,7 @@ public class LightraftDatabase extends SQLiteDatabase {
     @Override
     public @Nullable String generateDatabaseFunctionValue(DatabaseFunction function) {
         String sql = super.generateDatabaseFunctionValue(function);
-        return sql == null ? null : FUNCTIONS.function(sql).orElse(sql);
+        return sql == null || isPostgresql ? sql : FUNCTIONS.function(sql).orElse(sql);
     }
 
     /** Adds the fraction that the driver writes, because texts are equal only if all characters are. */

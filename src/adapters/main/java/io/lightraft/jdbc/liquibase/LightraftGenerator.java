@@ -2,6 +2,7 @@ package io.lightraft.jdbc.liquibase;
 
 import java.util.List;
 import liquibase.database.Database;
+import liquibase.database.core.PostgresDatabase;
 import liquibase.database.core.SQLiteDatabase;
 import liquibase.exception.ValidationErrors;
 import liquibase.sql.Sql;
@@ -25,6 +26,11 @@ abstract class LightraftGenerator extends AbstractSqlGenerator<AbstractSqlStatem
             LightraftDatabase database,
             SqlGeneratorChain<AbstractSqlStatement> standard);
 
+    /** Whether the driver does the work with {@code compatibility=postgresql}. */
+    boolean isSentAsToPostgresql(AbstractSqlStatement statement) {
+        return false;
+    }
+
     @Override
     public int getPriority() {
         return PRIORITY_DATABASE + 1;
@@ -47,6 +53,9 @@ abstract class LightraftGenerator extends AbstractSqlGenerator<AbstractSqlStatem
     public Sql[] generateSql(
             AbstractSqlStatement statement, Database database, SqlGeneratorChain<AbstractSqlStatement> standard) {
         if (database instanceof LightraftDatabase lightraft) {
+            if (lightraft.isPostgresql() && isSentAsToPostgresql(statement)) {
+                return SqlGeneratorFactory.getInstance().generateSql(statement, new PostgresDatabase());
+            }
             return generate(statement, lightraft, standard).stream()
                     .map(UnparsedSql::new)
                     .toArray(Sql[]::new);

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.keys.ConnectionQuery;
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.keys.UuidColumn;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,6 +58,12 @@ final class SchemaQueries {
         return firstColumn("""
                 SELECT DISTINCT t.name FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
                 WHERE t.type = 'table' AND k."table" = ?1 COLLATE NOCASE AND t.name <> ?1 COLLATE NOCASE""", table);
+    }
+
+    boolean isOwnedSequence(String table) {
+        return columnTypes(table).keySet().containsAll(List.of("next_val", "is_owned"))
+                && !firstColumn("SELECT 1 FROM " + SqlNames.quote(table) + " WHERE is_owned")
+                        .isEmpty();
     }
 
     Map<String, DeclaredType> columnTypes(String table) {

@@ -39,7 +39,8 @@ public final class RebuildScript {
             throws SQLException {
         Map<String, String> values = new LinkedHashMap<>();
         for (CreateTable.Column column : after.columns()) {
-            if (!column.isGenerated() && before.findColumn(column.name()).isPresent()) {
+            if (!column.isGenerated()
+                    && (before.findColumn(column.name()).isPresent() || conversions.containsKey(column.name()))) {
                 values.put(quote(column.name()), conversions.getOrDefault(column.name(), quote(column.name())));
             }
         }
@@ -113,11 +114,14 @@ public final class RebuildScript {
     }
 
     private List<String> recreate(List<String> creation) {
-        // Within a transaction, the PRAGMA only keeps DROP TABLE from deleting or refusing the rows of other tables.
-        List<String> sql = new ArrayList<>(
-                List.of("PRAGMA foreign_keys = OFF", "DROP TABLE " + quote(table), "PRAGMA foreign_keys = ON"));
+        List<String> sql = new ArrayList<>(dropKeepingChildren(table));
         sql.addAll(creation);
         return sql;
+    }
+
+    /** Within a transaction, the PRAGMA only keeps DROP TABLE from deleting or refusing the rows of other tables. */
+    public static List<String> dropKeepingChildren(String table) {
+        return List.of("PRAGMA foreign_keys = OFF", "DROP TABLE " + quote(table), "PRAGMA foreign_keys = ON");
     }
 
     /** Saves and restores the table's AUTOINCREMENT counter around statements that drop it. */

@@ -168,6 +168,17 @@ public final class TableKeys {
             }
             return form;
         }
+
+        @Override
+        public String defaultOf(TableColumn column) throws SQLException {
+            // The alias of the rowid ignores its default.
+            String value = use(column.table()).key.isRowid(column.name()) ? "NULL" : "dflt_value";
+            String sql = "SELECT " + value + " FROM pragma_table_info(?) WHERE name = ?";
+            return query.run(sql, column.table(), column.name()).stream()
+                    .map(row -> String.valueOf(row[0]))
+                    .findFirst()
+                    .orElse("NULL");
+        }
     }
 
     private Entry entry(String table, Query query) throws SQLException {

@@ -30,6 +30,11 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
             return "";
         }
 
+        /** Returns the type of a computed column whose value is an integer, or none to go by the value's size. */
+        default DeclaredType integerType(String label) throws SQLException {
+            return DeclaredType.of(null);
+        }
+
         /** Whether the column is its table's rowid, or the alias of that. */
         default boolean isRowid(int column, String label) throws SQLException {
             return false;
@@ -61,7 +66,9 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
     }
 
     private DeclaredType declared(int column) throws SQLException {
-        return DeclaredType.of(column(column).declaredType());
+        DeclaredType type = DeclaredType.of(column(column).declaredType());
+        DeclaredType integer = type.name().isEmpty() ? origin.integerType(getColumnLabel(column)) : type;
+        return !integer.equals(type) && sample.value(column) instanceof Long ? integer : type;
     }
 
     @Override

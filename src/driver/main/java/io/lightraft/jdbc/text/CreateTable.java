@@ -84,6 +84,34 @@ public final class CreateTable {
                     && ColumnReferences.inRange(tokens, new Range(open, tokens.partner(open)), column);
         }
 
+        /** Returns what follows its first word, such as the value of a DEFAULT. */
+        public String value() {
+            return tokens.source(new Range(kindAt() + 1, range.last()));
+        }
+
+        public Constraint named(String name) {
+            return of("CONSTRAINT " + SqlNames.quote(name) + " " + tokens.source(new Range(kindAt(), range.last())));
+        }
+
+        /** Returns the columns that a key lists. A column's own constraint lists none. */
+        public List<String> columns() {
+            return namesAt(tokens.find(range.first(), range.last() + 1, "(", "REFERENCES"));
+        }
+
+        /** Returns the table that a foreign key references. */
+        public String parent() {
+            return tokens.name(find("REFERENCES") + 1);
+        }
+
+        /** Returns the columns that a foreign key references, or none if it leaves that to the primary key. */
+        public List<String> parentColumns() {
+            return namesAt(find("REFERENCES") + 2);
+        }
+
+        private List<String> namesAt(int open) {
+            return tokens.is(open, "(") ? new Operands(tokens).names(open) : List.of();
+        }
+
         /** Whether it is a CHECK for the limits of the column's type, which has a name like "title fits VARCHAR(20)". */
         public boolean isTypeLimit() {
             return kind().equals("CHECK") && name().matches(".+ fits ([A-Z\\d][A-Z\\d(), ]*|ENUM .+)");
@@ -179,6 +207,41 @@ public final class CreateTable {
 
         public void add(String constraint) {
             constraints.add(Constraint.of(constraint));
+        }
+
+        /** Returns the SQL of its default, or "". */
+        public String defaultValue() {
+            return constraints.stream()
+                    .filter(constraint -> constraint.kind().equals("DEFAULT"))
+                    .map(Constraint::value)
+                    .findFirst()
+                    .orElse("");
+        }
+
+        /** Returns the words that make it an identity column in other databases, or "". */
+        public String identity() {
+            return identityRange().map(tokens::source).orElse("");
+        }
+
+        public Column withoutIdentity() {
+            return identityRange()
+                    .map(words -> of(tokens.source(new Range(range.first(), words.first() - 1)) + " "
+                            + tokens.source(new Range(words.last() + 1, range.last()))))
+                    .orElse(this);
+        }
+
+        Optional<Range> identityRange() {
+            int first = range.first() + 1;
+            if (first <= range.last() && tokens.is(first, "SERIAL", "BIGSERIAL", "SMALLSERIAL", "SERIAL4", "SERIAL8")) {
+                return Optional.of(new Range(first, first));
+            }
+            int word = tokens.find(first, range.last() + 1, "AUTO_INCREMENT", "IDENTITY");
+            if (word < 0 || tokens.is(word - 1, "REFERENCES", "CONSTRAINT", "DEFAULT", "COLLATE")) {
+                return Optional.empty();
+            }
+            int generated = tokens.is(word - 1, "AS") ? tokens.find(first, word, "GENERATED") : -1;
+            int last = tokens.is(word + 1, "(") ? tokens.skip(word + 1) - 1 : word;
+            return Optional.of(new Range(generated < 0 ? word : generated, last));
         }
 
         /** Whether SQLite computes its values from other columns. */
@@ -295,6 +358,15 @@ public final class CreateTable {
             found |= column.constraints.removeIf(which);
         }
         return found;
+    }
+
+    /** Returns the columns of a key, whether it belongs to the table or to a column. */
+    public List<String> columnsOf(Constraint key) {
+        return columns.stream()
+                .filter(column -> column.constraints.contains(key))
+                .map(column -> List.of(column.name()))
+                .findFirst()
+                .orElseGet(key::columns);
     }
 
     public List<Column> primaryKey() {

@@ -17,7 +17,7 @@ public final class DecimalSql {
     private DecimalSql() {}
 
     /** Rounds any expression half up. SQLite's {@code round(x, 2)} sees 2.675 as 2.67499…, but 267.5 is exact. */
-    static String stored(String value, int scale) {
+    public static String stored(String value, int scale) {
         return ifBelow("1e" + (Decimals.DIGITS - scale), value, "round(" + units(value, scale) + ")/1e" + scale);
     }
 

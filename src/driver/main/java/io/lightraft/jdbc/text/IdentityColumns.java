@@ -5,7 +5,6 @@ import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the identity columns of other databases in CREATE TABLE. SQLite would take {@code BIGINT AUTO_INCREMENT}
@@ -42,7 +41,7 @@ public final class IdentityColumns {
 
     private void translate(Column definition) throws SQLException {
         Range column = definition.range;
-        Range marker = marker(column);
+        Range marker = definition.identityRange().orElse(null);
         if (marker == null) {
             return;
         }
@@ -77,24 +76,6 @@ public final class IdentityColumns {
 
     private int find(Range definition, String... words) {
         return tokens.find(definition.first() + 1, definition.last() + 1, words);
-    }
-
-    /** Returns the words that make a column an identity column, or null. */
-    private @Nullable Range marker(Range column) {
-        int type = column.first() + 1;
-        if (type > column.last()) {
-            return null;
-        } else if (tokens.is(type, "SERIAL", "BIGSERIAL", "SMALLSERIAL", "SERIAL4", "SERIAL8")) {
-            return new Range(type, type);
-        }
-        int word = find(column, "AUTO_INCREMENT", "IDENTITY");
-        if (word < 0 || tokens.is(word - 1, "REFERENCES", "CONSTRAINT", "DEFAULT", "COLLATE")) {
-            return null;
-        }
-        int generated = tokens.is(word - 1, "AS") ? find(column, "GENERATED") : -1;
-        int first = generated < 0 ? word : generated;
-        int last = tokens.is(word + 1, "(") ? tokens.skip(word + 1) - 1 : word;
-        return new Range(first, last);
     }
 
     /** Returns the token that AUTOINCREMENT has to follow, or -1 if the column is not the whole primary key. */

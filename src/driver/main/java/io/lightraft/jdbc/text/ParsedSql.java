@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public final class ParsedSql {
 
     private static final int MAX_REWRITTEN = 16;
     private static final int NOT_COUNTED = -1;
+    private static final Pattern SEQUENCE_CALL = Pattern.compile("(?i)nextval|currval|setval|next\\s+value");
 
     private static final Map<String, ParsedSql> CACHE = new ConcurrentHashMap<>();
     private static final AtomicLong CACHE_CHARS = new AtomicLong();
@@ -33,6 +35,7 @@ public final class ParsedSql {
     private final SqlKind kind;
     private volatile int parameterCount = NOT_COUNTED;
     private volatile @Nullable List<String> statements;
+    private volatile @Nullable Boolean callsSequences;
     private volatile @Nullable InsertOrNot insert;
     private volatile @Nullable Set<String> tables;
     private volatile @Nullable Set<Integer> storedParameters;
@@ -180,5 +183,15 @@ public final class ParsedSql {
             insert = known;
         }
         return known.insert;
+    }
+
+    /** Whether it may call a function of PostgreSQL's or H2's sequences. */
+    public boolean mayCallSequences() {
+        Boolean known = callsSequences;
+        if (known == null) {
+            known = SEQUENCE_CALL.matcher(text).find();
+            callsSequences = known;
+        }
+        return known;
     }
 }

@@ -28,6 +28,11 @@ public record TableColumn(String table, String name, DeclaredType type, boolean 
             return List.of();
         }
 
+        /** Returns the SQL of a column's default. */
+        default String defaultOf(TableColumn column) throws SQLException {
+            return "NULL";
+        }
+
         /** Returns the form in which a column holds UUIDs. */
         default UuidForm uuidForm(TableColumn column) throws SQLException {
             return UuidForm.ofDeclaredType(column.type.name());

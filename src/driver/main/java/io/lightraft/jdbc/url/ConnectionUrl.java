@@ -71,11 +71,24 @@ public final class ConnectionUrl {
         for (Map.Entry<Property, String> value : values.entrySet()) {
             value.setValue(value.getKey().normalize(value.getValue()));
         }
+        if (isPostgresql()) {
+            implyPostgresql();
+        }
         this.zone = zone(get(Property.ZONE));
         List<Host> hosts = local == null ? hosts(address) : List.of(new Host(LOCAL, System.identityHashCode(local)));
         boolean upgrades = get(Property.PROTOCOL).equals("auto");
         this.cluster = new ClusterAddress(
                 hosts, tls(), authorization(), (int) number(Property.CONNECT_TIMEOUT), local, upgrades);
+    }
+
+    private void implyPostgresql() throws SQLException {
+        values.putIfAbsent(Property.ISOLATION, "read-committed");
+        values.putIfAbsent(Property.TYPES, "declared");
+        values.putIfAbsent(Property.CASE_SENSITIVE_LIKE, "on");
+        if (writesMillis()) {
+            throw invalid("compatibility=postgresql stores dates as text. Remove dates=millis, or replace"
+                    + " compatibility with isolation=read-committed&types=declared");
+        }
     }
 
     /** Returns what is between the two slashes and the query. Refuses credentials there. */
@@ -234,6 +247,7 @@ public final class ConnectionUrl {
     public List<String> pragmas() {
         return Arrays.stream(Property.values())
                 .filter(property -> property.isPragma() && isOn(property) != isOn(property.defaultValue()))
+                .filter(property -> property != Property.CASE_SENSITIVE_LIKE || !isPostgresql()) // LIKE is rewritten
                 .map(property -> "PRAGMA " + property.key() + (isOn(property) ? " = ON" : " = OFF"))
                 .toList();
     }
@@ -245,6 +259,10 @@ public final class ConnectionUrl {
     /** Returns the time zone in which instants are written as text. */
     public ZoneId zone() {
         return zone;
+    }
+
+    public boolean isPostgresql() {
+        return get(Property.COMPATIBILITY).equals("postgresql");
     }
 
     public boolean isReadCommitted() {

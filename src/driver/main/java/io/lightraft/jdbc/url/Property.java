@@ -17,6 +17,10 @@ public enum Property {
     CA("", "", "PEM file with the CA certificates to trust. Enables TLS"),
     CONNECT_TIMEOUT("5000", "", "Timeout for connecting to a node, in milliseconds or with a unit (5s)"),
     SOCKET_TIMEOUT("0", "", "Timeout for a statement, in milliseconds or with a unit (5s). 0 means no limit"),
+    COMPATIBILITY(
+            "sqlite",
+            "sqlite|postgresql",
+            "postgresql runs an application from PostgreSQL or H2, with its migrations. It sets isolation and types"),
     ISOLATION(
             "serializable",
             "serializable|read-committed",

@@ -26,6 +26,9 @@ public final class DatabaseCopy {
     private final Consumer<String> progress;
     private final Report report = new Report();
 
+    /** What a copy gives besides the file. */
+    public record Result(Report report, Baseline baseline) {}
+
     private interface TableStep {
         void run(SourceTable table) throws SQLException;
     }
@@ -43,7 +46,7 @@ public final class DatabaseCopy {
      * @param cluster reads the database that the file will be added to
      * @throws IOException with a message for the user
      */
-    public Report writeTo(Path file, ClusterSchema.Client cluster) throws IOException {
+    public Result writeTo(Path file, ClusterSchema.Client cluster) throws IOException {
         ObjectNames names = new ObjectNames(namesIn(cluster), report);
         NativeLibrary.load(Path.of(System.getProperty("java.io.tmpdir")));
         try (Connection from = source.connect();
@@ -56,16 +59,17 @@ public final class DatabaseCopy {
             AddedFunctions.define(to);
             to.setAutoCommit(false);
             report.advise(
-                    "Add types=declared to the JDBC URL, so that decimals, times and UUIDs take the form of their columns.");
+                    "Add compatibility=postgresql to the JDBC URL, for row locks, exact decimals and PostgreSQL's DDL. With --baseline, the import writes a migration for empty databases.");
             report.advise("Review native SQL, which is SQLite's now: " + dialect.queryDifferences()
                     + ". An integer column keeps a fraction, so round() what you store. See docs/postgresql.md.");
-            copy(from, dialect, to, cluster, names);
+            Migrations migrations = new Migrations(to, copy(from, dialect, to, cluster, names));
+            migrations.clearChecksums(report);
             if (!PlainDatabase.isPlain(to)) {
                 report.advise(
                         "The tables use a collation or functions that sqlite3 lacks. For a file that it can use, run: lightraft backup --plain FILE");
             }
             to.commit();
-            return report;
+            return new Result(report, migrations.baseline(report.sequences()));
         } catch (SQLException e) {
             throw new IOException(withEnding(String.valueOf(e.getMessage())) + "Nothing was imported.", e);
         }
@@ -92,7 +96,9 @@ public final class DatabaseCopy {
         return config;
     }
 
-    private void copy(Connection from, Dialect dialect, Connection to, ClusterSchema.Client cluster, ObjectNames names)
+    /** Returns the tables that it has copied. */
+    private Collection<SourceTable> copy(
+            Connection from, Dialect dialect, Connection to, ClusterSchema.Client cluster, ObjectNames names)
             throws SQLException {
         SourceCatalog catalog = new SourceCatalog(from, dialect, options, report);
         catalog.read();
@@ -116,6 +122,7 @@ public final class DatabaseCopy {
         forEach(tables, schema::createIndexes);
         forEach(tables, schema::complete);
         schema.finish();
+        return tables;
     }
 
     private void remarkOnTypes(SourceTable table) {

@@ -12,7 +12,7 @@ import java.util.Set;
 public final class Report {
 
     private final Map<String, Long> sourceRows = new LinkedHashMap<>();
-    private final List<String> sequences = new ArrayList<>();
+    private final Map<String, Long> sequences = new LinkedHashMap<>();
     private final Map<String, List<String>> differences = new LinkedHashMap<>();
     private final List<String> leftOut = new ArrayList<>();
     private final Set<String> advice = new LinkedHashSet<>();
@@ -22,7 +22,11 @@ public final class Report {
     }
 
     void addSequence(String name, long next) {
-        sequences.add(name + ": next_val is " + next);
+        sequences.put(name, next);
+    }
+
+    Set<String> sequences() {
+        return sequences.keySet();
     }
 
     /** Notes how a column or key differs from the source's. Those with the same remark share a line. */
@@ -55,7 +59,12 @@ public final class Report {
         lines.add(String.format("%-" + width + "s %14s %14s", "table", "source rows", "imported"));
         sourceRows.forEach((table, rows) -> lines.add(String.format(
                 Locale.ROOT, "%-" + width + "s %,14d %,14d", table, rows, importedRows.getOrDefault(table, 0L))));
-        addSection(lines, "Sequences, now tables from which Hibernate draws ids:", sequences);
+        addSection(
+                lines,
+                "Sequences, now tables from which Hibernate draws ids:",
+                sequences.entrySet().stream()
+                        .map(entry -> entry.getKey() + ": next_val is " + entry.getValue())
+                        .toList());
         addSection(
                 lines,
                 "Different from the source:",

@@ -440,7 +440,8 @@ abstract class DatabaseImportTestBase {
                         throw new AssertionError(e);
                     }
                 })
-                .writeTo(directory.resolve("copy.db"), (sql, parameters) -> List.of());
+                .writeTo(directory.resolve("copy.db"), (sql, parameters) -> List.of())
+                .report();
 
         assertThat(steps).first().asString().isEqualToIgnoringCase("reading a: 1 of 1 rows");
         assertThat(report.sourceRows().values()).containsExactly(1L, 1L);

@@ -1,5 +1,6 @@
 package io.lightraft.cli.remote;
 
+import io.lightraft.load.source.Baseline;
 import io.lightraft.load.source.CopyOptions;
 import io.lightraft.load.source.DatabaseCopy;
 import io.lightraft.load.source.Report;
@@ -60,6 +61,12 @@ final class DatabaseImport {
     @Option(names = "--zone", paramLabel = "ZONE", description = "The zone in the application's URL. Default: UTC.")
     private @Nullable ZoneId zone;
 
+    @Option(
+            names = "--baseline",
+            paramLabel = "FOLDER",
+            description = "Write the schema there, as a baseline migration.")
+    private @Nullable Path baselineFolder;
+
     /**
      * Imports a database, and prints the report.
      *
@@ -74,9 +81,13 @@ final class DatabaseImport {
         file.toFile().deleteOnExit(); // in case the process is interrupted
         Closeable deletion = () -> Files.deleteIfExists(file);
         try (deletion) {
-            Report report;
+            DatabaseCopy.Result copy;
             try (ProgressLine progress = new ProgressLine(errors)) {
-                report = new DatabaseCopy(source, copyOptions, progress::show).writeTo(file, cluster);
+                copy = new DatabaseCopy(source, copyOptions, progress::show).writeTo(file, cluster);
+            }
+            Report report = copy.report();
+            if (baselineFolder != null) {
+                write(copy.baseline(), baselineFolder, errors);
             }
             if (options.containsKey("dry-run")) {
                 print(report.lines(Map.of()), out);
@@ -85,6 +96,17 @@ final class DatabaseImport {
                 send(node, file, report, out, errors);
             }
         }
+    }
+
+    /** Keeps a file that differs, since it may have been edited or applied. */
+    private static void write(Baseline baseline, Path folder, PrintStream errors) throws IOException {
+        Path file = Files.createDirectories(folder).resolve(baseline.fileName());
+        if (Files.exists(file) && !Files.readString(file).equals(baseline.sql())) {
+            throw new IOException(file
+                    + " exists, and has another schema. Remove it, or choose another folder. Nothing was imported");
+        }
+        Files.writeString(file, baseline.sql());
+        errors.println("note: wrote the baseline migration " + file);
     }
 
     private CopyOptions copyOptions(Map<String, String> options) throws IOException {
@@ -135,7 +157,12 @@ final class DatabaseImport {
     boolean hasOptions() {
         boolean hasLogin = user != null || passwordFile != null;
         boolean namesColumns = !approximate.isEmpty() || !largeObjects.isEmpty();
-        return hasLogin || namesColumns || !driverJars.isEmpty() || schema != null || zone != null;
+        return hasLogin
+                || namesColumns
+                || !driverJars.isEmpty()
+                || schema != null
+                || zone != null
+                || baselineFolder != null;
     }
 
     private static void print(List<String> lines, PrintStream out) {

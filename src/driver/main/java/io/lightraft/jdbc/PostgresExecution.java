@@ -1,0 +1,139 @@
+package io.lightraft.jdbc;
+
+import io.lightraft.jdbc.GeneratedKeys.Executed;
+import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.SqlKind;
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An execution with {@code compatibility=postgresql}. It hands statements in SQLite's SQL to an ordinary one, and runs
+ * those that take several requests by itself, each all or nothing.
+ */
+final class PostgresExecution implements Runner, Compatibility.Session {
+
+    /** Runs statements together. */
+    private interface Together {
+        List<Executed> run(List<BoundStatement> statements) throws SQLException;
+    }
+
+    private static final Outcome NOTHING = new Outcome(null, 0, null);
+
+    private final LightraftConnection connection;
+    private final Compatibility compatibility;
+    private final DriverSession session;
+    private final Runner sqlite;
+    private final Call call;
+
+    PostgresExecution(LightraftConnection connection, Compatibility compatibility, Runner sqlite, Call call) {
+        this.sqlite = sqlite;
+        this.connection = connection;
+        this.compatibility = compatibility;
+        this.call = call;
+        session = connection.session();
+    }
+
+    @Override
+    public Executed runOne(BoundStatement statement, int rows) throws SQLException {
+        ParsedSql sql = statement.parsed();
+        return switch (compatibility.handling(sql, this)) {
+            case SENT -> sqlite.runOne(rewritten(statement), rows);
+            case USES_SEQUENCES -> drawAndSend(statement);
+            case INTERPRETED -> interpret(sql);
+            case IGNORED -> new Executed(sql, false, NOTHING);
+        };
+    }
+
+    /** A statement with parameters was rewritten when they were bound. */
+    private BoundStatement rewritten(BoundStatement statement) throws SQLException {
+        return statement.values().isEmpty()
+                ? statement.withSql(
+                        compatibility.rewrite(statement.parsed(), this).text())
+                : statement;
+    }
+
+    @Override
+    public List<Executed> runScript(List<String> given) throws SQLException {
+        List<Executed> executed = new ArrayList<>();
+        runAll(
+                given.stream().map(BoundStatement::new).toList(),
+                part -> sqlite.runScript(part.stream().map(BoundStatement::sql).toList()),
+                executed);
+        return executed;
+    }
+
+    @Override
+    public List<Executed> runBatch(List<BoundStatement> given) throws SQLException {
+        List<Executed> executed = new ArrayList<>();
+        boolean needsTransaction = AllOrNothing.needsTransaction(session)
+                && given.stream().anyMatch(statement -> Compatibility.mayStandAlone(statement.parsed()))
+                && given.stream().allMatch(statement -> statement.kind() == SqlKind.WRITE);
+        try {
+            if (needsTransaction) {
+                AllOrNothing.run(session, call, () -> runAll(given, sqlite::runBatch, executed));
+            } else {
+                runAll(given, sqlite::runBatch, executed);
+            }
+            return executed;
+        } catch (SQLException e) {
+            if (e instanceof BatchUpdateException && executed.isEmpty() && !needsTransaction) {
+                throw e;
+            }
+            long[] counts = needsTransaction ? new long[0] : Execution.countsBefore(e, executed);
+            throw new BatchUpdateException(e.getMessage(), e.getSQLState(), e.getErrorCode(), counts, e);
+        }
+    }
+
+    /** Rewrites each statement only when those before it that may change the schema have run. */
+    private void runAll(List<BoundStatement> statements, Together together, List<Executed> executed)
+            throws SQLException {
+        List<BoundStatement> waiting = new ArrayList<>();
+        for (BoundStatement statement : statements) {
+            if (Compatibility.mayStandAlone(statement.parsed())) {
+                executed.addAll(waiting.isEmpty() ? List.of() : together.run(List.copyOf(waiting)));
+                waiting.clear();
+                executed.add(runOne(statement, Rows.ALL));
+            } else {
+                waiting.add(rewritten(statement));
+            }
+        }
+        executed.addAll(waiting.isEmpty() ? List.of() : together.run(waiting));
+    }
+
+    private Executed drawAndSend(BoundStatement statement) throws SQLException {
+        List<Executed> executed = new ArrayList<>();
+        AllOrNothing.run(session, call, () -> {
+            String sql = compatibility.drawValues(statement.parsed(), this);
+            executed.add(sqlite.runOne(new BoundStatement(sql, statement.values()), Rows.ALL));
+        });
+        return executed.get(0);
+    }
+
+    private Executed interpret(ParsedSql sql) throws SQLException {
+        connection.claimTables(sql);
+        try {
+            AllOrNothing.run(session, call, () -> {
+                execute("SELECT 1 FOR UPDATE"); // takes the write lock, so that the schema stays as it is read
+                compatibility.interpret(sql, this);
+            });
+        } finally {
+            session.tableKeys.schemaChanged(session.transaction.isOpen());
+        }
+        return new Executed(sql, false, NOTHING);
+    }
+
+    @Override
+    public void execute(String sql) throws SQLException {
+        session.execute(new BoundStatement(sql), Rows.ALL, call);
+    }
+
+    @Override
+    public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
+        return connection.queries(call).run(sql, values);
+    }
+}

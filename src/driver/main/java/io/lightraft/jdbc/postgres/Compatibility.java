@@ -1,0 +1,133 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.DeclaredType;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Decides for one connection what each statement needs to have PostgreSQL's effect. */
+public final class Compatibility {
+
+    /** Runs SQLite's SQL as it is, in the connection's transaction. */
+    public interface Session extends TableKeys.Query {
+        void execute(String sql) throws SQLException;
+    }
+
+    /** What a statement needs. */
+    public enum Handling {
+        /** It is sent after {@link #rewrite}. */
+        SENT,
+        /** It is sent after {@link #drawValues}. */
+        USES_SEQUENCES,
+        /** It needs {@link #interpret}. */
+        INTERPRETED,
+        IGNORED
+    }
+
+    private static final Set<String> INTERPRETED = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "DO", "CALL", "COPY");
+    private static final Set<String> MAYBE_IGNORED = Set.of("COMMENT", "GRANT", "REVOKE", "SET");
+
+    /** What a statement is sent as, if it is. */
+    private record Rewritten(Handling handling, ParsedSql sql) {}
+
+    /** What a {@link Rewritten} depends on, besides the schema. */
+    private record Rewriting(String sql, DataStatement.Settings settings) implements TableKeys.Derivation<Rewritten> {
+
+        @Override
+        public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
+            if (new Cursor(sql).sees("SELECT PG_CATALOG . SET_CONFIG ( 'SEARCH_PATH'")) { // pg_dump begins with it
+                return new Rewritten(Handling.SENT, ParsedSql.of("SELECT '' AS set_config"));
+            }
+            List<String> sequences = new ArrayList<>();
+            String rewritten = with(catalog, (function, sequence, arguments) -> {
+                sequences.add(sequence);
+                return "0";
+            });
+            return sequences.isEmpty()
+                    ? new Rewritten(Handling.SENT, ParsedSql.of(rewritten))
+                    : new Rewritten(Handling.USES_SEQUENCES, ParsedSql.of(sql));
+        }
+
+        String with(TableColumn.Catalog catalog, DataStatement.SequenceCalls sequences) throws SQLException {
+            try {
+                return new DataStatement(sql, catalog, settings, sequences).rewrite();
+            } catch (Refusal refusal) {
+                throw refusal.within(sql);
+            }
+        }
+    }
+
+    private final TableKeys cache;
+    private final DateTimes dateTimes;
+    private final boolean likeRespectsCase;
+
+    public Compatibility(TableKeys cache, DateTimes dateTimes, boolean likeRespectsCase) {
+        this.cache = cache;
+        this.dateTimes = dateTimes;
+        this.likeRespectsCase = likeRespectsCase;
+    }
+
+    private Rewriting rewriting(String sql) {
+        ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
+        return new Rewriting(sql, new DataStatement.Settings(dateTimes, offset, likeRespectsCase));
+    }
+
+    /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this reads no schema. */
+    public static boolean mayStandAlone(ParsedSql sql) {
+        return INTERPRETED.contains(sql.firstWord())
+                || MAYBE_IGNORED.contains(sql.firstWord())
+                || sql.mayCallSequences();
+    }
+
+    public Handling handling(ParsedSql sql, TableKeys.Query query) throws SQLException {
+        if (!mayStandAlone(sql)) {
+            return Handling.SENT;
+        } else if (sql.isDataStatement()) {
+            return cache.derive(rewriting(sql.text()), query).handling;
+        } else if (Statements.isWithoutEffect(sql.text())) {
+            return Handling.IGNORED;
+        }
+        return INTERPRETED.contains(sql.firstWord()) ? Handling.INTERPRETED : Handling.SENT;
+    }
+
+    /** Returns a statement in SQLite's SQL. One that needs more than that stays as it is. */
+    public ParsedSql rewrite(ParsedSql sql, TableKeys.Query query) throws SQLException {
+        return sql.isDataStatement() ? cache.derive(rewriting(sql.text()), query).sql : sql;
+    }
+
+    /** Runs a statement's calls of sequences, and returns it in SQLite's SQL, with their results in their places. */
+    public String drawValues(ParsedSql sql, Session session) throws SQLException {
+        Sequences sequences = new Sequences(new Schema(session));
+        return rewriting(sql.text())
+                .with(
+                        cache.catalog(session),
+                        (function, sequence, arguments) ->
+                                "CAST(" + sequences.call(function, sequence, arguments) + " AS BIGINT)");
+    }
+
+    /** Runs the statements that one stands for. The caller holds the write lock, and rolls back if this fails. */
+    public void interpret(ParsedSql sql, Session session) throws SQLException {
+        Statements.Queries queries =
+                query -> rewriting(query).with(cache.catalog(session), (function, sequence, arguments) -> {
+                    throw new Refusal(sequence, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
+                });
+        try {
+            new Statements(new Tables(new Schema(session), new Casts(dateTimes), dateTimes.zone()), queries)
+                    .run(sql.text());
+        } catch (Refusal refusal) {
+            throw refusal.within(sql.text());
+        }
+    }
+
+    /** Returns the type that PostgreSQL has for a computed column whose value is an integer. */
+    public DeclaredType integerType(String query, String label, TableKeys.Query lookups) throws SQLException {
+        return cache.derive(new ComputedInteger(query, label), lookups);
+    }
+}

@@ -1,0 +1,162 @@
+package io.lightraft.jdbc.postgres;
+
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.value.DeclaredType;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A type of PostgreSQL or H2, as a column has it in Lightraft. These are the names and limits that an import gives.
+ *
+ * @param declared the type in SQLite, by which the driver and Hibernate go
+ * @param collation empty for the usual one
+ */
+record DataType(Kind kind, String declared, String collation, Optional<Limit> limit) {
+
+    enum Kind {
+        BOOLEAN,
+        INTEGER,
+        DECIMAL,
+        FLOAT,
+        TEXT,
+        JSON,
+        ARRAY,
+        BYTES,
+        UUID,
+        DATE,
+        TIME,
+        TIMESTAMP,
+        UNKNOWN
+    }
+
+    /**
+     * The values that the type accepts. SQLite's types accept all, so this becomes a CHECK.
+     *
+     * @param condition makes the condition from the column's quoted name
+     */
+    record Limit(String name, UnaryOperator<String> condition) {}
+
+    static final DataType UNKNOWN = plain(Kind.UNKNOWN, "");
+    static final DataType TEXT = plain(Kind.TEXT, "TEXT");
+    static final DataType BIGINT = integer("BIGINT", Long.SIZE);
+    static final DataType NUMERIC = plain(Kind.DECIMAL, "NUMERIC");
+    static final DataType UUID = plain(Kind.UUID, "UUID");
+    static final DataType DATE = plain(Kind.DATE, "DATE");
+    static final DataType TIME = plain(Kind.TIME, "TIME");
+    static final DataType TIMESTAMP = plain(Kind.TIMESTAMP, "TIMESTAMP");
+    static final DataType BOOLEAN = plain(Kind.BOOLEAN, "BOOLEAN").limited("BOOLEAN", value -> value + " IN (0, 1)");
+
+    private static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
+            .limited("JSON ARRAY", value -> "json_valid(" + value + ") AND " + value + " GLOB '[[]*'");
+
+    private static final Pattern ARRAY_SUFFIX = Pattern.compile("(?is).+(]|\\sARRAY)");
+
+    /** Returns {@link #UNKNOWN} for a name that is not a built-in type. */
+    static DataType of(String written) {
+        if (ARRAY_SUFFIX.matcher(written).matches()) {
+            return ARRAY;
+        }
+        // H2 and Oracle may give the unit of a length.
+        DeclaredType type = DeclaredType.of(written.replaceFirst("(?i)(\\d) +(CHAR|BYTE)\\)", "$1)"));
+        return switch (type.name().replaceFirst("^PG_CATALOG\\.", "").replaceFirst(" WITH(OUT)? TIME ZONE$", "")) {
+            case "BOOLEAN", "BOOL" -> BOOLEAN;
+            case "TINYINT" -> integer("TINYINT", Byte.SIZE);
+            case "SMALLINT", "INT2", "SMALLSERIAL" -> integer("SMALLINT", Short.SIZE);
+            case "INTEGER" ->
+                integer("INTEGER", Long.SIZE); // Spring Session's script for SQLite has milliseconds in it
+            case "INT", "INT4", "MEDIUMINT", "SERIAL", "SERIAL4" -> integer("INTEGER", Integer.SIZE);
+            case "BIGINT", "INT8", "LONG", "BIGSERIAL", "SERIAL8", "IDENTITY" -> BIGINT;
+            case "NUMERIC", "DECIMAL", "DEC", "NUMBER" -> decimal(type.precision(), type.scale());
+            case "REAL", "FLOAT4", "FLOAT" -> plain(Kind.FLOAT, "FLOAT");
+            case "DOUBLE PRECISION", "DOUBLE", "FLOAT8" -> plain(Kind.FLOAT, "DOUBLE");
+            case "VARCHAR", "CHARACTER VARYING", "CHAR VARYING", "NVARCHAR", "VARCHAR2", "NVARCHAR2" ->
+                text("VARCHAR", type.precision());
+            case "VARCHAR_IGNORECASE" -> text("VARCHAR", type.precision()).collated("UNICODE_NOCASE");
+            case "CHAR", "CHARACTER", "NCHAR" ->
+                text("CHAR", Math.max(1, type.precision())).collated("RTRIM");
+            case "BPCHAR" -> text("CHAR", type.precision()).collated("RTRIM");
+            case "TEXT", "LONGTEXT", "MEDIUMTEXT", "TINYTEXT", "LONGVARCHAR", "XML" -> TEXT;
+            case "CLOB", "NCLOB", "CHARACTER LARGE OBJECT" -> plain(Kind.TEXT, "CLOB");
+            case "CITEXT" -> TEXT.collated("UNICODE_NOCASE");
+            case "JSON", "JSONB" ->
+                plain(Kind.JSON, "TEXT").limited("JSON", value -> value + " IS NULL OR json_valid(" + value + ")");
+            case "JSON ARRAY TEXT" -> ARRAY;
+            case "BYTEA", "OID", "BLOB", "LONGBLOB", "MEDIUMBLOB", "BINARY", "VARBINARY", "LONGVARBINARY" ->
+                plain(Kind.BYTES, "BLOB");
+            case "UUID", "UUID TEXT" -> UUID;
+            case "DATE" -> DATE;
+            case "TIME", "TIMETZ" -> TIME;
+            case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" -> TIMESTAMP;
+            default -> UNKNOWN;
+        };
+    }
+
+    /** @param name that of the type, or empty for H2's {@code ENUM(…)} */
+    static DataType ofEnum(String name, List<String> labels) {
+        String list = labels.stream().map(RebuildScript::literal).collect(Collectors.joining(", ", "(", ")"));
+        return TEXT.limited(("ENUM " + name).strip(), value -> value + " IN " + list);
+    }
+
+    private static DataType plain(Kind kind, String declared) {
+        return new DataType(kind, declared, "", Optional.empty());
+    }
+
+    private static DataType integer(String declared, int bits) {
+        long largest = Long.MAX_VALUE >> (Long.SIZE - bits);
+        return plain(Kind.INTEGER, declared)
+                .limited(bits + " BITS", value -> value + " BETWEEN " + (-largest - 1) + " AND " + largest);
+    }
+
+    private static DataType decimal(int precision, int scale) {
+        if (precision == 0) {
+            return NUMERIC;
+        }
+        String declared = "NUMERIC(" + precision + ", " + scale + ")";
+        String bound = "1e" + (precision - scale);
+        return plain(Kind.DECIMAL, declared)
+                .limited(declared, value -> value + " > -" + bound + " AND " + value + " < " + bound);
+    }
+
+    private static DataType text(String name, int length) {
+        String declared = name + "(" + length + ")";
+        return length == 0
+                ? plain(Kind.TEXT, name)
+                : plain(Kind.TEXT, declared).limited(declared, value -> "length(rtrim(" + value + ")) <= " + length);
+    }
+
+    private DataType limited(String name, UnaryOperator<String> condition) {
+        return new DataType(kind, declared, collation, Optional.of(new Limit(name, condition)));
+    }
+
+    private DataType collated(String name) {
+        return new DataType(kind, declared, name, limit);
+    }
+
+    boolean is(Kind... kinds) {
+        return List.of(kinds).contains(kind);
+    }
+
+    boolean isTemporal() {
+        return is(Kind.DATE, Kind.TIME, Kind.TIMESTAMP);
+    }
+
+    boolean isNumber() {
+        return is(Kind.INTEGER, Kind.DECIMAL, Kind.FLOAT);
+    }
+
+    /** Returns the length, or the precision and scale. */
+    DeclaredType size() {
+        return DeclaredType.of(declared);
+    }
+
+    /** Returns the CHECK that keeps a column within this type, if it needs one. */
+    Optional<String> check(String column) {
+        return limit.map(accepted -> "CONSTRAINT " + quote(column + " fits " + accepted.name) + " CHECK ("
+                + accepted.condition.apply(quote(column)) + ")");
+    }
+}

@@ -1,0 +1,91 @@
+package io.lightraft.jdbc.postgres;
+
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.text.CreateTable;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates and renames indexes. What only makes PostgreSQL faster is left out. */
+final class Indexes {
+
+    private final Tables tables;
+    private final Schema schema;
+
+    Indexes(Tables tables) {
+        this.tables = tables;
+        schema = tables.schema;
+    }
+
+    /** @param words what follows CREATE INDEX */
+    void create(Cursor words, boolean isUnique) throws SQLException {
+        words.accept("CONCURRENTLY");
+        boolean ifMissing = words.accept("IF NOT EXISTS");
+        String given = words.sees("ON") ? "" : words.name();
+        words.expect("ON");
+        words.accept("ONLY");
+        String name = words.name();
+        CreateTable table = schema.table(name);
+        boolean isOrdered = !words.accept("USING") || words.word().matches("(?i)btree|hash|brin");
+        List<String> terms = new ArrayList<>();
+        List<String> columns = new ArrayList<>();
+        for (Cursor item : words.group().items()) {
+            String term = term(item);
+            columns.add(term.startsWith("(") ? "expr" : new Cursor(term).word());
+            // A search index would have no use, but a later migration may drop it.
+            terms.add(isOrdered ? tables.expression(term, table).sql() : "(0 + 0)");
+        }
+        skipOptions(words, columns);
+        String condition =
+                words.accept("WHERE") ? tables.expression(words.rest(), table).sql() : "";
+        words.expectEnd();
+        if (!isOrdered) {
+            condition = "0";
+        }
+        String index =
+                given.isEmpty() ? ObjectNames.unused(name, String.join("_", columns), "idx", schema::has) : given;
+        schema.run(
+                "CREATE " + (isUnique ? "UNIQUE " : "") + "INDEX " + (ifMissing ? "IF NOT EXISTS " : "") + quote(index)
+                        + " ON " + quote(name) + " (" + String.join(", ", terms) + ")"
+                        + (condition.isEmpty() ? "" : " WHERE " + condition));
+    }
+
+    /** Drops the operator class and the place of NULL. */
+    private static String term(Cursor item) {
+        String term = item.until("ASC", "DESC", "NULLS").replaceFirst("(?i)\\s+[\\w.]+_ops$", "");
+        return item.accept("DESC") ? term + " DESC" : term;
+    }
+
+    private static void skipOptions(Cursor words, List<String> columns) throws SQLException {
+        if (words.accept("INCLUDE")) {
+            columns.addAll(words.group().words());
+        }
+        words.accept("NULLS DISTINCT");
+        if (words.accept("WITH")) {
+            words.group();
+        }
+        if (words.accept("TABLESPACE")) {
+            words.word();
+        }
+    }
+
+    /** In PostgreSQL a key is an index too. */
+    void rename(String name, String newName, boolean ifExists) throws SQLException {
+        Optional<String> definition = schema.definition("index", name);
+        List<String> owners = schema.tablesWith("CONSTRAINT " + quote(name));
+        if (definition.isPresent()) {
+            Cursor words = new Cursor(definition.get());
+            String kind = words.until("INDEX");
+            words.until("ON");
+            schema.run(kind + " INDEX " + quote(newName) + " " + words.rest());
+            schema.run("DROP INDEX " + quote(name));
+        } else if (!owners.isEmpty()) {
+            new AlterTable(tables, owners.get(0))
+                    .run(new Cursor("RENAME CONSTRAINT " + quote(name) + " TO " + quote(newName)));
+        } else if (!ifExists) {
+            throw Schema.invalid("no such index: " + name);
+        }
+    }
+}

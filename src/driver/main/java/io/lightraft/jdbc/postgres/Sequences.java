@@ -1,0 +1,262 @@
+package io.lightraft.jdbc.postgres;
+
+import static io.lightraft.jdbc.keys.RebuildScript.literal;
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
+import io.lightraft.jdbc.text.SqlNames;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps each sequence as a table of one row, from whose {@code next_val} Hibernate draws ids too.
+ *
+ * <p>A column that draws from a sequence has a text such as {@code 'nextval(order_seq)'} as its default, and a trigger
+ * replaces that by the next value. A primary key is rather made AUTOINCREMENT, which needs no lock and gives generated
+ * keys. Two triggers on the sequence then keep SQLite's counter and {@code next_val} in step.
+ */
+final class Sequences {
+
+    private static final Pattern DEFAULT = Pattern.compile("'nextval\\((.+)\\)'");
+
+    /** The columns besides {@code next_val}. A sequence that Hibernate or an import has made gets them when it is altered. */
+    private static final List<String> SETTINGS = List.of(
+            "increment_by BIGINT DEFAULT 1",
+            "start_with BIGINT DEFAULT 1",
+            "max_value BIGINT CONSTRAINT \"the sequence's MAXVALUE\" CHECK (next_val - increment_by <= max_value)",
+            "is_owned BOOLEAN DEFAULT FALSE");
+
+    private record Use(String table, String column, boolean isAutoincrement) {}
+
+    private final Schema schema;
+
+    Sequences(Schema schema) {
+        this.schema = schema;
+    }
+
+    /** Returns the default of a column that draws from a sequence. */
+    static String asDefault(String sequence) {
+        return literal("nextval(" + sequence + ")");
+    }
+
+    static Optional<String> ofDefault(String value) {
+        Matcher call = DEFAULT.matcher(value);
+        return call.matches() ? Optional.of(call.group(1).replace("''", "'")) : Optional.empty();
+    }
+
+    static Optional<String> of(Column column) {
+        return ofDefault(column.defaultValue());
+    }
+
+    static List<String> of(CreateTable table) {
+        return table.columns().stream()
+                .flatMap(column -> of(column).stream())
+                .distinct()
+                .toList();
+    }
+
+    void require(String name) throws SQLException {
+        if (!settingsOf(name).contains("increment_by")) {
+            throw Schema.invalid("The increment of the sequence " + name + " is unknown. Run ALTER SEQUENCE " + name
+                    + " INCREMENT BY n once, with Hibernate's allocationSize.");
+        }
+    }
+
+    private List<String> settingsOf(String name) throws SQLException {
+        List<String> columns = schema.columns(name);
+        if (!columns.contains("next_val")) {
+            throw new SQLSyntaxErrorException("no such sequence: " + name, "42S02");
+        }
+        return columns;
+    }
+
+    void create(String name, Cursor options) throws SQLException {
+        schema.run("CREATE TABLE " + quote(name) + "(next_val BIGINT, " + String.join(", ", SETTINGS) + ")");
+        schema.run("INSERT INTO " + quote(name) + " DEFAULT VALUES");
+        alter(name, options);
+        set(name, "next_val = start_with");
+    }
+
+    /** Creates the sequence of a serial or identity column, and returns its name. */
+    String createOwned(String table, String column, Cursor options) throws SQLException {
+        String name = options.accept("SEQUENCE NAME")
+                ? options.name()
+                : ObjectNames.unused(table, column, "seq", schema::has);
+        create(name, options);
+        set(name, "is_owned = TRUE");
+        return name;
+    }
+
+    void alter(String name, Cursor options) throws SQLException {
+        if (!settingsOf(name).contains("increment_by")) {
+            for (String setting : SETTINGS) {
+                schema.run("ALTER TABLE " + quote(name) + " ADD COLUMN " + setting);
+            }
+        }
+        catchUp(name);
+        while (!options.isAtEnd()) {
+            alterOne(name, options);
+        }
+    }
+
+    private void alterOne(String name, Cursor option) throws SQLException {
+        if (option.accept("START WITH", "START")) {
+            set(name, "start_with = " + option.number());
+        } else if (option.sees("INCREMENT -", "INCREMENT BY -", "INCREMENT 0", "INCREMENT BY 0", "CYCLE")) {
+            throw option.refusal("A sequence can only count up.");
+        } else if (option.accept("INCREMENT BY", "INCREMENT")) {
+            // What follows the last value changes too, unless there has been none.
+            set(
+                    name,
+                    "increment_by = %1$d, next_val = iif(next_val > start_with, next_val - increment_by + %1$d, next_val)"
+                            .formatted(option.number()));
+        } else if (option.accept("MINVALUE")) {
+            set(name, "start_with = iif(next_val IS NULL AND start_with = 1, " + option.number() + ", start_with)");
+        } else if (option.accept("MAXVALUE")) {
+            set(name, "max_value = " + option.number());
+        } else if (option.accept("NO MAXVALUE", "NOMAXVALUE")) {
+            set(name, "max_value = NULL");
+        } else if (option.accept("RESTART WITH")) {
+            set(name, "next_val = " + option.number());
+        } else if (option.accept("RESTART")) {
+            set(name, "next_val = " + (option.isAtEnd() ? "start_with" : option.number()));
+        } else if (option.accept("OWNED BY")) {
+            set(name, "is_owned = " + !option.name().equalsIgnoreCase("NONE"));
+        } else if (option.accept("AS", "CACHE", "OWNER TO")) {
+            option.word();
+        } else if (option.accept("RENAME TO")) {
+            throw option.refusal("Create a sequence with the new name, and make it the default of the columns.");
+        } else if (!option.accept("NO MINVALUE", "NOMINVALUE", "NO CYCLE", "NOCYCLE", "NO CACHE", "NOCACHE")) {
+            throw option.refusal("Remove this option of the sequence.");
+        }
+    }
+
+    private void set(String name, String assignments) throws SQLException {
+        schema.run("UPDATE " + quote(name) + " SET " + assignments);
+    }
+
+    void restartIfOwned(String name) throws SQLException {
+        catchUp(name);
+        set(name, "next_val = start_with WHERE is_owned");
+    }
+
+    /** Moves {@code next_val} past the ids that AUTOINCREMENT has given. */
+    void catchUp(String name) throws SQLException {
+        set(name, "next_val = next_val");
+    }
+
+    /** Runs {@code nextval}, {@code currval} or {@code setval}, and returns the result. */
+    long call(String function, String name, List<String> arguments) throws SQLException {
+        require(name);
+        catchUp(name);
+        if (function.equals("NEXTVAL")) {
+            return draw(name, 1);
+        } else if (function.equals("CURRVAL")) {
+            return read(name, "next_val - increment_by");
+        } else if (arguments.isEmpty()) {
+            throw Schema.invalid("setval needs the value for " + name + ".");
+        }
+        String step = "iif(" + (arguments.size() > 1 ? arguments.get(1) : "TRUE") + ", increment_by, 0)";
+        set(name, "next_val = coalesce((" + arguments.get(0) + ") + " + step + ", next_val)");
+        return read(name, "next_val - " + step);
+    }
+
+    /** Takes some values, and returns the first. */
+    private long draw(String name, long count) throws SQLException {
+        set(name, "next_val = next_val + increment_by * " + count);
+        return read(name, "next_val - increment_by * " + count);
+    }
+
+    /** Takes a value for each row of a table, and returns the SQL that gives each row its own. */
+    String numberRows(String name, String table) throws SQLException {
+        catchUp(name);
+        long first = draw(name, read(table, "count(*)"));
+        return first + " + " + read(name, "increment_by") + " * (row_number() OVER () - 1)";
+    }
+
+    private long read(String table, String value) throws SQLException {
+        return Long.parseLong(
+                schema.names("SELECT " + value + " FROM " + quote(table)).get(0));
+    }
+
+    /** Whether AUTOINCREMENT can stand in for a sequence. It counts in steps of 1, and for one table. */
+    boolean suitsAutoincrement(String name, String table) throws SQLException {
+        return read(name, "increment_by") == 1
+                && uses(name).stream().noneMatch(use -> use.isAutoincrement && !SqlNames.same(use.table, table));
+    }
+
+    private List<Use> uses(String name) throws SQLException {
+        List<Use> uses = new ArrayList<>();
+        for (String table : schema.tablesWith(asDefault(name))) {
+            CreateTable definition = schema.table(table);
+            for (Column column : definition.columns()) {
+                if (of(column).filter(used -> SqlNames.same(used, name)).isPresent()) {
+                    uses.add(new Use(table, column.name(), definition.isRowid(column)));
+                }
+            }
+        }
+        return uses;
+    }
+
+    /** Returns the tables with a column that draws from a sequence. */
+    List<String> users(String name) throws SQLException {
+        return uses(name).stream().map(Use::table).distinct().toList();
+    }
+
+    /** Drops the sequence of a serial column once that column is gone. Any other gets its triggers anew. */
+    void release(String name) throws SQLException {
+        connect(name);
+        if (uses(name).isEmpty() && read(name, "is_owned") == 1) {
+            schema.run("DROP TABLE " + quote(name));
+        }
+    }
+
+    /** Makes the triggers for the columns that draw from a sequence now. */
+    void connect(String name) throws SQLException {
+        String prefix = "nextval(" + name + ") ";
+        String existing = "SELECT name FROM sqlite_schema WHERE type = 'trigger' AND instr(lower(name), lower(?)) = 1";
+        for (String trigger : schema.names(existing, prefix)) {
+            schema.run("DROP TRIGGER " + quote(trigger));
+        }
+        for (Use use : uses(name)) {
+            if (use.isAutoincrement) {
+                followCounter(name, prefix, use.table);
+            } else {
+                fillColumn(name, prefix, use);
+            }
+        }
+        catchUp(name);
+    }
+
+    /** An update of a value that the counter has passed changes no row, upon which Hibernate reads it again. */
+    private void followCounter(String name, String prefix, String table) throws SQLException {
+        String row = "name = " + literal(table);
+        String counter = "(SELECT seq FROM sqlite_sequence WHERE " + row + ")";
+        schema.run("INSERT INTO sqlite_sequence SELECT " + literal(table) + ", 0 WHERE " + counter + " IS NULL");
+        schema.run("""
+                CREATE TRIGGER %s BEFORE UPDATE ON %2$s WHEN old.next_val <= %3$s BEGIN
+                UPDATE %2$s SET next_val = %3$s + increment_by; SELECT RAISE(IGNORE); END""".formatted(quote(prefix + "follows " + table), quote(name), counter));
+        schema.run("""
+                CREATE TRIGGER %s AFTER UPDATE ON %s BEGIN
+                UPDATE sqlite_sequence SET seq = new.next_val - 1 WHERE %s; END""".formatted(quote(prefix + "leads " + table), quote(name), row));
+    }
+
+    private void fillColumn(String name, String prefix, Use use) throws SQLException {
+        schema.run("""
+                CREATE TRIGGER %1$s AFTER INSERT ON %2$s WHEN new.%3$s = %4$s COLLATE NOCASE BEGIN
+                UPDATE %5$s SET next_val = next_val;
+                UPDATE %5$s SET next_val = next_val + increment_by;
+                UPDATE %2$s SET %3$s = (SELECT next_val - increment_by FROM %5$s) WHERE rowid = new.rowid; END""".formatted(
+                        quote(prefix + "fills " + use.table + "." + use.column),
+                        quote(use.table),
+                        quote(use.column),
+                        asDefault(name),
+                        quote(name)));
+    }
+}

@@ -1,0 +1,269 @@
+package io.lightraft.jdbc.postgres;
+
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.postgres.Cursor.Name;
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
+import io.lightraft.jdbc.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Interprets the statements that define a schema. */
+final class Statements {
+
+    /** Rewrites a query. */
+    interface Queries {
+        String rewrite(String query) throws SQLException;
+    }
+
+    /** What changes nothing that a program could see in its rows. */
+    private static final String[] WITHOUT_EFFECT = {
+        "COMMENT ON",
+        "GRANT",
+        "REVOKE",
+        "ALTER DEFAULT PRIVILEGES",
+        "CREATE SCHEMA",
+        "CREATE EXTENSION",
+        "DROP EXTENSION",
+        "CREATE STATISTICS",
+        "DROP STATISTICS"
+    };
+
+    private static final Pattern HARMLESS_SETTING = Pattern.compile("(?i)search_path|schema|\\w+_timeout|client_\\w+|"
+            + "check_function_bodies|xmloption|row_security|default_(tablespace|table_access_method|with_oids)|"
+            + "(maintenance_)?work_mem|application_name|mode");
+
+    private final Tables tables;
+    private final Schema schema;
+    private final Queries queries;
+
+    Statements(Tables tables, Queries queries) {
+        this.tables = tables;
+        this.queries = queries;
+        schema = tables.schema;
+    }
+
+    static boolean isWithoutEffect(String sql) throws SQLException {
+        Cursor words = new Cursor(sql);
+        if (words.accept("SET SESSION", "SET LOCAL", "SET")) {
+            return words.sees(
+                            "STANDARD_CONFORMING_STRINGS = ON",
+                            "TIME ZONE 'UTC'",
+                            "TIMEZONE = 'UTC'",
+                            "TIMEZONE TO 'UTC'")
+                    || (!words.isAtEnd()
+                            && HARMLESS_SETTING.matcher(words.word()).matches());
+        } else if (words.accept("ALTER SCHEMA", "ALTER DATABASE", "ALTER VIEW")) {
+            words.name();
+            return words.sees("OWNER TO");
+        } else if (words.accept("CREATE CAST")) { // so that texts can be stored in enum columns, as they can here
+            words.group();
+            return words.sees("WITH INOUT");
+        } else if (words.sees("CREATE SCHEMA")) {
+            words.accept("CREATE");
+            words.until("CREATE");
+            return words.isAtEnd();
+        }
+        return words.sees(WITHOUT_EFFECT);
+    }
+
+    void run(String sql) throws SQLException {
+        Cursor words = new Cursor(sql);
+        if (words.accept("CREATE")) {
+            create(words, sql);
+        } else if (words.accept("ALTER")) {
+            alter(words);
+        } else if (words.accept("DROP")) {
+            drop(words, sql);
+        } else if (words.accept("TRUNCATE TABLE", "TRUNCATE")) {
+            truncate(words);
+        } else {
+            throw unknown(words);
+        }
+    }
+
+    private static Refusal unknown(Cursor words) {
+        if (words.sees("DO", "CALL", "FUNCTION", "PROCEDURE", "TRIGGER", "RULE", "ALIAS")) {
+            return words.refusal(
+                    "Write plain statements or a trigger in SQLite's SQL, move the code into the application,"
+                            + " or import the database.");
+        }
+        return words.refusal("Use tables, views, indexes, sequences and enums, or import the database.");
+    }
+
+    private void create(Cursor words, String sql) throws SQLException {
+        boolean replaces = words.accept("OR REPLACE");
+        String lifetime = words.accept("TEMP", "TEMPORARY", "LOCAL TEMPORARY", "GLOBAL TEMPORARY") ? "TEMP " : "";
+        words.accept("UNLOGGED", "MEMORY", "CACHED");
+        if (words.accept("TABLE")) {
+            createTable(words, lifetime + "TABLE");
+        } else if (words.accept("VIEW")) {
+            createView(words, lifetime + "VIEW", replaces);
+        } else if (words.sees("INDEX", "UNIQUE INDEX")) {
+            boolean isUnique = words.accept("UNIQUE");
+            words.expect("INDEX");
+            new Indexes(tables).create(words, isUnique);
+        } else if (words.accept("SEQUENCE")) {
+            boolean ifMissing = words.accept("IF NOT EXISTS");
+            String name = words.name();
+            if (!ifMissing || !schema.has(name)) {
+                tables.sequences.create(name, words);
+            }
+        } else if (words.accept("TYPE")) {
+            String name = words.name();
+            words.expect("AS ENUM");
+            tables.enums.create(name, words.group().words());
+        } else if (words.sees("VIRTUAL TABLE") || (words.sees("TRIGGER") && !CreateTable.mentions(sql, "EXECUTE"))) {
+            schema.run(sql); // SQLite's own
+        } else {
+            throw unknown(words);
+        }
+    }
+
+    private void createTable(Cursor words, String kind) throws SQLException {
+        boolean ifMissing = words.accept("IF NOT EXISTS");
+        Name name = words.qualifiedName();
+        if (ifMissing && tables.exists(name)) {
+            return;
+        }
+        if (words.accept("AS")) {
+            schema.run("CREATE " + kind + " " + quote(name.name()) + " AS " + queries.rewrite(words.rest()));
+        } else {
+            tables.create(kind, name, words);
+        }
+    }
+
+    private void createView(Cursor words, String kind, boolean replaces) throws SQLException {
+        String ifMissing = words.accept("IF NOT EXISTS") ? " IF NOT EXISTS " : " ";
+        String name = quote(words.name());
+        String columns = words.until("AS");
+        words.expect("AS");
+        if (replaces) {
+            schema.run("DROP VIEW IF EXISTS " + name);
+        }
+        schema.run("CREATE " + kind + ifMissing + name + columns + " AS " + queries.rewrite(words.rest()));
+        schema.rows("SELECT * FROM " + name + " LIMIT 0"); // SQLite would accept a query that can't run
+    }
+
+    private void alter(Cursor words) throws SQLException {
+        if (!words.sees("TABLE", "SEQUENCE", "TYPE", "INDEX")) {
+            throw unknown(words);
+        }
+        String kind = SqlNames.upper(words.word());
+        boolean ifExists = words.accept("IF EXISTS");
+        words.accept("ONLY");
+        Name target = words.qualifiedName();
+        String name = target.name();
+        if (kind.equals("INDEX")) {
+            words.expect("RENAME TO");
+            new Indexes(tables).rename(name, words.word(), ifExists);
+        } else if (kind.equals("TYPE")) {
+            tables.enums.alter(name, words);
+        } else if (words.sees("OWNER TO")) { // pg_dump says TABLE also for a sequence or a view
+            return;
+        } else if (kind.equals("TABLE") && (!ifExists || tables.exists(target))) {
+            new AlterTable(tables, name).run(words);
+        } else if (kind.equals("SEQUENCE") && (schema.has(name) || !ifExists)) {
+            tables.sequences.alter(name, words);
+        }
+    }
+
+    private void drop(Cursor words, String sql) throws SQLException {
+        if (words.sees("TRIGGER")) {
+            schema.run(new Cursor(sql).until("ON"));
+            return;
+        } else if (words.sees("FUNCTION IF EXISTS", "PROCEDURE IF EXISTS")) {
+            return;
+        } else if (!words.sees("TABLE", "VIEW", "INDEX", "SEQUENCE", "TYPE")) {
+            throw unknown(words);
+        }
+        String kind = SqlNames.upper(words.word());
+        words.accept("CONCURRENTLY");
+        boolean ifExists = words.accept("IF EXISTS");
+        List<Name> written = names(words);
+        ifExists |= words.accept("IF EXISTS"); // H2's place for it
+        boolean cascades = words.accept("CASCADE CONSTRAINTS", "CASCADE");
+        words.accept("RESTRICT");
+        words.expectEnd();
+        List<String> names = new ArrayList<>();
+        for (Name name : written) {
+            if (!ifExists || (kind.equals("TABLE") ? tables.exists(name) : schema.has(name.name()))) {
+                names.add(name.name());
+            }
+        }
+        if (kind.equals("TABLE")) {
+            tables.drop(names, cascades);
+        } else {
+            for (String name : names) {
+                dropOne(kind, name, cascades);
+            }
+        }
+    }
+
+    private static List<Name> names(Cursor words) throws SQLException {
+        List<Name> names = new ArrayList<>();
+        do {
+            words.accept("ONLY");
+            names.add(words.qualifiedName());
+        } while (words.accept(","));
+        return names;
+    }
+
+    private void dropOne(String kind, String name, boolean cascades) throws SQLException {
+        switch (kind) {
+            case "TYPE" -> tables.enums.drop(name);
+            case "SEQUENCE" -> dropSequence(name, cascades);
+            default -> {
+                tables.dropViews(name, view -> true, cascades);
+                schema.run("DROP " + kind + " " + quote(name));
+            }
+        }
+    }
+
+    private void dropSequence(String name, boolean cascades) throws SQLException {
+        tables.sequences.alter(name, new Cursor("")); // fails for an ordinary table
+        for (String table : tables.sequences.users(name)) {
+            Tables.checkCascades(cascades, "a default in " + table, name);
+            tables.rebuild(table, edit -> {
+                for (Column column : edit.table.columns()) {
+                    if (Sequences.of(column).filter(name::equalsIgnoreCase).isPresent()) {
+                        edit.stopGenerating(column);
+                        column.remove("DEFAULT");
+                    }
+                }
+            });
+        }
+        schema.run("DROP TABLE " + quote(name));
+    }
+
+    private void truncate(Cursor words) throws SQLException {
+        List<String> names =
+                new ArrayList<>(names(words).stream().map(Name::name).toList());
+        boolean restarts = words.accept("RESTART IDENTITY");
+        words.accept("CONTINUE IDENTITY");
+        boolean cascades = words.accept("CASCADE");
+        words.accept("RESTRICT");
+        words.expectEnd();
+        for (int i = 0; i < names.size(); i++) {
+            for (String child : schema.children(names.get(i))) {
+                if (names.stream().noneMatch(name -> SqlNames.same(name, child))) {
+                    Tables.checkCascades(cascades, "a foreign key of " + child, "the rows of " + names.get(i));
+                    names.add(child);
+                }
+            }
+        }
+        schema.run("PRAGMA defer_foreign_keys = ON");
+        for (int i = names.size() - 1; i >= 0; i--) {
+            schema.run("DELETE FROM " + quote(names.get(i)));
+        }
+        schema.run("PRAGMA defer_foreign_keys = OFF");
+        for (String name : restarts ? names : List.<String>of()) {
+            for (String sequence : Sequences.of(schema.table(name))) {
+                tables.sequences.restartIfOwned(sequence);
+            }
+        }
+    }
+}

@@ -1,0 +1,190 @@
+package io.lightraft.jdbc.postgres;
+
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
+import io.lightraft.jdbc.text.CreateTable.Constraint;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** A table's definition, while columns and constraints in PostgreSQL's SQL are added to it. */
+final class TableEdit {
+
+    private static final String[] OPTIONS_OF_KEYS = {
+        "NOT VALID",
+        "NOT DEFERRABLE",
+        "INITIALLY IMMEDIATE",
+        "NO INHERIT",
+        "MATCH SIMPLE",
+        "NULLS DISTINCT",
+        "USING INDEX TABLESPACE",
+        "MATCH FULL",
+        "NULLS NOT"
+    };
+
+    final String name;
+    final CreateTable table;
+
+    private final Tables tables;
+
+    /** By a column's name, the SQL of its values in the existing rows. */
+    final Map<String, String> conversions = new HashMap<>();
+
+    TableEdit(String name, CreateTable table, Tables tables) {
+        this.name = name;
+        this.table = table;
+        this.tables = tables;
+    }
+
+    Column column(String column) throws SQLException {
+        return table.findColumn(column).orElseThrow(() -> Schema.invalid("no such column: " + name + "." + column));
+    }
+
+    /** Translates a column of {@link #table} in place. */
+    Column translate(Column written) throws SQLException {
+        String identity = written.identity();
+        Column plain = written.withoutIdentity();
+        String type = plain.type().isEmpty() ? new Cursor(identity).until("(") : plain.type();
+        Column column = Column.of(quote(written.name()));
+        table.columns().set(table.columns().indexOf(written), column);
+        // Only SQLite has columns without a type.
+        DataType dataType = type.isEmpty() ? DataType.UNKNOWN : tables.typeNamed(type);
+        setType(column, dataType);
+        for (Constraint constraint : plain.constraints()) {
+            addTo(column, dataType, constraint);
+        }
+        if (!identity.isEmpty()) {
+            makeIdentity(column, new Cursor(identity));
+        }
+        if (type.equalsIgnoreCase("IDENTITY") && table.primaryKey().isEmpty()) { // H2's type is the key too
+            column.add("PRIMARY KEY");
+        }
+        return column;
+    }
+
+    void setType(Column column, DataType type) {
+        column.setType(type.declared());
+        column.constraints().removeIf(Constraint::isTypeLimit);
+        column.remove("COLLATE");
+        if (!type.collation().isEmpty()) {
+            column.add("COLLATE " + type.collation());
+        }
+        if (Sequences.of(column).isEmpty()) {
+            type.check(column.name()).ifPresent(column::add);
+        }
+    }
+
+    private void addTo(Column column, DataType type, Constraint constraint) throws SQLException {
+        if (constraint.isTypeLimit()) { // SQLite's SQL, as an import writes it
+            column.constraints().removeIf(Constraint::isTypeLimit);
+            column.constraints().add(constraint);
+        } else if (constraint.kind().equals("DEFAULT")) {
+            setDefault(column, type, constraint.value());
+        } else if (!constraint.kind().equals("NULL")) {
+            String sql = translate(constraint);
+            if (!sql.isBlank()) {
+                column.add(sql);
+            }
+        }
+    }
+
+    /** Returns a key, check, collation or generation clause as SQLite needs it. */
+    String translate(Constraint constraint) throws SQLException {
+        Cursor words = new Cursor(constraint.sql());
+        StringBuilder kept = new StringBuilder(words.until(OPTIONS_OF_KEYS));
+        while (!words.isAtEnd()) {
+            if (words.sees("NULLS NOT")
+                    || (words.sees("MATCH FULL") && constraint.columns().size() > 1)) {
+                throw words.refusal("Remove it, and add a CHECK or a partial unique index for the rows with NULL.");
+            } else if (words.accept("USING INDEX TABLESPACE")) {
+                words.word();
+            }
+            words.accept(OPTIONS_OF_KEYS);
+            kept.append(' ').append(words.until(OPTIONS_OF_KEYS));
+        }
+        if (constraint.defers() && !constraint.isForeignKey()) {
+            throw new Refusal(constraint.sql(), "Only a foreign key can be deferred.");
+        }
+        String sql = kept.toString().replaceFirst("(?i)(?<!DEFERRABLE)\\s+INITIALLY\\s+DEFERRED", " DEFERRABLE$0");
+        return tables.expression(sql, table).sql();
+    }
+
+    void setDefault(Column column, DataType type, String written) throws SQLException {
+        column.remove("DEFAULT");
+        Value value = tables.defaultValue(written);
+        if (value.sql().matches("\\(\\s*'nextval\\(.*\\)'\\s*\\)")) {
+            value = new Value(value.sql().substring(1, value.sql().length() - 1).strip(), value.type());
+        }
+        if (Sequences.ofDefault(value.sql()).isPresent() && type.isNumber()) {
+            drawFrom(column, value.sql());
+            return;
+        } else if (value.sql().contains("'nextval(")) {
+            throw new Refusal(written, "Make nextval() the whole default of an integer column.");
+        }
+        boolean isConstant = value.text().isPresent() || type.size().hasScale();
+        String sql = isConstant ? tables.casts.convert(value, type) : tables.casts.assign(value, type);
+        tables.schema.rows(
+                "SELECT " + sql); // SQLite would store an unknown word, and miss an unknown function until later
+        boolean isPlain = new Value(sql, type).text().isPresent() || sql.matches("(?i)-?[\\d.]+|TRUE|FALSE|NULL");
+        column.add("DEFAULT " + (isPlain ? sql : "(" + sql + ")"));
+    }
+
+    /** @param clause SERIAL, AUTO_INCREMENT or GENERATED … AS IDENTITY, with its options */
+    void makeIdentity(Column column, Cursor clause) throws SQLException {
+        clause.until("(");
+        List<Cursor> items = clause.isAtEnd() ? List.of() : clause.group().items();
+        List<String> written = items.stream().map(Cursor::rest).toList();
+        String options = String.join(" ", written);
+        if (options.matches("[\\d ]+")) { // H2's (start, increment)
+            options = "START " + String.join(" INCREMENT ", written);
+        }
+        column.remove("DEFAULT");
+        drawFrom(column, Sequences.asDefault(tables.sequences.createOwned(name, column.name(), new Cursor(options))));
+        requireValue(column);
+    }
+
+    /** The limit of the type would refuse the text that stands for the next value. */
+    private static void drawFrom(Column column, String sequenceDefault) {
+        column.constraints().removeIf(Constraint::isTypeLimit);
+        column.add("DEFAULT " + sequenceDefault);
+    }
+
+    static void requireValue(Column column) {
+        if (!column.has("NOT")) {
+            column.add("NOT NULL");
+        }
+    }
+
+    /** Keeps a key from being generated. SQLite does that for the type INTEGER, whether or not it is asked to. */
+    void stopGenerating(Column column) {
+        if (table.isRowid(column)) {
+            column.setType(column.constraints().stream().anyMatch(Constraint::isAutoincrement) ? "BIGINT" : "INT");
+            column.constraints().replaceAll(key -> Constraint.of(key.sql().replaceFirst("(?i) AUTOINCREMENT$", "")));
+        }
+    }
+
+    /** Makes the primary key refuse NULL, and be generated if and only if it draws from a sequence. */
+    void completeKey() throws SQLException {
+        List<Column> key = table.primaryKey();
+        if (table.allConstraints().stream()
+                        .filter(other -> other.kind().equals("PRIMARY"))
+                        .count()
+                > 1) {
+            throw Schema.invalid("The table " + name + " has a primary key already. Drop that first.");
+        }
+        key.forEach(TableEdit::requireValue);
+        if (key.size() != 1 || table.allConstraints().stream().anyMatch(Constraint::isAutoincrement)) {
+            return;
+        }
+        Optional<String> sequence = Sequences.of(key.get(0));
+        if (sequence.isPresent() && tables.sequences.suitsAutoincrement(sequence.get(), name)) {
+            table.makeAutoincrement(key.get(0));
+        } else {
+            stopGenerating(key.get(0));
+        }
+    }
+}

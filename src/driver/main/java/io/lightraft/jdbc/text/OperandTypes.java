@@ -1,0 +1,62 @@
+package io.lightraft.jdbc.text;
+
+import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.value.DeclaredType;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Finds the declared types behind the names in a statement, for the rewriting that other packages do. */
+public final class OperandTypes {
+
+    private final Tokens tokens;
+    private final Operands operands;
+    private final Scopes scopes;
+    private final ValueSources sources;
+
+    public OperandTypes(Tokens tokens, TableColumn.Catalog catalog) {
+        this.tokens = tokens;
+        operands = new Operands(tokens);
+        scopes = new Scopes(tokens);
+        sources = new ValueSources(tokens, scopes, catalog, List.of());
+    }
+
+    /** Returns the type of the column whose values a name or subquery passes on. */
+    public Optional<DeclaredType> of(Range operand) throws SQLException {
+        return sources.of(operand).stream()
+                .filter(ValueSources.FromColumn.class::isInstance)
+                .map(source -> ((ValueSources.FromColumn) source).column().type())
+                .findFirst();
+    }
+
+    /** Returns the token that names the table of an INSERT or UPDATE. */
+    public OptionalInt written() {
+        return scopes.written().stream().mapToInt(Integer::intValue).findFirst();
+    }
+
+    /** Returns the items of the list after SET or VALUES. */
+    public List<Range> listAfter(int keyword) {
+        return operands.listAfter(keyword);
+    }
+
+    /** Returns the items of a SELECT. */
+    public List<Range> selected(int select) {
+        return scopes.at(select).selected;
+    }
+
+    /** Returns the first expression of any SELECT that has this alias, or this text. */
+    public Optional<Range> selectedAs(String label) {
+        for (int at = 0; at < tokens.size(); at++) {
+            for (Range item : tokens.is(at, "SELECT") ? selected(at) : List.<Range>of()) {
+                int last = item.last();
+                if (last > item.first() && !tokens.is(last - 1, ".") && SqlNames.same(tokens.name(last), label)) {
+                    return Optional.of(new Range(item.first(), tokens.is(last - 1, "AS") ? last - 2 : last - 1));
+                } else if (tokens.source(item).equals(label) && (last > item.first() || !operands.isName(last))) {
+                    return Optional.of(item);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,255 @@
+package io.lightraft.jdbc.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.jdbc.OneNode;
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+import jakarta.persistence.ManyToOne;
+import jakarta.persistence.SequenceGenerator;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.time.Instant;
+import java.util.List;
+import liquibase.Liquibase;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.resource.DirectoryResourceAccessor;
+import org.flywaydb.core.Flyway;
+import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** What {@code compatibility=postgresql} does apart from the SQL that {@link DdlAsOnPostgresTests} compares. */
+@Isolated("Liquibase keeps its lock in a static registry, which each run resets")
+class PostgresOptionTests {
+
+    private static final String OPTION = "?compatibility=postgresql";
+
+    private OneNode node;
+    private Connection connection;
+    private JdbcTemplate db;
+
+    @BeforeEach
+    void connect() throws SQLException {
+        node = OneNode.shared();
+        connection = node.connect(OPTION);
+        db = template(connection);
+    }
+
+    private static JdbcTemplate template(Connection connection) {
+        return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        connection.close();
+        node.close();
+    }
+
+    private List<String> column(String query, Object... values) {
+        return db.queryForList(query, String.class, values);
+    }
+
+    @Test
+    void itsPartsCanBeSetSeparately() throws SQLException {
+        assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
+        assertThat(column("SELECT 'a' LIKE ?", "A")).containsExactly("0");
+        try (Connection other = node.connect(OPTION + "&isolation=serializable&case_sensitive_like=off")) {
+            assertThat(other.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
+            assertThat(template(other).queryForObject("SELECT 'a' LIKE 'A' ESCAPE ''", Boolean.class))
+                    .isTrue();
+        }
+        assertThatThrownBy(() -> node.connect(OPTION + "&dates=millis")).hasMessageContaining("Remove dates=millis");
+    }
+
+    @Test
+    void countsAndSumsOfIntegersAreLongs() {
+        db.execute("CREATE TABLE t(n int, big bigint, price numeric(5, 2)); INSERT INTO t VALUES(2, 3, 4)");
+        db.execute("CREATE VIEW counted AS SELECT count(*) AS total FROM t");
+
+        assertThat(db.queryForMap("""
+                SELECT count(*), coalesce(sum(n), 0) AS s, max(big), max(n), 7 AS seven, sum(price) p,
+                  sum(CASE WHEN price > 1 THEN 1 END) AS dear FROM t""").values()).containsExactly(1L, 2L, 3L, 2, 7, BigDecimal.valueOf(4), 1L);
+        assertThat(db.queryForMap("SELECT c, total FROM (SELECT count(*) c FROM t) x, counted")
+                        .values())
+                .containsExactly(1L, 1L);
+        assertThat(db.queryForRowSet("SELECT count(*) FROM t").getMetaData().getColumnClassName(1))
+                .isEqualTo("java.lang.Long");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            CREATE TABLE u(id int,~ place geometry)                | 3: geometry            | Use text or a number
+            CREATE FUNCTION f() RETURNS int AS 'select 1'          | 2: FUNCTION f()        | import the database
+            ALTER TABLE t ADD n int,~~ ENABLE ROW LEVEL SECURITY   | 4: ENABLE ROW          | Write ADD, DROP
+            UPDATE t~ SET id = at - at                             | 3: at - at             | unixepoch(x)
+            UPDATE t SET id = nextval('t_id_seq')                  | nextval('t_id_seq')    | row_number()
+            CREATE SEQUENCE s CYCLE                                | 2: CYCLE               | only count up
+            ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (at)       | 2: NULLS NOT DISTINCT  | partial unique index
+            DROP TABLE IF EXISTS archive.t                         | 2: archive.t           | no schemas
+            """)
+    void refusalNamesTheLineTheConstructAndWhatToWrite(String statement, String construct, String advice) {
+        String script = "CREATE TABLE t(id serial, at timestamp);\n" + statement.replace('~', '\n');
+
+        assertThatThrownBy(() -> db.execute(script))
+                .cause()
+                .isInstanceOf(SQLFeatureNotSupportedException.class)
+                .hasMessageContainingAll(construct, advice);
+        assertThat(column("SELECT name FROM pragma_table_info('t')")).containsExactly("id", "at");
+    }
+
+    @Test
+    void ddlIsRolledBackWithItsTransaction() throws SQLException {
+        connection.setAutoCommit(false);
+        db.execute(
+                "CREATE TYPE mood AS ENUM ('fine'); CREATE TABLE t(id serial, m mood); ALTER TABLE t ADD PRIMARY KEY (id)");
+        connection.rollback();
+
+        assertThat(column("SELECT name FROM sqlite_schema WHERE name NOT LIKE 'sqlite%'"))
+                .isEmpty();
+    }
+
+    @Test
+    void takesTheSpellingsOfH2() {
+        db.execute("""
+                CREATE SEQUENCE s START WITH 5;
+                CREATE TABLE a(id IDENTITY, size ENUM('S', 'M'), name VARCHAR_IGNORECASE(9));
+                CREATE TABLE b(id BIGINT NOT NULL AUTO_INCREMENT, n INT, PRIMARY KEY (id));
+                ALTER TABLE a ADD (x INT, y INT);
+                ALTER TABLE a ALTER COLUMN x BIGINT NOT NULL;
+                ALTER TABLE a ALTER COLUMN y RENAME TO z;
+                INSERT INTO a VALUES(NULL, 'S', 'Ann', s.NEXTVAL, NEXT VALUE FOR s);
+                INSERT INTO b(n) VALUES(0);
+                DROP TABLE c IF EXISTS CASCADE""");
+
+        assertThat(column("SELECT concat(a.id, size, x, z, b.id) FROM a, b WHERE name = 'ANN'"))
+                .containsExactly("1S561");
+    }
+
+    @Test
+    void batchDrawsAValueForEachRow() {
+        db.execute("CREATE SEQUENCE s; CREATE TABLE t(id bigint PRIMARY KEY, name text)");
+
+        db.batchUpdate("INSERT INTO t VALUES(nextval('s'), ?)", List.of(new Object[] {"a"}, new Object[] {"b"}));
+
+        assertThat(column("SELECT id || name FROM t ORDER BY id")).containsExactly("1a", "2b");
+    }
+
+    @Entity(name = "Visit")
+    static class Visit {
+        @Id
+        @GeneratedValue(generator = "ids")
+        @SequenceGenerator(name = "ids", sequenceName = "visit_id_seq", allocationSize = 1)
+        Long id;
+
+        Instant seen;
+        String path;
+    }
+
+    @Entity(name = "Click")
+    static class Click {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        Long id;
+
+        @ManyToOne
+        Visit visit;
+    }
+
+    private SessionFactory hibernate(String action, Class<?>... entities) {
+        Configuration settings = new Configuration()
+                .setProperty("hibernate.connection.url", node.url + OPTION)
+                .setProperty("hibernate.type.java_time_use_direct_jdbc", "true")
+                .setProperty("hibernate.hbm2ddl.auto", action);
+        List.of(entities).forEach(settings::addAnnotatedClass);
+        return settings.buildSessionFactory();
+    }
+
+    @Test
+    void hibernateAndTheDefaultDrawFromOneSequence() {
+        db.execute("CREATE TABLE visit(id bigserial PRIMARY KEY, seen timestamp with time zone, path varchar(9))");
+
+        try (SessionFactory visits = hibernate("validate", Visit.class)) {
+            for (int i = 0; i < 2; i++) {
+                db.update("INSERT INTO visit(path) VALUES('a\\b')");
+                visits.inTransaction(session -> {
+                    session.persist(new Visit());
+                    session.flush();
+                    session.persist(new Visit());
+                });
+            }
+            List<Long> found = visits.fromTransaction(
+                    session -> session.createQuery("select id from Visit where path like :path order by id", Long.class)
+                            .setParameter("path", "a\\_")
+                            .list());
+            assertThat(found).containsExactly(1L, 4L);
+        }
+        assertThat(column("SELECT id FROM visit ORDER BY id")).containsExactly("1", "2", "3", "4", "5", "6");
+    }
+
+    @Test
+    void hibernateCreatesAndDropsItsOwnTables() {
+        try (SessionFactory clicks = hibernate("create-drop", Visit.class, Click.class)) {
+            Click click = new Click();
+            clicks.inTransaction(session -> session.persist(click));
+            assertThat(click.id).isEqualTo(1);
+        }
+        assertThat(column("SELECT name FROM sqlite_schema WHERE name NOT LIKE 'sqlite%'"))
+                .isEmpty();
+    }
+
+    @Test
+    void flywayCleansTablesWithSequencesAndForeignKeys() {
+        db.execute("""
+                CREATE TYPE mood AS ENUM ('fine');
+                CREATE TABLE a(id serial PRIMARY KEY, m mood);
+                CREATE TABLE b(id serial PRIMARY KEY, a int REFERENCES a ON DELETE CASCADE)""");
+
+        Flyway.configure()
+                .dataSource(node.url + OPTION, "", "")
+                .cleanDisabled(false)
+                .load()
+                .clean();
+
+        assertThat(column("SELECT name FROM sqlite_schema WHERE name NOT LIKE 'sqlite%'"))
+                .isEmpty();
+    }
+
+    @Test
+    void liquibaseSeesPostgresql(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("log.yaml"), """
+                databaseChangeLog:
+                - changeSet: {id: a, author: a, dbms: postgresql, changes: [
+                    {createSequence: {sequenceName: s, startValue: 7}},
+                    {createTable: {tableName: t, columns: [{column: {name: id, type: bigserial}},
+                      {column: {name: n, type: int, constraints: {unique: true}}}]}},
+                    {addPrimaryKey: {tableName: t, columnNames: id}},
+                    {dropUniqueConstraint: {tableName: t, constraintName: t_n_key}},
+                    {insert: {tableName: t, columns: [{column: {name: n, valueSequenceNext: s}}]}},
+                    {insert: {tableName: t, columns: [{column: {name: n, valueNumeric: 7}}]}}]}""");
+        try (Liquibase liquibase = new Liquibase(
+                "log.yaml", new DirectoryResourceAccessor(folder), new JdbcConnection(node.connect(OPTION)))) {
+            liquibase.update("");
+            assertThat(column("SELECT id || ':' || n FROM t ORDER BY id")).containsExactly("1:7", "2:7");
+
+            liquibase.dropAll();
+        }
+        assertThat(column("SELECT name FROM sqlite_schema WHERE name IN ('t', 't_id_seq', 's')"))
+                .isEmpty();
+    }
+}
