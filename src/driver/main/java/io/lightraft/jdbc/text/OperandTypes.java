@@ -50,7 +50,8 @@ public final class OperandTypes {
         for (int at = 0; at < tokens.size(); at++) {
             for (Range item : tokens.is(at, "SELECT") ? selected(at) : List.<Range>of()) {
                 int last = item.last();
-                if (last > item.first() && !tokens.is(last - 1, ".") && SqlNames.same(tokens.name(last), label)) {
+                boolean hasAlias = last > item.first() && operands.isName(last) && !tokens.is(last - 1, ".");
+                if (hasAlias && SqlNames.same(tokens.name(last), label)) {
                     return Optional.of(new Range(item.first(), tokens.is(last - 1, "AS") ? last - 2 : last - 1));
                 } else if (tokens.source(item).equals(label) && (last > item.first() || !operands.isName(last))) {
                     return Optional.of(item);

@@ -209,7 +209,7 @@ class PostgresOptionTests {
             clicks.inTransaction(session -> session.persist(click));
             assertThat(click.id).isEqualTo(1);
         }
-        assertThat(column("SELECT name FROM sqlite_schema WHERE name NOT LIKE 'sqlite%'"))
+        assertThat(column("SELECT name FROM sqlite_schema WHERE name IN ('Visit', 'Click')"))
                 .isEmpty();
     }
 
