@@ -22,7 +22,6 @@ import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
-import io.lightraft.sql.transaction.leader.ReadPoints;
 import io.lightraft.sql.transaction.leader.Slot;
 import io.lightraft.sql.transaction.leader.TransactionState.Queued;
 import io.lightraft.sql.transaction.lock.RowLocks;
@@ -177,9 +176,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         checks,
                         new LockCoverage(machine, connections),
                         stats,
-                        Pacing.ofCommits(this::countActive, clock),
+                        new Pacing(this::countActive, clock),
                         time),
-                new ReadPoints(replicator, Pacing.ofReadPoints(this::countActive, clock), time),
+                
                 new RecordServices(rowLocks, new SharedPlans(), connections, changes),
                 stats,
                 time,

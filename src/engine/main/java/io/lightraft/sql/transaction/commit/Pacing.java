@@ -7,9 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntBinaryOperator;
 
 /**
- * Decides how long a round of messages between the nodes waits for more transactions: a group commit, or the heartbeats
- * for a read point. A round costs a dozen thread wake-ups, and a commit also an fsync on every node, however few it
- * serves. So under load it is worth waiting a little. Guarded by its owner's monitor.
+ * Decides how long a group commit waits for more transactions. A round costs a dozen thread wake-ups and an fsync on
+ * every node, however few it serves. So under load it is worth waiting a little. Guarded by its owner's monitor.
  */
 public final class Pacing {
 
@@ -21,8 +20,7 @@ public final class Pacing {
     }
 
     private final Active active;
-    /** How many transactions to wait for, given the active ones and the size of the last round. */
-    private final IntBinaryOperator enough;
+    
 
     private final ScheduledExecutorService timer;
     /** Whether the timer will ask again. */
@@ -34,26 +32,9 @@ public final class Pacing {
     private int lastSize;
     private long lastNanos;
 
-    private Pacing(Active active, IntBinaryOperator enough, ScheduledExecutorService timer) {
-        this.active = active;
-        this.enough = enough;
-        this.timer = timer;
-    }
+    public Pacing(Active active, ScheduledExecutorService timer) { this.active = active; this.timer = timer; }
 
-    /** Waits for a quarter of the active transactions, so that the others keep the node busy. */
-    public static Pacing ofReadPoints(Active active, ScheduledExecutorService timer) {
-        return new Pacing(active, (count, lastSize) -> count / 4, timer);
-    }
-
-    /**
-     * Also counts the members of the last group, whose clients are about to come back. Under steady load a group then has
-     * about half of the clients. Waiting for all would leave the node idle whenever one of them is slow.
-     */
-    public static Pacing ofCommits(Active active, ScheduledExecutorService timer) {
-        return new Pacing(active, (count, lastSize) -> (count + lastSize) * 2 / 5, timer);
-    }
-
-    /** Notes how many transactions a round has served, and how long it took. */
+/** Notes how many transactions a round has served, and how long it took. */
     public void completed(int size, long nanos) {
         lastSize = size;
         lastNanos = nanos;
@@ -95,10 +76,16 @@ public final class Pacing {
      * served one transaction, nobody waits.
      */
     long delayNanos(int waiting, long waitedNanos, long ranNanos) {
-        if (waiting >= 2 * lastSize - 1 || waiting >= enough.applyAsInt(active.count(lastNanos), lastSize)) {
+        if (waiting >= 2 * lastSize - 1 || waiting >= enough()) {
             return 0;
         }
         long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);
         return Math.max(0, affordableNanos - waitedNanos);
     }
+
+/**
+     * Also counts the members of the last group, whose clients are about to come back. Under steady load a group then has
+     * about half of the clients. Waiting for all would leave the node idle whenever one of them is slow.
+     */
+    private int enough() { return (active.count(lastNanos) + lastSize) * 2 / 5; }
 }

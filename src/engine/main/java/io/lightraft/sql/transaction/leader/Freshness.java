@@ -1,18 +1,20 @@
 package io.lightraft.sql.transaction.leader;
 
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.report.WaitReason;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes a transaction see every write that was acknowledged before it began. That takes a round of heartbeats, as this
- * node may have been deposed without knowing it. Used by one thread at a time.
+ * Makes a transaction see every write that was acknowledged before it began. This node may have been deposed
+ * without knowing it, so that takes its read lease, or else a round of heartbeats. Used by one thread at a time.
  */
 final class Freshness {
 
@@ -37,7 +39,7 @@ final class Freshness {
     /** Waits before a statement on the transaction's own connection. */
     void await(RequestDeadline deadline) throws TransactionEndedException {
         if (level == Level.UNKNOWN) {
-            awaitLeader(leader.readPoints().await(deadline), deadline);
+            awaitLeader(leader.replicator().readIndex(deadline.remaining()), deadline);
             level = Level.CONFIRMED;
         }
     }
@@ -46,11 +48,19 @@ final class Freshness {
         return level != Level.UNKNOWN;
     }
 
-    /** Waits for what this node has committed since. A follower may have acknowledged it already. */
+    /**
+     * Waits for what was committed since; a follower may have acknowledged it already. Without leases it is left to the
+     * COMMIT to prove that this node still leads.
+     */
     void awaitApplied(RequestDeadline deadline) throws TransactionEndedException {
         if (transaction.state().writeLock().isEmpty()) { // otherwise nothing can be applied
-            awaitLeader(leader.replicator().awaitCommitted(deadline.remaining()), deadline);
+            Duration timeout = deadline.remaining();
+            awaitLeader(usesLeases() ? leader.replicator().readIndex(timeout) : leader.replicator().awaitCommitted(timeout), deadline);
         }
+    }
+
+    private boolean usesLeases() {
+        return leader.machine().readLeases().mode().get() != LeaseMode.NONE;
     }
 
     /** Makes {@link #confirmBeforeShowing} ask a majority. */
@@ -64,21 +74,14 @@ final class Freshness {
         level = Level.UNKNOWN;
     }
 
-    /** Waits while the write lock is requested. Its holder keeps others waiting, so this round is not delayed for any. */
-    void awaitAtOnce(RequestDeadline deadline) throws TransactionEndedException {
-        if (level == Level.UNKNOWN) {
-            awaitLeader(leader.replicator().readIndex(deadline.remaining()), deadline);
-            level = Level.CONFIRMED;
-        }
-    }
+
 
     /**
      * Waits before the first write without the lock. A write that merely succeeds shows the client no data, and its COMMIT
      * proves that this node led. So right after another commit, the heartbeats are left to {@link #confirmBeforeShowing}.
      */
     void awaitForWrite(RequestDeadline deadline) throws TransactionEndedException {
-        if (level == Level.UNKNOWN
-                && leader.groups()
+        if (level == Level.UNKNOWN && !usesLeases() && leader.groups()
                         .wasJustConfirmed(leader.replicator().leadership().term())) {
             awaitLeader(leader.replicator().awaitCommitted(deadline.remaining()), deadline);
             doubt();
@@ -119,9 +122,7 @@ final class Freshness {
     }
 
     private void askMajority(RequestDeadline deadline) throws TransactionEndedException {
-        CompletableFuture<Long> round = transaction.blocksOthers()
-                ? leader.replicator().readIndex(deadline.remaining())
-                : leader.readPoints().await(deadline);
+        CompletableFuture<Long> round = leader.replicator().readIndex(deadline.remaining());
         // Not a wait of the transaction, which the last of these statements may have ended.
         try {
             leader.time().await(round, deadline.remainingWithGrace().toNanos());

@@ -61,7 +61,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
         try {
             WriteLock<List<StatementResult>> lock;
             try {
-                freshness.awaitAtOnce(deadline);
+                freshness.await(deadline);
                 lock = transaction.await(WaitReason.WRITE_LOCK, granted, deadline.remainingWithGrace());
             } finally {
                 leader.stats().lockWaits().add(leader.time().nanoTime() - startNanos);

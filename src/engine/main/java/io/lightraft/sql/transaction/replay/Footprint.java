@@ -58,7 +58,7 @@ public final class Footprint {
         return of(Kind.ROWS, analysis);
     }
 
-    /** @param covering its locks, if they cover all that it reads and writes */
+    /** Describes a write with row locks, which are given if they cover all that it reads and writes. */
     public static Footprint ofRows(Supplier<StatementAnalysis> analysis, WritePlan plan, Optional<LockSet> covering) {
         return new Footprint(
                 Kind.ROWS,

@@ -9,7 +9,7 @@ class PacingTests {
     private static final long MILLISECOND = 1_000_000;
 
     private int open = 30;
-    private final Pacing pacing = Pacing.ofReadPoints(maxIdle -> open, null);
+    private final Pacing pacing = new Pacing(maxIdle -> open, null);
 
     @Test
     void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
@@ -19,19 +19,11 @@ class PacingTests {
         assertThat(pacing.delayNanos(1, 0, 0)).isZero();
     }
 
-    @Test
-    void underLoadARoundWaitsForAQuarterOfTheOpenTransactions() {
-        pacing.completed(8, 2 * MILLISECOND);
 
-        assertThat(pacing.delayNanos(6, 0, 0)).isPositive();
-        assertThat(pacing.delayNanos(7, 0, 0)).isZero();
-        open = 5;
-        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
-    }
 
     @Test
     void aGroupAlsoWaitsForTheClientsOfTheLastOne() {
-        Pacing commits = Pacing.ofCommits(maxIdle -> open, null);
+        Pacing commits = new Pacing(maxIdle -> open, null);
         open = 16;
         commits.completed(20, 2 * MILLISECOND);
 
@@ -42,7 +34,7 @@ class PacingTests {
     @Test
     void aGroupDoesNotWaitForTransactionsThatHaveBeenIdleForLongerThanACommitTakes() {
         long idleNanos = 10 * MILLISECOND;
-        Pacing commits = Pacing.ofCommits(maxIdle -> maxIdle < idleNanos ? 4 : 30, null);
+        Pacing commits = new Pacing(maxIdle -> maxIdle < idleNanos ? 4 : 30, null);
 
         commits.completed(8, 2 * MILLISECOND);
         assertThat(commits.delayNanos(4, 0, 0)).isZero();
@@ -53,7 +45,7 @@ class PacingTests {
 
     @Test
     void twoClientsNeverWaitForEachOther() {
-        Pacing commits = Pacing.ofCommits(maxIdle -> open, null);
+        Pacing commits = new Pacing(maxIdle -> open, null);
         open = 2;
         commits.completed(2, 2 * MILLISECOND);
 
