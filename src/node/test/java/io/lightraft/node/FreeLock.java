@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import io.lightraft.node.api.WriteLock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -40,7 +41,10 @@ public final class FreeLock<R> implements WriteLock<R> {
     }
 
     @Override
-    public boolean isContended() {
+public CompletableFuture<Optional<WriteLock<R>>> lockNext() { return CompletableFuture.completedFuture(Optional.empty()); }
+
+@Override
+public boolean isContended() {
         return false;
     }
 

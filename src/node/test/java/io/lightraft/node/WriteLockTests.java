@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +64,33 @@ class WriteLockTests {
         for (int i = 0; i < state.size(); i++) {
             assertThat(state.get(i)).isIn("plain", "behind " + i);
         }
+    }
+
+    @Test
+    void aLockIsPassedOnOnlyIfNothingComesBetweenTheEntriesOfBoth() throws Exception {
+        ThreadedCluster.Node leader = cluster.leader();
+        ThreadedCluster.Node follower = cluster.follower();
+        List<CompletableFuture<Long>> writes = new ArrayList<>();
+        int passedOn = 0;
+        for (int i = 0; i < 100; i++) {
+            WriteLock<Long> lock = lock(leader);
+            writes.addAll(lock.appendAll(List.of(previous -> bytes("first"))));
+            if (i % 2 == 0) {
+                writes.add(follower.replica.propose(bytes("plain"), TIMEOUT));
+            }
+            Optional<WriteLock<Long>> next = lock.lockNext().get(10, TimeUnit.SECONDS);
+            if (next.isPresent()) {
+                writes.addAll(next.get().appendAll(List.of(previous -> bytes("second"))));
+                passedOn++;
+            }
+        }
+        for (CompletableFuture<Long> write : writes) {
+            write.get(10, TimeUnit.SECONDS);
+        }
+        cluster.awaitEqualStates();
+
+        assertThat(passedOn).isPositive();
+        assertThat(String.join(" ", follower.state)).doesNotContain("plain second");
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -40,8 +42,28 @@ class CommitWithoutReplayTests {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @Test
+    void itDoesNotWaitUntilTheCommitBeforeItIsApplied() {
+        try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
+            List<Client> clients = List.of(
+                    leader.client(BEGIN, "UPDATE parent SET n = 1 WHERE id = 1"),
+                    leader.client(BEGIN, "UPDATE parent SET n = 2 WHERE id = 2"),
+                    leader.client(BEGIN, "UPDATE parent SET n = 3 WHERE id = 3"));
+            leader.log.pauseApplying(true);
+
+            List<CompletableFuture<String>> answers = new ArrayList<>();
+            for (Client client : clients) {
+                answers.add(leader.enqueue(() -> client.ask("COMMIT")));
+                leader.awaitUntil(() -> leader.log.unappliedCount() == answers.size());
+            }
+            leader.log.pauseApplying(false);
+
+            assertThat(answers).extracting(CompletableFuture::join).containsOnly(Answer.OK);
+            assertThat(leader.client().rows("SELECT n FROM parent WHERE id <= 3")).isEqualTo("1 2 3");
+        }
+    }
+
+    @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
             SELECT n FROM parent WHERE id = 1 FOR UPDATE | UPDATE parent SET n = 9 WHERE id = 1
             UPDATE parent SET n = 1 WHERE id = 1         | BEGIN CONCURRENT; UPDATE parent SET n = 9; COMMIT
             INSERT INTO child(parent) VALUES(1)          | BEGIN IMMEDIATE; DELETE FROM parent WHERE id = 1; COMMIT

@@ -35,6 +35,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -418,7 +419,10 @@ final class CommitWorld
         }
 
         @Override
-        public boolean isContended() {
+public CompletableFuture<Optional<WriteLock<List<StatementResult>>>> lockNext() { return CompletableFuture.completedFuture(Optional.empty()); }
+
+@Override
+public boolean isContended() {
             return false;
         }
 

@@ -185,7 +185,7 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#lockedRowsAreComparedAfterTheEarlierMembersOfTheGroup"),
     A_COMMIT_IGNORES_WRITES_WITHOUT_LOCKS(
             "transaction/commit/LockCoverage.java",
-            "transaction.beginIndex() >= current().start",
+            "transaction.beginIndex() >= range.start",
             "true",
             "transaction.CommitWithoutReplayTests#randomSchedulesEndAsWithReplays"),
     A_ROW_IS_LOCKED_AFTER_A_STALE_READ(

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -258,6 +259,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
 
         private final long ofTerm = term;
         private volatile boolean released;
+private int appendedUpTo;
 
         @Override
         public long term() {
@@ -283,12 +285,25 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
                     long previous = entries.get(entries.size() - 1).index();
                     appended.add(ScriptedLog.this.append(command.apply(previous)));
                 }
-                return appended;
+                appendedUpTo = entries.size();
+return appended;
             }
         }
 
         @Override
-        public boolean isContended() {
+public CompletableFuture<Optional<WriteLock<List<StatementResult>>>> lockNext() {
+            synchronized (ScriptedLog.this) {
+                boolean followsDirectly = holder == this && ofTerm == term && appendedUpTo == entries.size();
+                if (!followsDirectly || locksPaused || !waiters.isEmpty() || unappliedCount() == 0) {
+                    return CompletableFuture.completedFuture(Optional.empty());
+                }
+                holder = new Lock();
+                return CompletableFuture.completedFuture(Optional.of(holder));
+            }
+        }
+
+@Override
+public boolean isContended() {
             synchronized (ScriptedLog.this) {
                 return !waiters.isEmpty();
             }

@@ -1,6 +1,7 @@
 package io.lightraft.node.api;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
@@ -36,6 +37,14 @@ public interface WriteLock<R> {
      * @return for each command, what {@link #append} returns
      */
     List<CompletableFuture<R>> appendAll(List<LongFunction<byte[]>> commands);
+
+    /**
+     * After {@link #appendAll}, takes the lock again without waiting until those commands are applied. The next commands
+     * then follow them directly, and their author must know that they don't depend on the state that those leave.
+     *
+     * @return empty if others wait for the lock, another entry was appended since, or the commands are applied
+     */
+    CompletableFuture<Optional<WriteLock<R>>> lockNext();
 
     /** Whether others wait for the lock. */
     boolean isContended();

@@ -3,6 +3,7 @@ package io.lightraft.node.proposal;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.WriteLock;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -32,6 +33,9 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
                 List<CompletableFuture<R>> results);
 
         void release(QueuedWriteLock<R> lock);
+
+/** Returns whether the next lock has taken the place of the previous one. */
+boolean passOn(QueuedWriteLock<R> previous, QueuedWriteLock<R> next);
     }
 
     final LoopDeadline deadline;
@@ -105,6 +109,18 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
                     return null;
                 });
         return results;
+    }
+
+    @Override
+    public CompletableFuture<Optional<WriteLock<R>>> lockNext() {
+        CompletableFuture<Optional<WriteLock<R>>> answer = new CompletableFuture<>();
+        QueuedWriteLock<R> next = new QueuedWriteLock<>(term, LoopDeadline.NEVER, new CompletableFuture<>(), loop, owner);
+        loop.runOrAsk("pass the write lock on", ignored -> answer.complete(owner.passOn(this, next) ? Optional.of(next) : Optional.empty()))
+                .exceptionally(stopped -> {
+                    answer.complete(Optional.empty());
+                    return null;
+                });
+        return answer;
     }
 
     @Override

@@ -229,6 +229,16 @@ final class WriteQueue<R> {
         lockBarrierIndex = lastIndex.getAsLong();
     }
 
+    /** Grants a lock in the place of one that only waits for its entries to be applied, unless anything is in between. */
+    boolean passOn(QueuedWriteLock<R> previous, QueuedWriteLock<R> next) {
+        boolean followsDirectly = previous == lock && previous.isOver() && lockBarrierIndex == lastIndex.getAsLong();
+        if (!followsDirectly || !queue.isEmpty() || !leads.test(previous.term())) {
+            return false;
+        }
+        lock = next;
+        return next.grant();
+    }
+
     void release(QueuedWriteLock<R> released) {
         released.end();
         if (released == lock) {

@@ -219,6 +219,9 @@ class WriteQueueTests {
     }
 
     private static final class Nobody implements QueuedWriteLock.Owner<String> {
+@Override
+public boolean passOn(QueuedWriteLock<String> previous, QueuedWriteLock<String> next) { return false; }
+
         @Override
         public void append(
                 QueuedWriteLock<String> lock,

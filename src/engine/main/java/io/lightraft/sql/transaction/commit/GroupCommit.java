@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.commit;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
+import io.lightraft.sql.apply.Replay;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.connection.SharedWriter;
@@ -31,7 +32,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Commits concurrent transactions in groups. It takes the write lock, which waits until all earlier entries are applied.
  * The {@link SharedWriter} then checks the waiting transactions ({@link GroupCheck}), and those that pass are appended
- * together. Row locks can make that check unnecessary ({@link LockCoverage}). Later arrivals form the next group. Thread-safe.
+ * together. Row locks can make that check unnecessary ({@link LockCoverage}). Later arrivals form the next group.
+ *
+ * <p>A group that needs no check doesn't wait until the one before it is applied, if that needed none either. So its
+ * COMMITs take one round trip and one fsync, as long as {@link Pacing} finds that the node can afford a round for each. Thread-safe.
  */
 public final class GroupCommit {
 
@@ -72,7 +76,10 @@ public final class GroupCommit {
     /** A majority has stored entries that this node appended at that time, as the leader of that term. */
     private record Confirmation(long term, long nanos) {}
 
-    private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** What the first member of a group is based on. */
+private enum Base { APPLIED_STATE, PREVIOUS_ENTRY }
+
+private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Replicator<List<StatementResult>> replicator;
     private final SharedWriter writer;
@@ -82,6 +89,9 @@ public final class GroupCommit {
     private final Deque<Member> waiting = new ArrayDeque<>();
     /** Whether the write lock is requested, or a group is being checked. */
     private boolean active;
+
+    /** The locks of the covered groups at the end of the log that are not applied yet, oldest first. */
+    private final Deque<WriteLock<List<StatementResult>>> inFlight = new ArrayDeque<>();
 
     private final Pacing pacing;
     private final TransactionTime time;
@@ -141,6 +151,11 @@ public final class GroupCommit {
 
     /** @param ifFree runs the check if the lock is granted at once. A later grant comes on the raft loop, which runs no SQL */
     private void requestLock(Executor ifFree) {
+        Optional<WriteLock<List<StatementResult>>> previous = startGroupBehind();
+        if (previous.isPresent()) {
+            previous.get().lockNext().thenAccept(this::commitBehind);
+            return;
+        }
         RequestDeadline deadline = startGroup();
         if (deadline != null) {
             CompletableFuture<WriteLock<List<StatementResult>>> granted = replicator.lockWrites(deadline.remaining());
@@ -155,10 +170,41 @@ public final class GroupCommit {
         }
     }
 
+    /** Returns the lock of the group in flight, if the next one begins now and can follow it directly. */
+    private synchronized Optional<WriteLock<List<StatementResult>>> startGroupBehind() {
+        if (active || waiting.isEmpty() || !canFollow() ) {
+            return Optional.empty();
+        }
+        active = true;
+        return Optional.of(inFlight.getLast());
+    }
+
+    private synchronized boolean canFollow() {
+        return !inFlight.isEmpty() && pacing.isQuiet(inFlight.size()) && noneNeedsCheck(inFlight.getLast().term());
+    }
+
+    private synchronized boolean noneNeedsCheck(long term) {
+        return waiting.stream().allMatch(member -> coverage.needsNoCheck(member, term));
+    }
+
+    private void commitBehind(Optional<WriteLock<List<StatementResult>>> granted) {
+        Optional<Deque<Member>> covered = granted.flatMap(lock -> takeIfNoneNeedsCheck(lock.term()));
+        if (covered.isPresent()) {
+            commit(granted.orElseThrow(), covered.get(), checks.get()::passWithoutReplay, Base.PREVIOUS_ENTRY);
+            return;
+        }
+        granted.ifPresent(WriteLock::release);
+        synchronized (this) {
+            inFlight.clear();
+            active = false;
+        }
+        requestLock();
+    }
+
     /** Returns until when to wait for the lock, or null if no group begins now. */
     private synchronized @Nullable RequestDeadline startGroup() {
         Member oldest = waiting.peekFirst();
-        if (active || oldest == null) {
+        if (active || oldest == null || canFollow()) {
             return null;
         }
         if (!pacing.isDue(waiting.size(), oldest.sinceNanos, time.nanoTime(), oldest.ranNanos, this::requestLock)) {
@@ -183,15 +229,14 @@ public final class GroupCommit {
     }
 
     private void commit(WriteLock<List<StatementResult>> lock, Executor checker) {
-        takeIfNoneNeedsCheck(lock.term())
-                .ifPresentOrElse(
-                        covered -> commit(lock, covered, checks.get()::passWithoutReplay),
-                        () -> checker.execute(() -> commit(lock, takeWaiting(), all -> replay(all, lock.term()))));
+        coverage.catchUp();
+takeIfNoneNeedsCheck(lock.term()).ifPresentOrElse(
+                        covered -> commit(lock, covered, checks.get()::passWithoutReplay, Base.APPLIED_STATE),
+                        () -> checker.execute(() -> commit(lock, takeWaiting(), all -> replay(all, lock.term()), Base.APPLIED_STATE)));
     }
 
     private synchronized Optional<Deque<Member>> takeIfNoneNeedsCheck(long term) {
-        boolean noneNeedsCheck = waiting.stream().allMatch(member -> coverage.needsNoCheck(member, term));
-        return noneNeedsCheck ? Optional.of(takeWaiting()) : Optional.empty();
+        return noneNeedsCheck(term) ? Optional.of(takeWaiting()) : Optional.empty();
     }
 
     private synchronized Deque<Member> takeWaiting() {
@@ -211,14 +256,14 @@ public final class GroupCommit {
     private void commit(
             WriteLock<List<StatementResult>> lock,
             Deque<Member> candidates,
-            Function<Deque<Member>, List<GroupCheck.Passed>> check) {
+            Function<Deque<Member>, List<GroupCheck.Passed>> check, Base base) {
         List<Member> all = List.copyOf(candidates);
         boolean appended = false;
         try {
             List<GroupCheck.Passed> group = check.apply(candidates);
             if (!group.isEmpty()) {
                 appended = true;
-                append(lock, group);
+                append(lock, group, base);
             }
         } catch (RuntimeException | Error e) {
             log.error("A group of transactions could not be committed", e);
@@ -240,41 +285,55 @@ public final class GroupCommit {
         }
     }
 
+    private synchronized void noteAppending(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
+        if (group.stream().allMatch(passed -> passed.record().isCoveredByLocks())) {
+            coverage.extend(group.size());
+            inFlight.add(lock);
+        } else {
+            coverage.reset();
+            inFlight.clear();
+        }
+    }
+
+    private void noteLanded(WriteLock<List<StatementResult>> lock) {
+        synchronized (this) {
+            inFlight.remove(lock);
+        }
+        requestLock();
+    }
+
     private synchronized void noteApplied(Confirmation appended, int members) {
         confirmed = appended;
         pacing.completed(members, time.nanoTime() - appended.nanos);
     }
 
     /** Each member is based on the one before it, so one that is not applied as checked takes the later ones with it. */
-    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
-        List<LongFunction<byte[]>> commands = new ArrayList<>();
+    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group, Base base) { List<LongFunction<byte[]>> commands = new ArrayList<>();
         for (GroupCheck.Passed passed : group) {
-            boolean isFirst = commands.isEmpty();
-            commands.add(previous -> passed.command(isFirst ? passed.base() : previous));
+            boolean followsState = commands.isEmpty() && base == Base.APPLIED_STATE; commands.add(previous -> passed.command(followsState ? passed.base() : previous));
         }
         stats.committedGroup(group.size());
         long appendedNanos = time.nanoTime();
-        LockCoverage.Range covered = coverage.current();
+        noteAppending(lock, group);
         List<CompletableFuture<List<StatementResult>>> results = lock.appendAll(commands);
-        if (group.stream().allMatch(passed -> passed.record().isCoveredByLocks())) {
-            // Not after an unknown outcome, which frees the rows before their entry is applied.
-            results.get(group.size() - 1).thenRun(() -> coverage.extend(covered, group.size()));
-        }
-
         for (int i = 0; i < group.size(); i++) {
             CompletableFuture<List<StatementResult>> outcome = group.get(i).member().outcome;
             boolean isFirst = i == 0;
+boolean isLast = i == group.size() - 1;
             results.get(i).whenComplete((applied, failure) -> {
-                if (failure == null) {
-                    if (isFirst) { // before the outcome wakes those who wait for its rows
+                if (failure != null || applied == null || applied.contains(Replay.CONFLICT)) {
+                    coverage.reset(); // before an unknown outcome frees rows whose entry may still be applied
+                }
+                if (failure == null) { if (isFirst) { // before the outcome wakes those who wait for its rows
                         noteApplied(new Confirmation(lock.term(), appendedNanos), group.size());
                     }
                     outcome.complete(applied);
                 } else {
                     lock.release();
-                    outcome.completeExceptionally(failure);
+                    outcome.completeExceptionally(failure); }
+                if (isLast) {
+                    noteLanded(lock);
                 }
-            });
-        }
+            }); }
     }
 }

@@ -22,8 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class LockCoverage {
 
-    /** The log entries after {@code start} and up to {@code end}, which are all covered and applied. */
-    record Range(long start, long end) {}
+    /** The log entries after {@code start} and up to {@code end}, which are all covered. The last may not be applied yet. */
+private record Range(long start, long end) {}
+
+private static final Range NONE = new Range(Long.MAX_VALUE, Long.MIN_VALUE);
 
     private final SqliteStateMachine machine;
     private final TransactionConnections connections;
@@ -34,7 +36,7 @@ public final class LockCoverage {
     /** Those of them whose rows were found unchanged. */
     private final Set<GroupCommit.Candidate> compared = ConcurrentHashMap.newKeySet();
 
-    private Range range = new Range(0, 0);
+    private Range range = NONE;
 
     public LockCoverage(SqliteStateMachine machine, TransactionConnections connections) {
         this.machine = machine;
@@ -74,29 +76,32 @@ public final class LockCoverage {
 
     /**
      * Whether a member is sure to be applied as it ran, if it is appended now. A key that was used before would keep its
-     * entry from running, and with it the later ones of its group. The caller must hold the write lock.
-     */
-    boolean needsNoCheck(GroupCommit.Member member, long term) {
+     * entry from running, and with it the later ones of its group. The caller must hold the write lock, and have
+ * called {@link #catchUp} unless its entries directly follow covered ones.
+ */
+synchronized boolean needsNoCheck(GroupCommit.Member member, long term) {
         GroupCommit.Candidate transaction = member.transaction();
         return compared.contains(transaction)
                 && machine.allowsGroupCommit()
                 && transaction.term() == term
-                && transaction.beginIndex() >= current().start;
+                && transaction.beginIndex() >= range.start;
     }
 
-    /** Returns the covered entries at the end of the log. The caller must hold the write lock, so that all are applied. */
-    synchronized Range current() {
+/** Notes whether other entries have followed the covered ones. The caller must know that all are applied. */
+    synchronized void catchUp() {
         long applied = machine.appliedIndex();
         if (applied != range.end) {
             range = new Range(applied, applied);
         }
-        return range;
     }
 
-    /** Notes that this many covered transactions were applied after a range. */
-    synchronized void extend(Range before, int entries) {
-        if (range.equals(before)) {
-            range = new Range(before.start, before.end + entries);
-        }
+/** Notes that this many covered transactions are being appended. */
+    synchronized void extend(int entries) {
+        range = new Range(range.start, range.end + entries);
+    }
+
+    /** Notes that the end of the log is not covered, or may not be as it was appended. */
+    synchronized void reset() {
+        range = NONE;
     }
 }

@@ -13,7 +13,10 @@ import java.util.function.IntBinaryOperator;
 public final class Pacing {
 
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
-    /** The open transactions that may join a round soon. */
+    /** With fewer transactions under way, the node waits for disk and network, and has time for a round for each. */
+private static final int BUSY_TRANSACTIONS = 16;
+
+/** The open transactions that may join a round soon. */
     public interface Active {
         /** Counts those that neither wait for a row, nor have been idle for longer than this. */
         int count(long maxIdleNanos);
@@ -34,7 +37,12 @@ public final class Pacing {
 
     public Pacing(Active active, ScheduledExecutorService timer) { this.active = active; this.timer = timer; }
 
-/** Notes how many transactions a round has served, and how long it took. */
+/** Whether so few transactions are under way, with those that are being committed, that none should wait for others. */
+    boolean isQuiet(int committing) {
+        return active.count(lastNanos) + committing < BUSY_TRANSACTIONS;
+    }
+
+    /** Notes how many transactions a round has served, and how long it took. */
     public void completed(int size, long nanos) {
         lastSize = size;
         lastNanos = nanos;
@@ -76,7 +84,7 @@ public final class Pacing {
      * served one transaction, nobody waits.
      */
     long delayNanos(int waiting, long waitedNanos, long ranNanos) {
-        if (waiting >= 2 * lastSize - 1 || waiting >= enough()) {
+        if (waiting >= 2 * lastSize - 1 || isQuiet(lastSize) || waiting >= enough()) {
             return 0;
         }
         long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);

@@ -44,10 +44,10 @@ class PacingTests {
     }
 
     @Test
-    void twoClientsNeverWaitForEachOther() {
+    void aFewClientsNeverWaitForEachOther() {
         Pacing commits = new Pacing(maxIdle -> open, null);
-        open = 2;
-        commits.completed(2, 2 * MILLISECOND);
+        open = 10;
+commits.completed(5, 2 * MILLISECOND);
 
         assertThat(commits.delayNanos(1, 0, 0)).isZero();
     }
