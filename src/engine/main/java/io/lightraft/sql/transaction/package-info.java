@@ -4,13 +4,27 @@
  * io.lightraft.sql.transaction.client.ClientTransaction}, on the session's node, and {@link
  * io.lightraft.sql.transaction.leader.TransactionState}, on the leader.
  *
+ * <pre>
+ * request ─► StatementLoop ─► ExecutionPolicy ─┬─► a reader: what is committed
+ *                 ▲                            ├─► SharedWriter: one turn, after a replay ─┬─► Attempt
+ *                 │                            └─► write lock: its own connection ─────────┘      │
+ *                 └──────────── LockWaits ◄── LockTable: a row is taken ◄─────────────────────────┤
+ * COMMIT ──► guards of others ─► GroupCommit, or its write lock ─► log ◄── TransactionRecord ◄────┘
+ * </pre>
+ *
+ * <p>Take {@code UPDATE account SET money = 0 WHERE owner = ?} under READ COMMITTED. The policy sends it to the shared
+ * writer. Its {@code Attempt} replays those earlier writes that it depends on, selects the rowids, and updates those rows.
+ * It then asks for their locks. If one is taken, the write is undone, and the loop waits without the writer and attempts it
+ * again. Otherwise it is recorded with its rowids. A serializable transaction skips the search and the locks, and records
+ * its reads too.
+ *
  * <ul>
  * <li><b>A transaction runs twice</b>: first on the leader, then on every node as one command, with the clocks and
  *     seeds of the first run. It is kept only if it starts after the same entry and gives the same digest of results.
  *     So a bug in the locking can't make nodes differ; it only causes a conflict. The write lock merely avoids such
  *     conflicts.
  * <li><b>A transaction can be moved to a later state</b> by replaying it there, reads included. If every answer is the
- *     same, it is equivalent to one that ran entirely there ({@code Validator}). That is the whole argument for
+ *     same, it is equivalent to one that ran entirely there ({@code Replayer}). That is the whole argument for
  *     serializability, of a deferred transaction with a stale snapshot as of a concurrent one. Reads are checked on the
  *     leader only and never logged, as other nodes may have another build of SQLite.
  * <li><b>Concurrent transactions are committed in groups.</b> The members are ordinary entries, each based on the one

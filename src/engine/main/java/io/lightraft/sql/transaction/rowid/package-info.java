@@ -1,8 +1,8 @@
 /**
  * Generated keys in concurrent transactions. Two of them that insert into one table would both get {@code max(rowid) +
  * 1}, and one would have to be retried. So the leader reserves rowids, like a sequence ({@link
- * io.lightraft.sql.transaction.rowid.RowidReservations}), and writes the reserved rowid into the INSERT that it records.
- * Start reading at {@link io.lightraft.sql.transaction.rowid.TransactionRowids}.
+ * io.lightraft.sql.transaction.rowid.RowidReservations}), and {@code GeneratedRowids} writes them into the INSERT that is
+ * recorded.
  */
 @NullMarked
 package io.lightraft.sql.transaction.rowid;
