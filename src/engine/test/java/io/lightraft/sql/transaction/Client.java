@@ -50,8 +50,12 @@ final class Client {
 
     /** Returns {@link Answer#brief}, also for a request that was refused as a whole. */
     String askBriefly(String sql) {
+        return askBriefly(Statement.of(sql));
+    }
+
+    String askBriefly(Statement statement) {
         try {
-            return answerTo(Statement.of(sql)).brief();
+            return answerTo(statement).brief();
         } catch (ReplicaException e) {
             return Answer.FAILED + ErrorCode.nameOf(ErrorCode.of(e)) + " " + e.getMessage();
         }
