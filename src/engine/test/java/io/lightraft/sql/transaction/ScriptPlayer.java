@@ -109,18 +109,16 @@ final class ScriptPlayer implements AutoCloseable {
     /** Returns false if the BEGIN would have to wait. */
     private boolean begin(int session, Start start) {
         Mode mode = script.sessions().get(session);
+        if (start != Start.AUTO_COMMIT && mode == Mode.IMMEDIATE && !isQuiet()) {
+            return false;
+        }
+        if (start == Start.BEGIN_AND_DEFER_FOREIGN_KEYS) {
+            prepare(session, "PRAGMA defer_foreign_keys = ON"); // before BEGIN, it is no step of the transaction
+        }
         if (start != Start.AUTO_COMMIT) {
-            if (mode == Mode.IMMEDIATE && !isQuiet()) {
-                return false;
-            }
             prepare(session, mode.begin);
         }
-        if (start == Start.BEGIN_AND_DEFER_FOREIGN_KEYS && isQuiet()) {
-            prepare(session, "PRAGMA defer_foreign_keys = ON");
-            update(model -> model.begin(session, start));
-        } else {
-            update(model -> model.begin(session, start == Start.AUTO_COMMIT ? start : Start.BEGIN));
-        }
+        update(model -> model.begin(session, start));
         return true;
     }
 

@@ -18,6 +18,7 @@ import io.lightraft.sql.watchdog.Watchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The real SQL side of a leader on a {@link ScriptedLog}. One thread can play all its clients, and decides which COMMITs
@@ -187,9 +189,13 @@ final class ScriptedLeader implements AutoCloseable {
         });
     }
 
+    /** A statement that may ignore interrupts, such as a full-text search, runs and waits on a thread of the leader. */
     private List<ScriptedTime.Wait> waits() {
-        return started.stream()
-                .flatMap(request -> time.waitOf(request.thread).stream())
+        Stream<Thread> background = time.waitingThreads().stream()
+                .filter(thread -> thread.getName().startsWith("statement-"))
+                .sorted(Comparator.comparing(Thread::getId));
+        return Stream.concat(started.stream().map(Request::thread), background)
+                .flatMap(thread -> time.waitOf(thread).stream())
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -43,6 +44,11 @@ final class ScriptedTime implements TransactionTime {
     /** Returns what a thread waits for, unless it is running or about to wake up. */
     Optional<Wait> waitOf(Thread thread) {
         return Optional.ofNullable(waits.get(thread)).filter(wait -> !wait.awaited.isDone() && !wait.expired.isDone());
+    }
+
+    /** Returns the threads that are in a call of {@link #await}. */
+    Set<Thread> waitingThreads() {
+        return Set.copyOf(waits.keySet());
     }
 
     @Override
