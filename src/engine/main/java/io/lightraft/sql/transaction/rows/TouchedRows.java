@@ -1,7 +1,9 @@
 package io.lightraft.sql.transaction.rows;
 
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.transaction.lock.LongSet;
 import io.lightraft.sql.transaction.rewrite.TableShape;
+import io.lightraft.sql.transaction.rewrite.WriteEffects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,8 +75,9 @@ public final class TouchedRows implements SQLiteUpdateListener {
         return rows > limit;
     }
 
-    public boolean isEmpty() {
-        return tables.isEmpty();
+/** Whether the write has reported a row. A full-text table reports its earlier writes during any later statement. */
+    public boolean hasRowsOf(WriteEffects write) {
+        return tables.keySet().stream().anyMatch(table -> write.mayEscapeHook() || write.written().contains(AsciiCase.lower(table)));
     }
 
     Map<String, Rows> tables() {

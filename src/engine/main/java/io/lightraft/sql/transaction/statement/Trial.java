@@ -164,12 +164,12 @@ record Trial(
         WriteEffects effects = plan.effects();
         boolean mayHaveTemporaryTriggers = run.connection().hasChangedSchema();
         if (run.result() instanceof StatementResult.Failed failed) {
-            boolean mayHaveBegun = !touched.isEmpty() || effects.mayEscapeHook();
+            boolean mayHaveBegun = touched.hasRowsOf(effects) || effects.mayEscapeHook();
             return SqlErrors.isConstraint(failed.code())
                     && ((effects.mayFailPartly() && mayHaveBegun) || mayHaveTemporaryTriggers);
         }
         return run.after().rowsAffected() > 0
-                || !touched.isEmpty()
+                || touched.hasRowsOf(effects)
                 || (effects.hasEarlyTriggers() && effects.mayEscapeHook())
                 || mayHaveTemporaryTriggers;
     }
