@@ -97,6 +97,7 @@ class ArchitectureTests {
             entry("backup.dump.SqlDump", "writes SQL that runs elsewhere"),
             entry("backup.undo.UndoGuards", "writes SQL that runs later"),
             entry("load.imports.ImportPlan", "writes SQL that runs when the import is applied"),
+            entry("load.source.Migrations", "writes SQL that runs later"),
             entry("load.source.SchemaWriter", "edits definitions in the file that it builds"));
 
     @Test
