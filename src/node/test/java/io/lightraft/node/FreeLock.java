@@ -41,10 +41,12 @@ public final class FreeLock<R> implements WriteLock<R> {
     }
 
     @Override
-public CompletableFuture<Optional<WriteLock<R>>> lockNext() { return CompletableFuture.completedFuture(Optional.empty()); }
+    public CompletableFuture<Optional<WriteLock<R>>> lockNext() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
-@Override
-public boolean isContended() {
+    @Override
+    public boolean isContended() {
         return false;
     }
 

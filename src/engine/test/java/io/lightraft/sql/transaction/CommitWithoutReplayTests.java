@@ -59,11 +59,13 @@ class CommitWithoutReplayTests {
             leader.log.pauseApplying(false);
 
             assertThat(answers).extracting(CompletableFuture::join).containsOnly(Answer.OK);
-            assertThat(leader.client().rows("SELECT n FROM parent WHERE id <= 3")).isEqualTo("1 2 3");
+            assertThat(leader.client().rows("SELECT n FROM parent WHERE id <= 3"))
+                    .isEqualTo("1 2 3");
         }
     }
 
-    @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             SELECT n FROM parent WHERE id = 1 FOR UPDATE | UPDATE parent SET n = 9 WHERE id = 1
             UPDATE parent SET n = 1 WHERE id = 1         | BEGIN CONCURRENT; UPDATE parent SET n = 9; COMMIT
             INSERT INTO child(parent) VALUES(1)          | BEGIN IMMEDIATE; DELETE FROM parent WHERE id = 1; COMMIT

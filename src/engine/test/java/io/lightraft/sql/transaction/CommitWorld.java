@@ -419,10 +419,12 @@ final class CommitWorld
         }
 
         @Override
-public CompletableFuture<Optional<WriteLock<List<StatementResult>>>> lockNext() { return CompletableFuture.completedFuture(Optional.empty()); }
+        public CompletableFuture<Optional<WriteLock<List<StatementResult>>>> lockNext() {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
 
-@Override
-public boolean isContended() {
+        @Override
+        public boolean isContended() {
             return false;
         }
 

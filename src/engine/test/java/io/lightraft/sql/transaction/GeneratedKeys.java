@@ -31,7 +31,8 @@ record GeneratedKeys(Map<String, String> seen) {
         if (!matcher.matches()) {
             throw new AssertionError(what + " gave\n  " + actual + "\nbut SQLite gives\n  " + expected);
         }
-        List<String> keys = KEY.matcher(expected).results().map(MatchResult::group).toList();
+        List<String> keys =
+                KEY.matcher(expected).results().map(MatchResult::group).toList();
         Map<String, String> known = new HashMap<>(seen);
         for (int i = 0; i < keys.size(); i++) {
             String shown = matcher.group(i + 1);

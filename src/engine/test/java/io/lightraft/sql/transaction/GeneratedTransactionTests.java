@@ -58,7 +58,8 @@ class GeneratedTransactionTests {
 
     private void playSeeds(Subject subject, int count, LongFunction<List<Mode>> sessions) throws SQLException {
         for (long seed : Seeds.upTo(count)) {
-            Random random = new Random(new Random(seed).nextLong() + subject.name().hashCode());
+            Random random =
+                    new Random(new Random(seed).nextLong() + subject.name().hashCode());
             Script script = Script.generate(subject, sessions.apply(seed), TURNS, random);
             Optional<Failure> failure = play(script);
             if (failure.isPresent()) {

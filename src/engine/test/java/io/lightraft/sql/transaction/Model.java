@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
  */
 record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> open, GeneratedKeys keys) {
 
-    private static final Pattern ENDED = Pattern.compile("failed (DEADLOCK|SQLITE_BUSY_SNAPSHOT|(?!SQLITE_CONSTRAINT).*rolled back).*");
+    private static final Pattern ENDED =
+            Pattern.compile("failed (DEADLOCK|SQLITE_BUSY_SNAPSHOT|(?!SQLITE_CONSTRAINT).*rolled back).*");
     private static final Pattern SAVEPOINT = Pattern.compile("(SAVEPOINT|ROLLBACK TO|RELEASE) s");
     private static final String VIOLATION = "failed SQLITE_CONSTRAINT_FOREIGNKEY";
 
@@ -146,7 +147,9 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     }
 
     private boolean isIntact(OwnWrites own) {
-        return own.isKnown() && own.overwrittenIn(committed).isEmpty() && setting.reference.canHold(own.over(committed));
+        return own.isKnown()
+                && own.overwrittenIn(committed).isEmpty()
+                && setting.reference.canHold(own.over(committed));
     }
 
     private static Open savepoint(Open transaction, Exchange exchange) {

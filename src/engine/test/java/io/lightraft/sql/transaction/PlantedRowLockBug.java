@@ -13,13 +13,15 @@ enum PlantedRowLockBug {
             "rewrite/WriteEffects.java", "write.where() == write.returning", "false", "triggers that empty a table"),
     A_QUOTED_OUTER_COLUMN_IS_A_TEXT(
             "rewrite/QueryPlanner.java", "query.charAt(token.start()) == '\"'", "false", "quoted names"),
-    SELECTED_JSON_BECOMES_TEXT("rewrite/InsertPlanner.java", "schema.mayMakeJson(tokens, 0, upsert)", "false", "values"),
+    SELECTED_JSON_BECOMES_TEXT(
+            "rewrite/InsertPlanner.java", "schema.mayMakeJson(tokens, 0, upsert)", "false", "values"),
     A_COMPOUND_IS_READ_AS_A_SUBQUERY(
             "rewrite/InsertPlanner.java",
             "with.then(query).then(limit)",
             "with.then(\"SELECT * FROM (\").then(query).then(\") \" + limit)",
             "values"),
-    AN_UPSERT_MOVES_A_LOCKED_ROW("rewrite/InsertPlanner.java", "table.isKeyAmong(write.assigned())", "false", "upserts"),
+    AN_UPSERT_MOVES_A_LOCKED_ROW(
+            "rewrite/InsertPlanner.java", "table.isKeyAmong(write.assigned())", "false", "upserts"),
     AN_IDLE_UPSERT_LOCKS_NOTHING("rewrite/InsertPlanner.java", "&& hasConditionalUpdate()", "&& false", "upserts"),
     ROWS_OF_VIRTUAL_TABLES_ARE_NOT_LOCKED(
             "rows/WriteLocks.java",

@@ -22,7 +22,8 @@ class PlantedRowLockBugTests {
     @ParameterizedTest
     @EnumSource
     void changesAPlaceThatIsStillThere(PlantedRowLockBug bug) {
-        assertThat(MutantLoader.plant(bug.source, bug.original, bug.replacement)).contains(bug.replacement);
+        assertThat(MutantLoader.plant(bug.source, bug.original, bug.replacement))
+                .contains(bug.replacement);
     }
 
     @Tag("thorough")
@@ -35,7 +36,8 @@ class PlantedRowLockBugTests {
                 .invoke(null, bug.subject, directory);
 
         assertThat(failure).as("a script that fails with %s", bug).isPresent();
-        System.out.printf("%s: caught by %.300s%n", bug, failure.orElseThrow().toString().replace('\n', ' '));
+        System.out.printf(
+                "%s: caught by %.300s%n", bug, failure.orElseThrow().toString().replace('\n', ' '));
     }
 
     /** Is loaded together with the bug. */

@@ -96,11 +96,12 @@ final class Reference implements AutoCloseable {
             for (String table : tablesWithGeneratedKeys) {
                 execute("DELETE FROM sqlite_sequence WHERE name = '" + table + "'");
                 execute("INSERT INTO sqlite_sequence VALUES('" + table + "', "
-                        + (GeneratedKeys.firstOf(sql.number()) + 50 / tables.size() * indexOf(table)) + ")");
+                        + (GeneratedKeys.firstOf(sql.number()) + 50L / tables.size() * indexOf(table)) + ")");
             }
             Set<RowId> locked = sql.locks().map(this::find).orElse(Set.of());
             String answer = answerTo(sql.plain());
-            return new Effect(answer, sql.isQuery() ? rows : read(), answer.startsWith(Answer.FAILED) ? Set.of() : locked);
+            return new Effect(
+                    answer, sql.isQuery() ? rows : read(), answer.startsWith(Answer.FAILED) ? Set.of() : locked);
         } finally {
             execute("ROLLBACK");
         }

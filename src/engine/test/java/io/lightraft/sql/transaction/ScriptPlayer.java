@@ -42,7 +42,8 @@ final class ScriptPlayer implements AutoCloseable {
 
     ScriptPlayer(Script script, Path file) throws SQLException {
         this.script = script;
-        reference = new Reference(script.schema().stream().map(Definition::plain).toList());
+        reference =
+                new Reference(script.schema().stream().map(Definition::plain).toList());
         models = List.of(Model.of(script, reference));
         leader = new ScriptedLeader(file);
         leader.time.stop();
@@ -75,7 +76,8 @@ final class ScriptPlayer implements AutoCloseable {
 
     private List<Integer> idleTransactions() {
         return IntStream.range(0, clients.size())
-                .filter(session -> !unanswered.containsKey(session) && clients.get(session).isInTransaction())
+                .filter(session ->
+                        !unanswered.containsKey(session) && clients.get(session).isInTransaction())
                 .boxed()
                 .toList();
     }
@@ -128,7 +130,8 @@ final class ScriptPlayer implements AutoCloseable {
     }
 
     private void send(int session, Sql sql) {
-        Request request = new Request(sql, leader.start(() -> clients.get(session).askBriefly(sql.sent())));
+        Request request =
+                new Request(sql, leader.start(() -> clients.get(session).askBriefly(sql.sent())));
         history.add(session + ": " + sql + (request.answer.isDone() ? " => " + request.answer.join() : WAITS));
         List<Integer> earlier = List.copyOf(unanswered.keySet());
         unanswered.put(session, request);
@@ -141,7 +144,10 @@ final class ScriptPlayer implements AutoCloseable {
         for (int session : idleTransactions()) {
             history.add(session + ": COMMIT");
             unanswered.put(
-                    session, new Request(Sql.of("COMMIT"), leader.enqueue(() -> clients.get(session).askBriefly("COMMIT"))));
+                    session,
+                    new Request(
+                            Sql.of("COMMIT"),
+                            leader.enqueue(() -> clients.get(session).askBriefly("COMMIT"))));
         }
         leader.log.pauseLocks(false);
         leader.awaitUntil(() -> unanswered.values().stream().allMatch(request -> request.answer.isDone()));
@@ -206,7 +212,8 @@ final class ScriptPlayer implements AutoCloseable {
         }
         for (Exchange next : left) {
             try {
-                List<Exchange> rest = left.stream().filter(other -> !other.equals(next)).toList();
+                List<Exchange> rest =
+                        left.stream().filter(other -> !other.equals(next)).toList();
                 tryEveryOrder(model.after(next), rest, content, fitting, mismatches);
             } catch (AssertionError mismatch) {
                 mismatches.add(mismatch);

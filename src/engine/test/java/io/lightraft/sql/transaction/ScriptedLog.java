@@ -259,7 +259,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
 
         private final long ofTerm = term;
         private volatile boolean released;
-private int appendedUpTo;
+        private int appendedUpTo;
 
         @Override
         public long term() {
@@ -286,12 +286,12 @@ private int appendedUpTo;
                     appended.add(ScriptedLog.this.append(command.apply(previous)));
                 }
                 appendedUpTo = entries.size();
-return appended;
+                return appended;
             }
         }
 
         @Override
-public CompletableFuture<Optional<WriteLock<List<StatementResult>>>> lockNext() {
+        public CompletableFuture<Optional<WriteLock<List<StatementResult>>>> lockNext() {
             synchronized (ScriptedLog.this) {
                 boolean followsDirectly = holder == this && ofTerm == term && appendedUpTo == entries.size();
                 if (!followsDirectly || locksPaused || !waiters.isEmpty() || unappliedCount() == 0) {
@@ -302,8 +302,8 @@ public CompletableFuture<Optional<WriteLock<List<StatementResult>>>> lockNext() 
             }
         }
 
-@Override
-public boolean isContended() {
+        @Override
+        public boolean isContended() {
             synchronized (ScriptedLog.this) {
                 return !waiters.isEmpty();
             }

@@ -63,7 +63,10 @@ record Subject(String name, List<String> schema, List<String> statements) {
     private static List<Subject> read() {
         try {
             String text = new ClassPathResource("workloads/subjects.txt").getContentAsString(StandardCharsets.UTF_8);
-            return Arrays.stream(text.split("\n== ")).skip(1).map(Subject::parse).toList();
+            return Arrays.stream(text.split("\n== "))
+                    .skip(1)
+                    .map(Subject::parse)
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

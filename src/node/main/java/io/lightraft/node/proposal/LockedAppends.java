@@ -86,9 +86,11 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
     }
 
     @Override
-public boolean passOn(QueuedWriteLock<R> previous, QueuedWriteLock<R> next) { return queue.passOn(previous, next); }
+    public boolean passOn(QueuedWriteLock<R> previous, QueuedWriteLock<R> next) {
+        return queue.passOn(previous, next);
+    }
 
-void applied(AppliedEntry<R> entry) {
+    void applied(AppliedEntry<R> entry) {
         while (!open.isEmpty() && (open.peek().index <= entry.index() || open.peek().term < entry.term())) {
             WaitingAppend<R> first = open.poll();
             if (first.index == entry.index() && first.term == entry.term()) {

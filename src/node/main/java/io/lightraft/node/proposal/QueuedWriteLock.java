@@ -34,8 +34,8 @@ public final class QueuedWriteLock<R> implements WriteLock<R> {
 
         void release(QueuedWriteLock<R> lock);
 
-/** Returns whether the next lock has taken the place of the previous one. */
-boolean passOn(QueuedWriteLock<R> previous, QueuedWriteLock<R> next);
+        /** Returns whether the next lock has taken the place of the previous one. */
+        boolean passOn(QueuedWriteLock<R> previous, QueuedWriteLock<R> next);
     }
 
     final LoopDeadline deadline;
@@ -114,8 +114,11 @@ boolean passOn(QueuedWriteLock<R> previous, QueuedWriteLock<R> next);
     @Override
     public CompletableFuture<Optional<WriteLock<R>>> lockNext() {
         CompletableFuture<Optional<WriteLock<R>>> answer = new CompletableFuture<>();
-        QueuedWriteLock<R> next = new QueuedWriteLock<>(term, LoopDeadline.NEVER, new CompletableFuture<>(), loop, owner);
-        loop.runOrAsk("pass the write lock on", ignored -> answer.complete(owner.passOn(this, next) ? Optional.of(next) : Optional.empty()))
+        QueuedWriteLock<R> next =
+                new QueuedWriteLock<>(term, LoopDeadline.NEVER, new CompletableFuture<>(), loop, owner);
+        loop.runOrAsk(
+                        "pass the write lock on",
+                        ignored -> answer.complete(owner.passOn(this, next) ? Optional.of(next) : Optional.empty()))
                 .exceptionally(stopped -> {
                     answer.complete(Optional.empty());
                     return null;

@@ -219,8 +219,10 @@ class WriteQueueTests {
     }
 
     private static final class Nobody implements QueuedWriteLock.Owner<String> {
-@Override
-public boolean passOn(QueuedWriteLock<String> previous, QueuedWriteLock<String> next) { return false; }
+        @Override
+        public boolean passOn(QueuedWriteLock<String> previous, QueuedWriteLock<String> next) {
+            return false;
+        }
 
         @Override
         public void append(

@@ -77,9 +77,12 @@ public final class GroupCommit {
     private record Confirmation(long term, long nanos) {}
 
     /** What the first member of a group is based on. */
-private enum Base { APPLIED_STATE, PREVIOUS_ENTRY }
+    private enum Base {
+        APPLIED_STATE,
+        PREVIOUS_ENTRY
+    }
 
-private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Replicator<List<StatementResult>> replicator;
     private final SharedWriter writer;
@@ -172,7 +175,7 @@ private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos
 
     /** Returns the lock of the group in flight, if the next one begins now and can follow it directly. */
     private synchronized Optional<WriteLock<List<StatementResult>>> startGroupBehind() {
-        if (active || waiting.isEmpty() || !canFollow() ) {
+        if (active || waiting.isEmpty() || !canFollow()) {
             return Optional.empty();
         }
         active = true;
@@ -180,7 +183,9 @@ private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos
     }
 
     private synchronized boolean canFollow() {
-        return !inFlight.isEmpty() && pacing.isQuiet(inFlight.size()) && noneNeedsCheck(inFlight.getLast().term());
+        return !inFlight.isEmpty()
+                && pacing.isQuiet(inFlight.size())
+                && noneNeedsCheck(inFlight.getLast().term());
     }
 
     private synchronized boolean noneNeedsCheck(long term) {
@@ -230,9 +235,11 @@ private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos
 
     private void commit(WriteLock<List<StatementResult>> lock, Executor checker) {
         coverage.catchUp();
-takeIfNoneNeedsCheck(lock.term()).ifPresentOrElse(
+        takeIfNoneNeedsCheck(lock.term())
+                .ifPresentOrElse(
                         covered -> commit(lock, covered, checks.get()::passWithoutReplay, Base.APPLIED_STATE),
-                        () -> checker.execute(() -> commit(lock, takeWaiting(), all -> replay(all, lock.term()), Base.APPLIED_STATE)));
+                        () -> checker.execute(() ->
+                                commit(lock, takeWaiting(), all -> replay(all, lock.term()), Base.APPLIED_STATE)));
     }
 
     private synchronized Optional<Deque<Member>> takeIfNoneNeedsCheck(long term) {
@@ -256,7 +263,8 @@ takeIfNoneNeedsCheck(lock.term()).ifPresentOrElse(
     private void commit(
             WriteLock<List<StatementResult>> lock,
             Deque<Member> candidates,
-            Function<Deque<Member>, List<GroupCheck.Passed>> check, Base base) {
+            Function<Deque<Member>, List<GroupCheck.Passed>> check,
+            Base base) {
         List<Member> all = List.copyOf(candidates);
         boolean appended = false;
         try {
@@ -308,9 +316,11 @@ takeIfNoneNeedsCheck(lock.term()).ifPresentOrElse(
     }
 
     /** Each member is based on the one before it, so one that is not applied as checked takes the later ones with it. */
-    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group, Base base) { List<LongFunction<byte[]>> commands = new ArrayList<>();
+    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group, Base base) {
+        List<LongFunction<byte[]>> commands = new ArrayList<>();
         for (GroupCheck.Passed passed : group) {
-            boolean followsState = commands.isEmpty() && base == Base.APPLIED_STATE; commands.add(previous -> passed.command(followsState ? passed.base() : previous));
+            boolean followsState = commands.isEmpty() && base == Base.APPLIED_STATE;
+            commands.add(previous -> passed.command(followsState ? passed.base() : previous));
         }
         stats.committedGroup(group.size());
         long appendedNanos = time.nanoTime();
@@ -319,21 +329,24 @@ takeIfNoneNeedsCheck(lock.term()).ifPresentOrElse(
         for (int i = 0; i < group.size(); i++) {
             CompletableFuture<List<StatementResult>> outcome = group.get(i).member().outcome;
             boolean isFirst = i == 0;
-boolean isLast = i == group.size() - 1;
+            boolean isLast = i == group.size() - 1;
             results.get(i).whenComplete((applied, failure) -> {
                 if (failure != null || applied == null || applied.contains(Replay.CONFLICT)) {
                     coverage.reset(); // before an unknown outcome frees rows whose entry may still be applied
                 }
-                if (failure == null) { if (isFirst) { // before the outcome wakes those who wait for its rows
+                if (failure == null) {
+                    if (isFirst) { // before the outcome wakes those who wait for its rows
                         noteApplied(new Confirmation(lock.term(), appendedNanos), group.size());
                     }
                     outcome.complete(applied);
                 } else {
                     lock.release();
-                    outcome.completeExceptionally(failure); }
+                    outcome.completeExceptionally(failure);
+                }
                 if (isLast) {
                     noteLanded(lock);
                 }
-            }); }
+            });
+        }
     }
 }

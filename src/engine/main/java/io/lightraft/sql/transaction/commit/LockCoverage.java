@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class LockCoverage {
 
     /** The log entries after {@code start} and up to {@code end}, which are all covered. The last may not be applied yet. */
-private record Range(long start, long end) {}
+    private record Range(long start, long end) {}
 
-private static final Range NONE = new Range(Long.MAX_VALUE, Long.MIN_VALUE);
+    private static final Range NONE = new Range(Long.MAX_VALUE, Long.MIN_VALUE);
 
     private final SqliteStateMachine machine;
     private final TransactionConnections connections;
@@ -77,9 +77,9 @@ private static final Range NONE = new Range(Long.MAX_VALUE, Long.MIN_VALUE);
     /**
      * Whether a member is sure to be applied as it ran, if it is appended now. A key that was used before would keep its
      * entry from running, and with it the later ones of its group. The caller must hold the write lock, and have
- * called {@link #catchUp} unless its entries directly follow covered ones.
- */
-synchronized boolean needsNoCheck(GroupCommit.Member member, long term) {
+     * called {@link #catchUp} unless its entries directly follow covered ones.
+     */
+    synchronized boolean needsNoCheck(GroupCommit.Member member, long term) {
         GroupCommit.Candidate transaction = member.transaction();
         return compared.contains(transaction)
                 && machine.allowsGroupCommit()
@@ -87,7 +87,7 @@ synchronized boolean needsNoCheck(GroupCommit.Member member, long term) {
                 && transaction.beginIndex() >= range.start;
     }
 
-/** Notes whether other entries have followed the covered ones. The caller must know that all are applied. */
+    /** Notes whether other entries have followed the covered ones. The caller must know that all are applied. */
     synchronized void catchUp() {
         long applied = machine.appliedIndex();
         if (applied != range.end) {
@@ -95,7 +95,7 @@ synchronized boolean needsNoCheck(GroupCommit.Member member, long term) {
         }
     }
 
-/** Notes that this many covered transactions are being appended. */
+    /** Notes that this many covered transactions are being appended. */
     synchronized void extend(int entries) {
         range = new Range(range.start, range.end + entries);
     }

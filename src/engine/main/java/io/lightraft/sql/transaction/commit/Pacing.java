@@ -4,7 +4,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntBinaryOperator;
 
 /**
  * Decides how long a group commit waits for more transactions. A round costs a dozen thread wake-ups and an fsync on
@@ -14,16 +13,15 @@ public final class Pacing {
 
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
     /** With fewer transactions under way, the node waits for disk and network, and has time for a round for each. */
-private static final int BUSY_TRANSACTIONS = 16;
+    private static final int BUSY_TRANSACTIONS = 16;
 
-/** The open transactions that may join a round soon. */
+    /** The open transactions that may join a round soon. */
     public interface Active {
         /** Counts those that neither wait for a row, nor have been idle for longer than this. */
         int count(long maxIdleNanos);
     }
 
     private final Active active;
-    
 
     private final ScheduledExecutorService timer;
     /** Whether the timer will ask again. */
@@ -35,9 +33,12 @@ private static final int BUSY_TRANSACTIONS = 16;
     private int lastSize;
     private long lastNanos;
 
-    public Pacing(Active active, ScheduledExecutorService timer) { this.active = active; this.timer = timer; }
+    public Pacing(Active active, ScheduledExecutorService timer) {
+        this.active = active;
+        this.timer = timer;
+    }
 
-/** Whether so few transactions are under way, with those that are being committed, that none should wait for others. */
+    /** Whether so few transactions are under way, with those that are being committed, that none should wait for others. */
     boolean isQuiet(int committing) {
         return active.count(lastNanos) + committing < BUSY_TRANSACTIONS;
     }
@@ -91,9 +92,11 @@ private static final int BUSY_TRANSACTIONS = 16;
         return Math.max(0, affordableNanos - waitedNanos);
     }
 
-/**
+    /**
      * Also counts the members of the last group, whose clients are about to come back. Under steady load a group then has
      * about half of the clients. Waiting for all would leave the node idle whenever one of them is slow.
      */
-    private int enough() { return (active.count(lastNanos) + lastSize) * 2 / 5; }
+    private int enough() {
+        return (active.count(lastNanos) + lastSize) * 2 / 5;
+    }
 }

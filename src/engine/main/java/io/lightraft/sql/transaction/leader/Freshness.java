@@ -55,7 +55,11 @@ final class Freshness {
     void awaitApplied(RequestDeadline deadline) throws TransactionEndedException {
         if (transaction.state().writeLock().isEmpty()) { // otherwise nothing can be applied
             Duration timeout = deadline.remaining();
-            awaitLeader(usesLeases() ? leader.replicator().readIndex(timeout) : leader.replicator().awaitCommitted(timeout), deadline);
+            awaitLeader(
+                    usesLeases()
+                            ? leader.replicator().readIndex(timeout)
+                            : leader.replicator().awaitCommitted(timeout),
+                    deadline);
         }
     }
 
@@ -74,14 +78,14 @@ final class Freshness {
         level = Level.UNKNOWN;
     }
 
-
-
     /**
      * Waits before the first write without the lock. A write that merely succeeds shows the client no data, and its COMMIT
      * proves that this node led. So right after another commit, the heartbeats are left to {@link #confirmBeforeShowing}.
      */
     void awaitForWrite(RequestDeadline deadline) throws TransactionEndedException {
-        if (level == Level.UNKNOWN && !usesLeases() && leader.groups()
+        if (level == Level.UNKNOWN
+                && !usesLeases()
+                && leader.groups()
                         .wasJustConfirmed(leader.replicator().leadership().term())) {
             awaitLeader(leader.replicator().awaitCommitted(deadline.remaining()), deadline);
             doubt();

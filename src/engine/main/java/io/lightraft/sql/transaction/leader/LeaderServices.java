@@ -25,7 +25,7 @@ public record LeaderServices(
         TransactionConnections connections,
         SharedWriter writer,
         GroupCommit groups,
-        
+
         RecordServices records,
         TransactionStats stats,
         TransactionTime time,

@@ -16,6 +16,8 @@ sealed interface Step {
     long work();
 
     /**
+     * One statement.
+     *
      * @param text as the client sent it
      * @param fails whether it has failed, and may have kept some of its rows
      * @param passesOn its plan, if its triggers or cascades lock their rows again in each replay

@@ -101,7 +101,7 @@ public record WritePlan(
 
     public record Reported() implements OwnRows {}
 
-    /** @param probes variants of the statement that return the keys of those rows. Their writes must be undone */
+    /** Variants of the statement return the keys of those rows. Their writes must be undone. */
     public record Probed(List<SqlFragment> probes) implements OwnRows {}
 
     /** One row of a virtual table, whose rowid is the last that was inserted. */

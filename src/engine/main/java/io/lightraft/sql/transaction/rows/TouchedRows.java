@@ -35,7 +35,7 @@ public final class TouchedRows implements SQLiteUpdateListener {
     private final int limit;
     private int size;
 
-    /** @param limit the most rows that can be locked */
+    /** Creates a listener that keeps at most about as many rows as can be locked. */
     public TouchedRows(int limit) {
         this.limit = limit;
     }
@@ -75,9 +75,10 @@ public final class TouchedRows implements SQLiteUpdateListener {
         return rows > limit;
     }
 
-/** Whether the write has reported a row. A full-text table reports its earlier writes during any later statement. */
+    /** Whether the write has reported a row. A full-text table reports its earlier writes during any later statement. */
     public boolean hasRowsOf(WriteEffects write) {
-        return tables.keySet().stream().anyMatch(table -> write.mayEscapeHook() || write.written().contains(AsciiCase.lower(table)));
+        return tables.keySet().stream()
+                .anyMatch(table -> write.mayEscapeHook() || write.written().contains(AsciiCase.lower(table)));
     }
 
     Map<String, Rows> tables() {

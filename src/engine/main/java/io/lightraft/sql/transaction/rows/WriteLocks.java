@@ -33,7 +33,7 @@ public final class WriteLocks {
     private final boolean enforcesForeignKeys;
     private final LockSet locks = new LockSet();
 
-    /** @param written has the state after the write */
+    /** Prepares to compare the state after the write with the committed one. */
     public WriteLocks(
             WritePlan plan,
             StatementPlanner planner,

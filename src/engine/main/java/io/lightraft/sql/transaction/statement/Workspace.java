@@ -18,7 +18,7 @@ public abstract sealed class Workspace {
         return new Own(connection, hasWriteLock);
     }
 
-    /** @param isCancelled stops the statement, for which the apply worker waits */
+    /** Returns the workspace of a turn. The apply worker waits for that, so a cancelled statement is stopped. */
     public static Workspace shared(SharedWriter.Turn turn, TransactionRecord record, BooleanSupplier isCancelled) {
         return new Shared(turn, record, isCancelled);
     }

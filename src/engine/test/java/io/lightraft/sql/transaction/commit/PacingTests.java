@@ -19,8 +19,6 @@ class PacingTests {
         assertThat(pacing.delayNanos(1, 0, 0)).isZero();
     }
 
-
-
     @Test
     void aGroupAlsoWaitsForTheClientsOfTheLastOne() {
         Pacing commits = new Pacing(maxIdle -> open, null);
@@ -47,7 +45,7 @@ class PacingTests {
     void aFewClientsNeverWaitForEachOther() {
         Pacing commits = new Pacing(maxIdle -> open, null);
         open = 10;
-commits.completed(5, 2 * MILLISECOND);
+        commits.completed(5, 2 * MILLISECOND);
 
         assertThat(commits.delayNanos(1, 0, 0)).isZero();
     }
