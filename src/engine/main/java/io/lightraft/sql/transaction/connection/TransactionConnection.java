@@ -14,6 +14,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
@@ -88,6 +89,7 @@ public final class TransactionConnection {
     private @Nullable ObjLongConsumer<String> onRowWritten;
     private @Nullable PagedQuery paged;
     private @Nullable SQLiteUpdateListener onRowChanged;
+    private @Nullable SQLiteUpdateListener onRowReplayed;
     private boolean beganAsWriter;
     private PageCache cache = PageCache.LARGE;
     private WorkLimit workLimit = WorkLimit.NONE;
@@ -135,7 +137,7 @@ public final class TransactionConnection {
             return workLimit.isExceeded();
         });
 
-        writer.requireRowsOf(table -> onRowWritten != null || onRowChanged != null);
+        writer.requireRowsOf(table -> onRowWritten != null || onRowChanged != null || onRowReplayed != null);
         writer.onRowWritten((table, rowid) -> {
             if (onRowWritten != null) {
                 onRowWritten.accept(table, rowid);
@@ -144,6 +146,9 @@ public final class TransactionConnection {
         writer.addUpdateListener((type, database, table, rowid) -> {
             if (onRowChanged != null) {
                 onRowChanged.onUpdate(type, database, table, rowid);
+            }
+            if (onRowReplayed != null) {
+                onRowReplayed.onUpdate(type, database, table, rowid);
             }
         });
     }
@@ -267,6 +272,11 @@ public final class TransactionConnection {
     /** Sets who is told of each row that is inserted, updated or deleted. It must not run SQL. */
     public void onRowChanged(@Nullable SQLiteUpdateListener listener) {
         onRowChanged = listener;
+    }
+
+    /** Like {@link #onRowChanged}, for a whole replay, whose statements may have listeners of their own. */
+    public void onRowReplayed(@Nullable SQLiteUpdateListener listener) {
+        onRowReplayed = listener;
     }
 
     /** Returns the first row of one of Lightraft's own queries. Empty if it has none. */
@@ -416,6 +426,33 @@ public final class TransactionConnection {
     public void execute(String sql) throws SQLException {
         areCountsUnsure = true;
         writer.execute(sql);
+    }
+
+    /** Like {@link #execute}, for a statement that may run for long. It can be interrupted. */
+    public void executeWatched(String sql, @Nullable Object... parameters)
+            throws SQLException, CommandExecutor.TransactionLost {
+        areCountsUnsure = true;
+        watched(() -> {
+            writer.execute(sql, parameters);
+            return StatementResult.NOTHING;
+        });
+    }
+
+    /**
+     * Gives a reader a new snapshot, in which it fills TEMP tables without foreign keys, checks and listeners. It is not
+     * used for another transaction.
+     */
+    public void beginScratchWork() throws SQLException {
+        if (writing) {
+            throw new IllegalStateException("only a reader may do without constraints");
+        }
+        unfitForReuse = true;
+        writer.pauseUpdateListeners(/* paused= */ true);
+        writer.rollback(); // within a transaction, foreign keys can't be switched off
+        SqliteConnections.execute(sqlite(), "PRAGMA foreign_keys = OFF");
+        SqliteConnections.execute(sqlite(), "PRAGMA ignore_check_constraints = ON");
+        writer.execute("BEGIN");
+        SqliteConnections.loadSchema(sqlite());
     }
 
     /** Starts to measure the work of the statements that follow. */

@@ -41,7 +41,9 @@ final class ExecutionPolicy {
         /** Without the transaction's writes, and so without a replay. */
         ON_COMMITTED_STATE,
         /** After a replay, unless the transaction was the last to run there. */
-        ON_SHARED_WRITER
+        ON_SHARED_WRITER,
+        /** On a reader, with copies of the tables that the transaction has written. */
+        ON_COPIES
     }
 
     /** The transaction takes the write lock first. */
@@ -104,7 +106,9 @@ final class ExecutionPolicy {
             case NONE -> isQuery ? Run.ON_COMMITTED_STATE : Run.ON_SHARED_WRITER;
             case NEEDS_WRITER -> Run.ON_SHARED_WRITER;
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
-            case TOO_SLOW -> new Escalate(LockReason.SLOW_STATEMENT);
+            case TOO_SLOW ->
+                record.locksRows() && isPlainSelect(text) ? Run.ON_COPIES : new Escalate(LockReason.SLOW_STATEMENT);
+            case NOT_COPYABLE -> new Escalate(LockReason.SLOW_STATEMENT);
             case REPLAY_TOO_LONG -> new Escalate(LockReason.REPLAY_BUDGET);
             case NOT_REPLAYABLE -> new Escalate(LockReason.UNREPEATABLE_WRITE);
             case TOO_MANY_ROWS -> new Escalate(LockReason.TOO_MANY_ROWS);
@@ -163,6 +167,12 @@ final class ExecutionPolicy {
 
     static boolean writes(SqlText text) {
         return text.kind() == Kind.WRITE || text.kind() == Kind.TEMPORARY;
+    }
+
+    private static boolean isPlainSelect(SqlText text) {
+        return text.kind() == Kind.READ
+                && text.head().verb().equals("SELECT")
+                && text.lock() == LockingClause.Lock.NONE;
     }
 
     private static boolean changesOnlyRows(SqlText text) {

@@ -60,7 +60,7 @@ final class RequestStatements {
     }
 
     boolean wasTooSlow() {
-        return finding == Finding.TOO_SLOW;
+        return finding == Finding.TOO_SLOW || finding == Finding.NOT_COPYABLE;
     }
 
     /** Notes why an attempt to run the next statement gave no result. */

@@ -21,6 +21,7 @@ import io.lightraft.sql.transaction.statement.CommittedRead;
 import io.lightraft.sql.transaction.statement.Finding;
 import io.lightraft.sql.transaction.statement.KeyedLockingRead;
 import io.lightraft.sql.transaction.statement.Outcome;
+import io.lightraft.sql.transaction.statement.ReadOnCopies;
 import io.lightraft.sql.transaction.statement.Workspace;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -168,6 +169,8 @@ final class StatementLoop {
             runOnOwnConnection();
         } else if (decision == Run.ON_COMMITTED_STATE) {
             runOnReader(until);
+        } else if (decision == Run.ON_COPIES) {
+            runOnCopies(until);
         } else {
             if (ExecutionPolicy.writes(statements.nextText()) || !record.locksRows()) {
                 writer.freshness().awaitForWrite(deadline);
@@ -211,10 +214,21 @@ final class StatementLoop {
         }
     }
 
+    private void runOnCopies(RequestDeadline until) throws SQLException, TransactionLost, TransactionEndedException {
+        accept(transaction.onCommittedState(reader -> {
+            ReadOnCopies read = new ReadOnCopies(record, nextRequest(), reader);
+            writer.runShared(turn -> read.collectChanges(workspaceOf(turn)), until);
+            return read.run();
+        }));
+    }
+
+    private Workspace workspaceOf(SharedWriter.Turn turn) {
+        return Workspace.shared(turn, record, () -> !transaction.state().isOpen());
+    }
+
     private void takeTurn(SharedWriter.Turn turn) throws SQLException, TransactionLost, TransactionEndedException {
         WorkLimit limit = WorkLimit.ofCpu(TURN_STEPS);
-        Workspace workspace =
-                Workspace.shared(turn, record, () -> !transaction.state().isOpen());
+        Workspace workspace = workspaceOf(turn);
         do {
             accept(attempt(workspace));
         } while (obstacle == null && statements.hasNext() && !limit.isExceeded() && continuesTurn(statements.decide()));

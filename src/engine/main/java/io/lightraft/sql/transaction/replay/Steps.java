@@ -62,6 +62,11 @@ public final class Steps {
         return steps.stream().allMatch(step -> step.footprint().isCoveredByLocks());
     }
 
+    /** Whether any may affect later statements other than by its rows, as a setting does. */
+    public boolean hasBarrier() {
+        return steps.stream().anyMatch(step -> step.footprint().kind == Footprint.Kind.BARRIER);
+    }
+
     /** Whether any may have changed one of the tables. */
     public boolean mayHaveWritten(TableSet tables) {
         return steps.stream().anyMatch(step -> step.footprint().writes().intersects(tables));

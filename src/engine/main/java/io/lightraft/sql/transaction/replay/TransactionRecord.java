@@ -103,6 +103,7 @@ public final class TransactionRecord {
     private final List<Savepoint> savepoints = new ArrayList<>();
     private final List<Statement> settings = new ArrayList<>();
     private final Set<String> writtenTables = new TreeSet<>();
+    private final Set<String> withUntrackedRows = new TreeSet<>();
 
     /** The tables in which a replay may write other rows, each with the guards that would prevent that. */
     private Map<String, LockSet> unstable = new HashMap<>();
@@ -417,6 +418,21 @@ public final class TransactionRecord {
     /** See {@link #addUnstable}. */
     public Map<String, LockSet> unstable() {
         return Collections.unmodifiableMap(unstable);
+    }
+
+    /** Whether a write with row locks may have changed a table. ROLLBACK TO may have undone that. */
+    public boolean mayHaveWritten(String table) {
+        return writtenTables.contains(table);
+    }
+
+    /** Notes that a replay may change rows of a table that have no hash, and that the update hook doesn't report. */
+    public void addUntrackedRows(String table) {
+        withUntrackedRows.add(table);
+    }
+
+    /** See {@link #addUntrackedRows}. */
+    public boolean hasUntrackedRows(String table) {
+        return withUntrackedRows.contains(table);
     }
 
     public StatementAnalysis analysis(SqlText text) {

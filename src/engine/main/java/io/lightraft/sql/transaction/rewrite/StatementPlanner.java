@@ -18,13 +18,14 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** Plans statements with the help of one connection, and keeps the plans in a {@link Cache}. */
 public final class StatementPlanner {
@@ -169,24 +170,27 @@ public final class StatementPlanner {
 
     /** Returns the tables whose names occur in a statement or in its views, sorted and in lower case. */
     public static Set<String> tablesNamedIn(String sql, SchemaCatalog catalog) {
-        Set<String> tables = new TreeSet<>();
-        Set<String> seen = new HashSet<>();
+        return objectsNamedIn(sql, catalog).stream()
+                .filter(object -> object.type() == SchemaObject.Type.TABLE)
+                .map(table -> AsciiCase.lower(table.name()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the tables, views and indexes whose names occur in a statement or in its views. */
+    public static Set<SchemaObject> objectsNamedIn(String sql, SchemaCatalog catalog) {
+        Set<SchemaObject> objects = new LinkedHashSet<>();
         Deque<String> texts = new ArrayDeque<>(List.of(sql));
         while (!texts.isEmpty()) {
             SqlLexer lexer = new SqlLexer(texts.remove());
 
             for (Token token = lexer.next(); token != null; token = lexer.next()) {
                 SchemaObject object = catalog.find(token.text());
-                if (object != null && seen.add(object.name())) {
-                    if (object.type() == SchemaObject.Type.TABLE) {
-                        tables.add(AsciiCase.lower(object.name()));
-                    } else if (object.type() == SchemaObject.Type.VIEW) {
-                        texts.add(object.sql());
-                    }
+                if (object != null && objects.add(object) && object.type() == SchemaObject.Type.VIEW) {
+                    texts.add(object.sql());
                 }
             }
         }
-        return tables;
+        return objects;
     }
 
     /** Returns the mode that includes those of all the clauses. */
@@ -202,7 +206,7 @@ public final class StatementPlanner {
         return cache.definitions;
     }
 
-    SchemaCatalog catalog() {
+    public SchemaCatalog catalog() {
         return cache.catalog;
     }
 

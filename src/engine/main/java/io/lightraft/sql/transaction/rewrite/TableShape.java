@@ -103,7 +103,7 @@ public final class TableShape {
     }
 
     private String ofRow(List<String> expressions) {
-        return select(String.join("\n, ", expressions), hasKey(0).sql());
+        return select(String.join("\n, ", expressions), keyCondition());
     }
 
     private String select(String results, String condition) {
@@ -172,6 +172,11 @@ public final class TableShape {
     String keyList(String alias) {
         String prefix = alias.isEmpty() ? "" : Token.quoted(alias) + ".";
         return keyTerms.stream().map(term -> prefix + term).collect(Collectors.joining(", "));
+    }
+
+    /** Returns the condition that a row's key equals the statement's parameters. */
+    public String keyCondition() {
+        return hasKey(0).sql();
     }
 
     /** Returns the condition that a row's key equals the values from that index on. */
@@ -275,7 +280,7 @@ public final class TableShape {
     }
 
     /** Returns the columns that an INSERT without a list of columns fills. */
-    List<String> storedColumns() {
+    public List<String> storedColumns() {
         return definition.columns().stream()
                 .filter(column -> column.kind() == TableColumn.Kind.ORDINARY)
                 .map(column -> AsciiCase.lower(column.name()))

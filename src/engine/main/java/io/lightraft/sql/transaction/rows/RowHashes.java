@@ -18,6 +18,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows that a transaction has locked, each with a hash of what was committed at that time. Not thread-safe. */
@@ -86,6 +88,12 @@ public final class RowHashes {
                 }
             }
         }
+    }
+
+    /** Returns the keys of a table's rows. */
+    public Stream<List<@Nullable Object>> keysIn(TableShape table) {
+        return Stream.ofNullable(tables.get(table.name()))
+                .flatMap(rows -> IntStream.range(0, rows.ids.size()).mapToObj(rows::key));
     }
 
     public int size() {

@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.rows;
 
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.transaction.lock.LongSet;
+import io.lightraft.sql.transaction.rewrite.RowId;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.WriteEffects;
 import java.util.ArrayList;
@@ -10,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteUpdateListener;
 
 /** The rows that SQLite's update hook reports during one statement. Tables are spelled as in the schema. */
@@ -102,6 +105,13 @@ public final class TouchedRows implements SQLiteUpdateListener {
         return IntStream.range(0, rows.rowids.size())
                 .filter(position -> rows.changes.get(position) == Change.INSERTED)
                 .mapToLong(rows.rowids::get);
+    }
+
+    /** Returns the keys of a table's rows. */
+    public Stream<List<@Nullable Object>> keysIn(TableShape table) {
+        LongSet rowids = of(table).rowids;
+        return IntStream.range(0, rowids.size())
+                .mapToObj(position -> RowId.ofRowid(rowids.get(position)).key());
     }
 
     public int countIn(TableShape table) {

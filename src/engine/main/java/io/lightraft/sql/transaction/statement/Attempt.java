@@ -99,7 +99,7 @@ public final class Attempt {
     }
 
     /** What a client has seen of its writes must be what gets committed. So their replays may no longer differ. */
-    private Optional<Outcome> stabilizeInputs() throws SQLException, TransactionEndedException {
+    Optional<Outcome> stabilizeInputs() throws SQLException, TransactionEndedException {
         if (record.unstable().isEmpty() || !record.isReplayable()) {
             return Optional.empty();
         }

@@ -9,6 +9,8 @@ public enum Finding {
     UNRESERVABLE_ROWIDS,
     /** It was stopped, because it took a whole budget by itself. */
     TOO_SLOW,
+    /** It is a query that is too slow, and can't run on copies of its tables either. */
+    NOT_COPYABLE,
     /** It needs a replay for which the budget has no room. */
     REPLAY_TOO_LONG,
     /** Its transaction could not be replayed afterwards. */

@@ -368,6 +368,7 @@ final class RowWrite {
         }
         if (record.isReplayable()) {
             noteUnstableTables(trial, table);
+            noteUntrackedRows(trial);
         }
         Optional<LockSet> covering = trial.isSelfContained(table) ? Optional.of(trial.locks()) : Optional.empty();
         attempt.keep(trial.run(), Footprint.ofRows(attempt.analysis(), plan, covering), Optional.of(plan));
@@ -408,6 +409,28 @@ final class RowWrite {
                 unstable.forEach(written -> record.addUnstable(written, guards));
             }
         }
+    }
+
+    /** The locks name the rows of the first run. If a replay may change others, only the update hook can tell which. */
+    private void noteUntrackedRows(Trial trial) throws SQLException {
+        WriteEffects effects = trial.plan().effects();
+        for (String name : effects.written()) {
+            boolean mayDiffer =
+                    trial.flaw().isPresent() || effects.writtenByTriggers().contains(name);
+            if (trial.locks().hasTable() || (mayDiffer && escapesHook(trial, name))) {
+                record.addUntrackedRows(name);
+            }
+        }
+    }
+
+    private boolean escapesHook(Trial trial, String table) throws SQLException {
+        WriteEffects effects = trial.plan().effects();
+        return effects.mayReplaceRowsOf(table)
+                || effects.mayMoveRowsOf(table)
+                || record.planner(trial.run().connection())
+                        .table(table)
+                        .filter(TableShape::reportsRows)
+                        .isEmpty();
     }
 
     private Optional<TableShape> target(Trial trial) throws SQLException {
