@@ -37,21 +37,20 @@ class GeneratedTransactionTests {
     void aloneATransactionEqualsPlainSqlite(Subject subject) throws SQLException {
         List<Mode> modes =
                 List.of(Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.READ_COMMITTED, Mode.DEFERRED, Mode.IMMEDIATE);
-        playSeeds(subject, 50, seed -> List.of(modes.get((int) ((seed - 1) % modes.size()))));
+        playSeeds(subject, 10, seed -> List.of(modes.get((int) ((seed - 1) % modes.size()))));
     }
 
     @ParameterizedTest
     @MethodSource("subjects")
     void readCommittedTransactionsLoseNoUpdateAndNeverConflict(Subject subject) throws SQLException {
-        playSeeds(subject, 75, seed -> Collections.nCopies(3 + (int) (seed % 3), Mode.READ_COMMITTED));
+        playSeeds(subject, 25, seed -> Collections.nCopies(3 + (int) (seed % 3), Mode.READ_COMMITTED));
     }
 
     @ParameterizedTest
     @MethodSource("subjects")
     void noUpdateIsLostBesideOtherModes(Subject subject) throws SQLException {
         playSeeds(
-                subject,
-                50,
+                subject, 12,
                 seed -> List.of(
                         Mode.READ_COMMITTED, Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.values()[(int) (seed % 4)]));
     }

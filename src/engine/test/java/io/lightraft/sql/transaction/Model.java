@@ -74,7 +74,8 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         return with(session, new Open(start, setting.script.isFreeOfConflicts(), OwnWrites.NONE, List.of(), List.of()));
     }
 
-    Model inNewTerm() {
+    /** After a change of the leader, or once a soft lock has given way. No update may be lost then either. */
+Model allowingConflicts() {
         Map<Integer, Open> all = new HashMap<>(open);
         all.replaceAll((session, transaction) -> transaction.unprotected());
         return new Model(setting, committed, all, keys);

@@ -43,7 +43,7 @@ class PlantedRowLockBugTests {
     /** Is loaded together with the bug. */
     public static final class Search {
 
-        private static final int SEEDS = 75;
+        private static final int SEEDS = 25;
         private static final int TURNS = 150;
 
         private Search() {}

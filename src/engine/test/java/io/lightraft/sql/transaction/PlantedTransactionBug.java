@@ -218,6 +218,8 @@ enum PlantedTransactionBug {
             "giveBackWriteLock(queued.pending());",
             "",
             "transaction.RowLockTests#replays"),
+    A_GUARD_NEVER_GIVES_WAY("transaction/lock/LockTable.java", "!passSoftLock(cycle)", "true", "transaction.RowLockTests#replays"),
+    A_COMMIT_IGNORES_GUARDS("transaction/leader/LockWaits.java", "record.commitLocks()", "new LockSet()", "transaction.RowLockTests#replays"),
     WRITES_TO_THE_SAME_ROW_COMMUTE(
             "transaction/replay/Steps.java",
             "conflicts.get().test(locks)",

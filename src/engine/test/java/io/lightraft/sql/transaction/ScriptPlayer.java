@@ -39,6 +39,7 @@ final class ScriptPlayer implements AutoCloseable {
     private final Map<Integer, Request> unanswered = new LinkedHashMap<>();
     private final List<String> history = new ArrayList<>();
     private List<Model> models;
+private long passes;
 
     ScriptPlayer(Script script, Path file) throws SQLException {
         this.script = script;
@@ -91,7 +92,7 @@ final class ScriptPlayer implements AutoCloseable {
             send(end.session(), Sql.of(end.sql()));
         } else if (turn == Event.NEW_TERM) {
             history.add("leader: .reelect");
-            update(Model::inNewTerm);
+            update(Model::allowingConflicts);
             leader.log.beginNextTerm();
             leader.server.endOverdue();
             leader.settle();
@@ -187,6 +188,12 @@ final class ScriptPlayer implements AutoCloseable {
     }
 
     private void check(List<Exchange> answered) {
+        long passesNow = leader.server.rowLocks().passes();
+        if (passesNow > passes) {
+            passes = passesNow;
+            history.add("# a guard or a lock on unknown rows has given way");
+            update(Model::allowingConflicts);
+        }
         String content = reference.content(leader.client()::askBriefly);
         List<Model> fitting = new ArrayList<>();
         List<AssertionError> mismatches = new ArrayList<>();

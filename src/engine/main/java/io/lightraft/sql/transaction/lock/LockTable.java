@@ -135,6 +135,7 @@ public final class LockTable<T> {
     private final Set<Request> waiting = new LinkedHashSet<>();
     private final Consumer<T> wake;
     private int size;
+private long passes;
 
     /** Creates a table that passes each waiter to {@code wake} once it has its lock. That must not call the table. */
     public LockTable(Consumer<T> wake) {
@@ -223,6 +224,7 @@ public final class LockTable<T> {
             Owner next = cycle.get((i + 1) % cycle.size()).owner;
             if (member.isSoft() || blockers(member).stream().allMatch(held -> held.owner != next || held.isSoft())) {
                 member.passed.add(next);
+passes++;
                 return true;
             }
         }
@@ -425,7 +427,10 @@ public final class LockTable<T> {
         }
     }
 
-    public int waiterCount() {
+    /** Returns how often a soft lock was passed in order to avoid a deadlock. */
+public long passes() { return passes; }
+
+public int waiterCount() {
         return waiting.size();
     }
 

@@ -168,7 +168,10 @@ public final class RowLocks {
         }
     }
 
-    public int waiterCount() {
+    /** See {@link LockTable#passes}. */
+public long passes() { synchronized (table) { return table.passes(); } }
+
+public int waiterCount() {
         synchronized (table) {
             return table.waiterCount();
         }

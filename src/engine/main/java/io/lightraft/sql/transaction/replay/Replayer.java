@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.RunningHash;
@@ -16,9 +17,12 @@ import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.TransactionRecord.Read;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.CommittedRows;
+import io.lightraft.sql.transaction.rows.RowSource;
 import io.lightraft.sql.transaction.rows.TouchedRows;
+import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
@@ -95,11 +99,6 @@ public final class Replayer {
     /** Checks that nobody has changed a locked row. The connection must have none of the transaction's writes. */
     public void checkLockedRows() throws SQLException, ConflictException {
         checkObstacles();
-        for (Map.Entry<String, Long> lost : record.rowids().lost()) {
-            if (record.hashes().isNew(LockKey.ofRow(AsciiCase.lower(lost.getKey()), lost.getValue()))) {
-                throw new ConflictException(Conflict.ofRowid(lost.getKey()));
-            }
-        }
         record.hashes().verify(connection);
     }
 
@@ -109,9 +108,14 @@ public final class Replayer {
         } else if (!record.fitsSchema(connection)) {
             return Optional.of(Conflict.SCHEMA);
         }
-        return record.recordsReads()
-                ? Optional.ofNullable(record.rowids().lostIn()).map(Conflict::ofRowid)
-                : Optional.empty();
+        if (record.rowids().lostIn() == null) {
+            return Optional.empty();
+        }
+        // With row locks, a reserved rowid may have gone unused.
+        return record.rowids().lost().stream()
+                .filter(lost -> record.recordsReads() || record.hashes().isNew(LockKey.ofRow(AsciiCase.lower(lost.getKey()), lost.getValue())))
+                .findFirst()
+                .map(lost -> Conflict.ofRowid(lost.getKey()));
     }
 
     private void replayOrConflict(Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {
@@ -149,18 +153,13 @@ public final class Replayer {
         if (step instanceof Step.Single write) {
             checkReadsUpTo(write.start().statements(), isNeeded);
             connection.continueFrom(write.start().counts());
-            if (write.passesOn().isPresent()) {
-                runAndLock(write, write.passesOn().get());
-            } else {
-                run(write);
-            }
+            expect(write.expected(), write.text(), () -> runWrite(write.start().statements(), write.passesOn(), write.text().sql(), () -> write.fails() ? connection.write(write.recorded()) : connection.redo(write.recorded())));
         } else if (step instanceof Step.Merged writes) {
             run(writes, isNeeded);
         }
     }
 
-    private void checkReadsUpTo(int position, Predicate<Read> isNeeded) throws SQLException, ConflictException {
-        List<Read> reads = record.reads();
+    private void checkReadsUpTo(int position, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException { List<Read> reads = record.reads();
         for (; nextRead < reads.size() && reads.get(nextRead).position() <= position; nextRead++) {
             Read read = reads.get(nextRead);
             if (isNeeded.test(read)) {
@@ -170,19 +169,13 @@ public final class Replayer {
         }
     }
 
-    private void run(Step.Single write) throws SQLException, ConflictException {
-        expect(
-                write.expected(),
-                write.text(),
-                () -> write.fails() ? connection.write(write.recorded()) : connection.redo(write.recorded()));
-    }
+
 
     private interface Run {
-        StatementResult run() throws SQLException, TransactionLost;
+        StatementResult run() throws SQLException, TransactionLost, TransactionEndedException;
     }
 
-    private static void expect(ExpectedResult expected, SqlText text, Run statement)
-            throws SQLException, ConflictException {
+    private static void expect(ExpectedResult expected, SqlText text, Run statement) throws SQLException, TransactionEndedException {
         try {
             if (!expected.matches(statement.run())) {
                 throw new ConflictException(Conflict.ofAnswer(text.sql()));
@@ -192,15 +185,33 @@ public final class Replayer {
         }
     }
 
-    /** Triggers and cascades search again, and may find rows that the first run did not. */
-    private void runAndLock(Step.Single write, WritePlan plan) throws SQLException, TransactionEndedException {
+    /** Runs the write at a position of the log, and checks the rows that it leaves if they could be others. */
+    private StatementResult runWrite(int position, Optional<WritePlan> passesOn, String sql, Run write) throws SQLException, TransactionLost, TransactionEndedException {
+        Optional<WrittenRows> unstable = record.unstable().at(position);
+        if (unstable.isEmpty() && passesOn.isEmpty()) {
+            return write.run();
+        }
+        StatementPlanner planner = record.planner(connection);
+        RowSource rows = RowSource.of(connection);
+        long before = unstable.isPresent() ? WrittenRows.before(unstable.get().plan(), planner, rows) : 0;
         TouchedRows touched = new TouchedRows(Integer.MAX_VALUE);
+        StatementResult result;
         connection.onRowChanged(touched);
         try {
-            run(write);
+            result = write.run();
         } finally {
             connection.onRowChanged(null);
         }
+        if (unstable.isPresent() && !unstable.get().ran(before, touched, planner, rows)) {
+            throw new ConflictException(Conflict.ofRows(sql));
+        } else if (passesOn.isPresent()) {
+            lockAgain(passesOn.get(), touched, sql);
+        }
+        return result;
+    }
+
+    /** Triggers and cascades search again, and may find rows that the first run did not. */
+    private void lockAgain(WritePlan plan, TouchedRows touched, String sql) throws SQLException, TransactionEndedException {
         int hashes = record.hashes().size();
         try (CommittedRows committed = record.committedRows()) {
             LockSet locks = record.locksOf(plan, connection, committed)
@@ -209,10 +220,9 @@ public final class Replayer {
             if (!(record.locker()
                             .acquire(
                                     locks,
-                                    LockTable.IfTaken.REFUSE,
-                                    write.text().sql())
+                                    LockTable.IfTaken.REFUSE, sql)
                     instanceof LockTable.Granted)) {
-                throw new ConflictException(Conflict.ofTriggers(write.text().sql()));
+                throw new ConflictException(Conflict.ofTriggers(sql));
             }
         } finally {
             record.hashes().truncate(hashes); // the connection may have writes that are not committed yet
@@ -220,8 +230,7 @@ public final class Replayer {
     }
 
     /** Their triggers lock no further rows. Whoever holds such a row finds its hash changed. */
-    private void run(Step.Merged writes, Predicate<Read> isNeeded) throws SQLException, ConflictException {
-        long digest = writes.start().digest();
+    private void run(Step.Merged writes, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException { long digest = writes.start().digest();
         Counts counts = writes.start().counts();
         try {
             for (int position = writes.start().statements();
@@ -229,8 +238,9 @@ public final class Replayer {
                     position++) {
                 checkReadsUpTo(position, isNeeded);
                 connection.continueFrom(counts);
-                digest = RunningHash.fold(
-                        digest, position, List.of(connection.write(record.log().get(position))));
+                RecordedStatement write = record.log().get(position);
+                StatementResult result = runWrite(position, Optional.empty(), write.statement().sql(), () -> connection.write(write));
+                digest = RunningHash.fold(digest, position, List.of(result));
                 counts = connection.counts();
             }
         } catch (TransactionLost lost) {

@@ -31,6 +31,7 @@ import io.lightraft.sql.transaction.rows.CommittedRows;
 import io.lightraft.sql.transaction.rows.RowHashes;
 import io.lightraft.sql.transaction.rows.RowSource;
 import io.lightraft.sql.transaction.rows.WriteLocks;
+import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +57,7 @@ public final class TransactionRecord {
 
     private static final int STEP_BYTES = 500;
     private static final int LOCK_BYTES = 16;
+private static final int UNSTABLE_WRITE_BYTES = 100;
 
     /**
      * A query that a replay must answer in the same way.
@@ -81,7 +83,7 @@ public final class TransactionRecord {
             int locks,
             int settings,
             boolean replayable,
-            Map<String, LockSet> unstable,
+            Map<String, UnstableWrites.Table> unstable,
             @Nullable Schema schema) {}
 
     /** What the meaning of a write with row locks depends on. Statistics only change how it finds its rows. */
@@ -105,10 +107,9 @@ public final class TransactionRecord {
     private final Set<String> writtenTables = new TreeSet<>();
     private final Set<String> withUntrackedRows = new TreeSet<>();
 
-    /** The tables in which a replay may write other rows, each with the guards that would prevent that. */
-    private Map<String, LockSet> unstable = new HashMap<>();
+    private final UnstableWrites unstable = new UnstableWrites();
 
-    private SessionValues session;
+private SessionValues session;
     private Counts sessionCounts = log.end().counts();
     private boolean replayable = true;
     private boolean followsClock;
@@ -409,16 +410,11 @@ public final class TransactionRecord {
         return validAt.isPresent() && !tables.isAll() && !services.tables().changedSince(validAt.getAsLong(), tables);
     }
 
-    /** Notes that a replay may write other rows in a table, unless the transaction holds these guards. */
-    public void addUnstable(String table, LockSet guards) {
-        unstable.merge(
-                table, guards, (known, more) -> new LockSet().addAll(known).addAll(more));
-    }
+/** Notes that a replay of the write that is added next may leave other rows in these tables. */
+    public void addUnstable(WrittenRows write, Map<String, UnstableWrites.Table> tables) { unstable.add(log.end().statements(), write, tables); }
 
-    /** See {@link #addUnstable}. */
-    public Map<String, LockSet> unstable() {
-        return Collections.unmodifiableMap(unstable);
-    }
+/** See {@link #addUnstable}. */
+public UnstableWrites unstable() { return unstable; }
 
     /** Whether a write with row locks may have changed a table. ROLLBACK TO may have undone that. */
     public boolean mayHaveWritten(String table) {
@@ -493,7 +489,7 @@ public final class TransactionRecord {
                 locker.count(),
                 settings.size(),
                 replayable,
-                Map.copyOf(unstable),
+                unstable.tables(),
                 schema));
     }
 
@@ -517,7 +513,7 @@ public final class TransactionRecord {
         hashes.truncate(saved.hashes);
         locker.releaseAfter(saved.locks);
         replayable = saved.replayable;
-        unstable = new HashMap<>(saved.unstable);
+        unstable.rollBack(saved.end.statements(), saved.unstable);
         schema = saved.schema;
         ownPlans = null;
         List<Statement> later = settings.subList(saved.settings, settings.size());
@@ -540,7 +536,7 @@ public final class TransactionRecord {
     /** Estimates the memory that grows with its statements. */
     public long heapBytes() {
         long unbounded =
-                locksRows() ? (long) STEP_BYTES * (steps.size() + reads.size()) + (long) LOCK_BYTES * hashes.size() : 0;
+                locksRows() ? (long) STEP_BYTES * (steps.size() + reads.size()) + (long) LOCK_BYTES * hashes.size() + (long) UNSTABLE_WRITE_BYTES * unstable.size() : 0;
         return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
     }
 

@@ -164,6 +164,9 @@ public final class TableShape {
         return select("min(" + rowid + ")", rowid + " >= ?");
     }
 
+    /** Selects something that changes when rows are added or removed. */
+    public String rowidsSummaryQuery() { return select("count(*), total(" + rowid + ")", "1"); }
+
     int keyWidth() {
         return keyTerms.size();
     }

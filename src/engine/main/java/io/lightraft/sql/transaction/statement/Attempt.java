@@ -64,8 +64,8 @@ public final class Attempt {
     /** The queries that a replay must answer in the same way, if the statement succeeds. */
     private final List<Execution> checks = new ArrayList<>(0);
 
-    /** Whether it uses rows that a replay of an earlier write could make differently. */
-    private boolean usesUnstableRows;
+    /** Whether it uses rows that a replay could write differently without anybody noticing. */
+    private boolean needsChecks;
 
     public Attempt(TransactionRecord record, Workspace workspace, Request request) {
         this.record = record;
@@ -105,13 +105,23 @@ public final class Attempt {
         }
         Set<String> used = tablesUsed();
         LockSet guards = new LockSet();
-        used.stream().map(record.unstable()::get).filter(Objects::nonNull).forEach(guards::addAll);
+        for (String name : used) {
+            record.unstable().table(name).ifPresent(table -> {
+                guards.addAll(table.guards());
+                needsChecks |= !table.isHashed();
+            });
+        }
         if (guards.isEmpty()) {
             return Optional.empty();
+        } else if (needsChecks) {
+            used.forEach(table -> guards.add(LockKey.ofContent(table), LockMode.SHARE));
         }
-        usesUnstableRows = true;
-        used.forEach(table -> guards.add(LockKey.ofContent(table), LockMode.SHARE));
-        return locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
+        Optional<Outcome> blocked = locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
+        if (blocked.isEmpty()) {
+            workspace.with(neededSteps()); // this replay is the one that counts
+            used.forEach(record.unstable()::fix);
+        }
+        return blocked;
     }
 
     /** Returns the tables that the statement both names and reads. A column or a text may be spelled like a table. */
@@ -282,7 +292,7 @@ public final class Attempt {
 
     /** Notes a query for replays if its answer has to stay the same. */
     Execution checked(Execution query) {
-        if (record.recordsReads() || (usesUnstableRows && !query.hasFailed())) {
+        if (record.recordsReads() || (needsChecks && !query.hasFailed())) {
             addCheck(query);
         }
         return query;

@@ -13,19 +13,25 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.Footprint;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.replay.UnstableWrites;
 import io.lightraft.sql.transaction.rewrite.Numbering;
 import io.lightraft.sql.transaction.rewrite.RowId;
 import io.lightraft.sql.transaction.rewrite.SqlFragment;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.Unrepeatable;
 import io.lightraft.sql.transaction.rewrite.WriteEffects;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
+import io.lightraft.sql.transaction.rows.RowSource;
+import io.lightraft.sql.transaction.rows.WrittenRows;
 import io.lightraft.sql.transaction.statement.Trial.Form;
 import java.sql.SQLException;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -388,27 +394,37 @@ final class RowWrite {
         }
     }
 
-    /** Triggers see the data of each replay. They need guards only once the transaction uses what they have written. */
-    private void noteUnstableTables(Trial trial, Optional<TableShape> table)
-            throws SQLException, TransactionEndedException {
+/** Triggers see the data of each replay. They need guards only once the transaction uses what they have written. */
+    private void noteUnstableTables(Trial trial, Optional<TableShape> own) throws SQLException, TransactionEndedException {
         WritePlan plan = trial.plan();
         WriteEffects effects = plan.effects();
-        if (trial.flaw().isPresent()) {
-            LockSet guards = guardsOf(plan, effects.written(), attempt.tablesUsed());
-            effects.written().forEach(written -> record.addUnstable(written, guards));
-        } else if (!effects.writtenByTriggers().isEmpty()) {
-            Set<String> unstable = new TreeSet<>(effects.writtenByTriggers());
-            // A trigger that only stamps the statement's own rows does the same in each replay.
-            boolean onlyStamps = unstable.equals(Set.of(plan.table()))
-                    && !effects.triggersRead()
-                    && table.filter(own -> trial.touched().countIn(own)
-                                    == trial.run().after().rowsAffected())
-                            .isPresent();
-            if (!onlyStamps) {
-                LockSet guards = guardsOf(plan, unstable, Set.of());
-                unstable.forEach(written -> record.addUnstable(written, guards));
-            }
+        boolean isAsWritten = trial.flaw().isPresent();
+        Set<String> names = isAsWritten ? effects.written() : effects.writtenByTriggers();
+        if (names.isEmpty() || (!isAsWritten && onlyStamps(trial, own))) {
+            return;
         }
+        StatementPlanner planner = record.planner(trial.run().connection());
+        LockSet guards = guardsOf(plan, names, isAsWritten ? attempt.tablesUsed() : Set.of());
+        Map<String, UnstableWrites.Table> tables = new HashMap<>();
+        for (String name : names) {
+            boolean isReported = planner.table(name).filter(TableShape::reportsRows).isPresent();
+            boolean isNamed = name.equals(plan.table()) && !trial.locks().includes(LockKey.ofTable(name), LockMode.UNKNOWN_ROWS);
+            tables.put(name, new UnstableWrites.Table(guards, isReported || isNamed));
+        }
+        WrittenRows rows = new WrittenRows(plan, own.filter(TableShape::reportsRows).isPresent() ? List.of() : trial.ownRows());
+        rows.ran(trial.emptiedRows(), trial.touched(), planner, RowSource.of(trial.run().connection()));
+        if (isAsWritten || !effects.emptied().isEmpty()) { // it keeps others out already
+            rows.fix();
+        }
+        record.addUnstable(rows, tables);
+    }
+
+    /** A trigger that only sets columns of the statement's own rows does the same in each replay. */
+    private static boolean onlyStamps(Trial trial, Optional<TableShape> own) {
+        WriteEffects effects = trial.plan().effects();
+        return effects.writtenByTriggers().equals(Set.of(trial.plan().table()))
+                && !effects.triggersRead()
+                && own.filter(table -> trial.touched().countIn(table) == trial.run().after().rowsAffected()).isPresent();
     }
 
     /** The locks name the rows of the first run. If a replay may change others, only the update hook can tell which. */

@@ -19,8 +19,10 @@ import io.lightraft.sql.transaction.rewrite.Unrepeatable;
 import io.lightraft.sql.transaction.rewrite.WriteEffects;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.CommittedRows;
+import io.lightraft.sql.transaction.rows.RowSource;
 import io.lightraft.sql.transaction.rows.TouchedRows;
 import io.lightraft.sql.transaction.rows.WriteLocks;
+import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param ownRows the rows of its table that a search or a probe has named
  * @param hasWritten errs towards yes
  * @param locks what it needs if it is kept
+ * @param emptiedRows see {@link WrittenRows#before}
  */
 record Trial(
         WritePlan plan,
@@ -41,8 +44,7 @@ record Trial(
         Execution run,
         TouchedRows touched,
         List<RowId> ownRows,
-        boolean hasWritten,
-        LockSet locks) {
+        boolean hasWritten, LockSet locks, long emptiedRows) {
     /**
      * The statement as it is recorded.
      *
@@ -84,8 +86,8 @@ record Trial(
         TransactionRecord record = attempt.record;
         long seed = ThreadLocalRandom.current().nextLong();
         Optional<List<RowId>> ownRows = probe(attempt, connection, plan, form, seed);
-        TouchedRows touched =
-                new TouchedRows(record.locker().room() + record.hashes().size());
+        long emptiedRows = WrittenRows.before(plan, record.planner(connection), RowSource.of(connection));
+TouchedRows touched = new TouchedRows(record.locker().room() + record.hashes().size());
         Execution run;
         connection.onRowChanged(touched);
         try {
@@ -99,7 +101,7 @@ record Trial(
         }
         List<RowId> named = ownRows.orElse(List.of());
         if (!hasWritten && (run.hasFailed() || named.isEmpty())) {
-            return new Trial(plan, form, run, touched, List.of(), /* hasWritten= */ false, new LockSet());
+            return new Trial(plan, form, run, touched, List.of(), /* hasWritten= */ false, new LockSet(), emptiedRows);
         }
         try (CommittedRows committed = record.committedRows()) {
             WriteLocks locks = record.locksOf(plan, connection, committed).addOwnRows(named, touched);
@@ -109,7 +111,7 @@ record Trial(
                 }
                 locks.addTouched(touched);
             }
-            return new Trial(plan, form, run, touched, named, hasWritten, locks.locks());
+            return new Trial(plan, form, run, touched, named, hasWritten, locks.locks(), emptiedRows);
         }
     }
 

@@ -1,0 +1,99 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A READ COMMITTED transaction may make others wait for its size, but doesn't fail for it. */
+class LargeTransactionTests {
+    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+    private static final int ROWS = 12_000;
+
+    private ScriptedLeader leader;
+
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+        leader.create(
+                "CREATE TABLE item(id INTEGER PRIMARY KEY, n)",
+                "CREATE TABLE part(id INTEGER PRIMARY KEY, item REFERENCES item, name UNIQUE)",
+                "CREATE TABLE other(a)",
+                "WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT " + ROWS + ") INSERT INTO item SELECT i, 0 FROM s");
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "UPDATE item SET n = 1 WHERE n = 0",
+        "DELETE FROM item WHERE n = 0",
+        "INSERT INTO part(item) SELECT id FROM item WHERE n = 0",
+        "UPDATE item SET n = (SELECT count(*) + 1 FROM other) WHERE n = 0"})
+    void afterALargeWriteItWaitsForARowAndCommits(String write) {
+        leader.client("INSERT INTO item VALUES(0, 7)");
+        Client holder = leader.client(BEGIN, "UPDATE item SET n = 8 WHERE id = 0");
+        Client batch = leader.client(BEGIN);
+        assertThat(batch.ask(write)).startsWith("changed " + ROWS);
+
+        CompletableFuture<String> waiting = leader.start(() -> batch.ask("UPDATE item SET n = n + 1 WHERE id = 0"));
+        assertThat(waiting).isNotDone();
+        holder.run("COMMIT");
+
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(batch.run("COMMIT").rows("SELECT n FROM item WHERE id = 0")).isEqualTo("9");
+    }
+
+    @Test
+    void aPurgeDeletesOnlyTheRowsThatItHasFoundAndLeavesTheOthersFree() {
+        Client purge = leader.client(BEGIN, "DELETE FROM item WHERE n = 0");
+        purge.run("SET TRANSACTION CONCURRENT");
+
+        leader.client(BEGIN, "INSERT INTO item VALUES(0, 0)", "COMMIT");
+
+        assertThat(purge.run("COMMIT").rows("SELECT id FROM item")).isEqualTo("0");
+    }
+
+    @Test
+    void manyIndependentWritesNeedNoWriteLockHoweverOftenOthersComeBetween() {
+        Client batch = leader.client(BEGIN);
+        for (int i = 0; i < 700; i++) {
+            batch.run("INSERT INTO part(item, name) VALUES(1, " + i + ")");
+            assertThat(batch.holdsLock()).isFalse();
+            if (i % 50 == 0) {
+                leader.client(BEGIN, "INSERT INTO other VALUES(1)", "COMMIT");
+            }
+        }
+        leader.park();
+
+        assertThat(batch.ask("INSERT INTO part(name) VALUES(3)")).contains("UNIQUE constraint failed");
+        assertThat(batch.run("COMMIT").rows("SELECT count(*), max(id) FROM part")).isEqualTo("700:700");
+    }
+
+    @Test
+    void savepointsSurviveTheMergingOfOlderWrites() {
+        Client batch = leader.client(BEGIN);
+        String increment = "UPDATE item SET n = n + 1 WHERE id = 1";
+        for (String before : List.of("SAVEPOINT kept", "SAVEPOINT undone")) {
+            batch.run(before);
+            for (int i = 0; i < 150; i++) {
+                batch.run("SAVEPOINT one", increment, "RELEASE one");
+            }
+        }
+        batch.run("ROLLBACK TO undone", "SET TRANSACTION CONCURRENT");
+        leader.park();
+
+        assertThat(batch.rows("SELECT n FROM item WHERE id = 1")).isEqualTo("150");
+        assertThat(batch.run("COMMIT").rows("SELECT sum(n) FROM item")).isEqualTo("150");
+    }
+}
