@@ -158,8 +158,10 @@ final class ValueSources {
             return from.column.type();
         } else if (source instanceof Constant constant) {
             return kindOf(constant.range).type;
+        } else if (source instanceof Computed computed) {
+            return computed.type;
         }
-        return ((Computed) source).type;
+        throw new IllegalStateException("unknown source " + source);
     }
 
     /** Returns the kind of a parameter, or the kind that a literal would have as one. */

@@ -50,7 +50,8 @@ class GeneratedTransactionTests {
     @MethodSource("subjects")
     void noUpdateIsLostBesideOtherModes(Subject subject) throws SQLException {
         playSeeds(
-                subject, 12,
+                subject,
+                12,
                 seed -> List.of(
                         Mode.READ_COMMITTED, Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.values()[(int) (seed % 4)]));
     }

@@ -26,7 +26,8 @@ class LargeTransactionTests {
                 "CREATE TABLE item(id INTEGER PRIMARY KEY, n)",
                 "CREATE TABLE part(id INTEGER PRIMARY KEY, item REFERENCES item, name UNIQUE)",
                 "CREATE TABLE other(a)",
-                "WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT " + ROWS + ") INSERT INTO item SELECT i, 0 FROM s");
+                "WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT " + ROWS
+                        + ") INSERT INTO item SELECT i, 0 FROM s");
     }
 
     @AfterEach
@@ -35,11 +36,13 @@ class LargeTransactionTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "UPDATE item SET n = 1 WHERE n = 0",
-        "DELETE FROM item WHERE n = 0",
-        "INSERT INTO part(item) SELECT id FROM item WHERE n = 0",
-        "UPDATE item SET n = (SELECT count(*) + 1 FROM other) WHERE n = 0"})
+    @ValueSource(
+            strings = {
+                "UPDATE item SET n = 1 WHERE n = 0",
+                "DELETE FROM item WHERE n = 0",
+                "INSERT INTO part(item) SELECT id FROM item WHERE n = 0",
+                "UPDATE item SET n = (SELECT count(*) + 1 FROM other) WHERE n = 0"
+            })
     void afterALargeWriteItWaitsForARowAndCommits(String write) {
         leader.client("INSERT INTO item VALUES(0, 7)");
         Client holder = leader.client(BEGIN, "UPDATE item SET n = 8 WHERE id = 0");
@@ -77,7 +80,8 @@ class LargeTransactionTests {
         leader.park();
 
         assertThat(batch.ask("INSERT INTO part(name) VALUES(3)")).contains("UNIQUE constraint failed");
-        assertThat(batch.run("COMMIT").rows("SELECT count(*), max(id) FROM part")).isEqualTo("700:700");
+        assertThat(batch.run("COMMIT").rows("SELECT count(*), max(id) FROM part"))
+                .isEqualTo("700:700");
     }
 
     @Test

@@ -75,7 +75,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     }
 
     /** After a change of the leader, or once a soft lock has given way. No update may be lost then either. */
-Model allowingConflicts() {
+    Model allowingConflicts() {
         Map<Integer, Open> all = new HashMap<>(open);
         all.replaceAll((session, transaction) -> transaction.unprotected());
         return new Model(setting, committed, all, keys);

@@ -145,8 +145,8 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#replays"),
     A_REPLAYED_TRIGGER_LOCKS_NOTHING(
             "transaction/replay/Replayer.java",
-            "runAndLock(write, write.passesOn().get());",
-            "run(write);",
+            "lockAgain(passesOn.get(), touched, sql);",
+            "return result;",
             "transaction.RowLockTests#replays"),
     A_WRITE_WITHOUT_EFFECT_IS_RECORDED(
             "transaction/statement/RowWrite.java",
@@ -218,8 +218,13 @@ enum PlantedTransactionBug {
             "giveBackWriteLock(queued.pending());",
             "",
             "transaction.RowLockTests#replays"),
-    A_GUARD_NEVER_GIVES_WAY("transaction/lock/LockTable.java", "!passSoftLock(cycle)", "true", "transaction.RowLockTests#replays"),
-    A_COMMIT_IGNORES_GUARDS("transaction/leader/LockWaits.java", "record.commitLocks()", "new LockSet()", "transaction.RowLockTests#replays"),
+    A_GUARD_NEVER_GIVES_WAY(
+            "transaction/lock/LockTable.java", "!passSoftLock(cycle)", "true", "transaction.RowLockTests#replays"),
+    A_COMMIT_IGNORES_GUARDS(
+            "transaction/leader/LockWaits.java",
+            "record.commitLocks()",
+            "new LockSet()",
+            "transaction.RowLockTests#replays"),
     WRITES_TO_THE_SAME_ROW_COMMUTE(
             "transaction/replay/Steps.java",
             "conflicts.get().test(locks)",

@@ -97,7 +97,9 @@ final class Reference implements AutoCloseable {
                 execute("DELETE FROM sqlite_sequence WHERE name = '" + table + "'");
                 // A statement that has waited may run after a later one, and must still get keys of its own.
                 long first = GeneratedKeys.firstOf(sql.number()) + 50L / tables.size() * indexOf(table);
-                execute("INSERT INTO sqlite_sequence SELECT '%s', %d + iif(max(rowid) > %2$d, ((max(rowid) - %2$d) / 50000 + 1) * 50000, 0) FROM %1$s".formatted(table, first));
+                execute(
+                        "INSERT INTO sqlite_sequence SELECT '%s', %d + iif(max(rowid) > %2$d, ((max(rowid) - %2$d) / 50000 + 1) * 50000, 0) FROM %1$s"
+                                .formatted(table, first));
             }
             Set<RowId> locked = sql.locks().map(this::find).orElse(Set.of());
             String answer = answerTo(sql.plain());

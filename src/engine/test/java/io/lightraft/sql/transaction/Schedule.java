@@ -3,7 +3,10 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.sql.Session;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
@@ -162,6 +165,13 @@ record Schedule(String file, String name, List<Line> lines) {
                 case ".reelect" -> leader.log.beginNextTerm();
                 case ".cutoff" -> leader.log.cutOff(NodeId.of(1));
                 case ".reconnect" -> leader.log.reconnectAll();
+                case ".withoutLeases" ->
+                    leader.log
+                            .propose(
+                                    CommandCodec.encode(new Command.ChangeSettings(
+                                            Map.of(LeaseMode.SETTING, LeaseMode.NONE.number()))),
+                                    Duration.ZERO)
+                            .join();
                 case ".depose" -> leader.log.deposeUnnoticed();
                 default -> throw new IllegalArgumentException("unknown command " + words[0]);
             }

@@ -39,7 +39,7 @@ final class ScriptPlayer implements AutoCloseable {
     private final Map<Integer, Request> unanswered = new LinkedHashMap<>();
     private final List<String> history = new ArrayList<>();
     private List<Model> models;
-private long passes;
+    private long passes;
 
     ScriptPlayer(Script script, Path file) throws SQLException {
         this.script = script;

@@ -94,7 +94,8 @@ final class ExecutionPolicy {
         boolean readsSnapshot = record.recordsReads() && !writes(text) && !(state instanceof Optimistic);
         if (state instanceof Exclusive || readsSnapshot) {
             return Run.ON_OWN_CONNECTION;
-        } else if (mode == Mode.DEFAULT || state instanceof Stale) {
+        }
+        if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
         } else if (writes(text) && !changesOnlyRows(text)) {
             return new Escalate(LockReason.SCHEMA_CHANGE);

@@ -171,13 +171,15 @@ final class StatementLoop {
             runOnReader(until);
         } else if (decision == Run.ON_COPIES) {
             runOnCopies(until);
-        } else {
+        } else if (decision == Run.ON_SHARED_WRITER) {
             if (ExecutionPolicy.writes(statements.nextText()) || !record.locksRows()) {
                 writer.freshness().awaitForWrite(deadline);
             } else {
                 writer.freshness().awaitConfirmed(deadline);
             }
             writer.runShared(this::takeTurn, until);
+        } else {
+            throw new IllegalStateException("unknown decision " + decision);
         }
     }
 

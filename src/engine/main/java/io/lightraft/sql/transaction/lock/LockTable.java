@@ -135,7 +135,7 @@ public final class LockTable<T> {
     private final Set<Request> waiting = new LinkedHashSet<>();
     private final Consumer<T> wake;
     private int size;
-private long passes;
+    private long passes;
 
     /** Creates a table that passes each waiter to {@code wake} once it has its lock. That must not call the table. */
     public LockTable(Consumer<T> wake) {
@@ -224,7 +224,7 @@ private long passes;
             Owner next = cycle.get((i + 1) % cycle.size()).owner;
             if (member.isSoft() || blockers(member).stream().allMatch(held -> held.owner != next || held.isSoft())) {
                 member.passed.add(next);
-passes++;
+                passes++;
                 return true;
             }
         }
@@ -428,9 +428,11 @@ passes++;
     }
 
     /** Returns how often a soft lock was passed in order to avoid a deadlock. */
-public long passes() { return passes; }
+    public long passes() {
+        return passes;
+    }
 
-public int waiterCount() {
+    public int waiterCount() {
         return waiting.size();
     }
 

@@ -169,9 +169,13 @@ public final class RowLocks {
     }
 
     /** See {@link LockTable#passes}. */
-public long passes() { synchronized (table) { return table.passes(); } }
+    public long passes() {
+        synchronized (table) {
+            return table.passes();
+        }
+    }
 
-public int waiterCount() {
+    public int waiterCount() {
         synchronized (table) {
             return table.waiterCount();
         }

@@ -26,7 +26,6 @@ import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -113,7 +112,8 @@ public final class Replayer {
         }
         // With row locks, a reserved rowid may have gone unused.
         return record.rowids().lost().stream()
-                .filter(lost -> record.recordsReads() || record.hashes().isNew(LockKey.ofRow(AsciiCase.lower(lost.getKey()), lost.getValue())))
+                .filter(lost -> record.recordsReads()
+                        || record.hashes().isNew(LockKey.ofRow(AsciiCase.lower(lost.getKey()), lost.getValue())))
                 .findFirst()
                 .map(lost -> Conflict.ofRowid(lost.getKey()));
     }
@@ -153,13 +153,25 @@ public final class Replayer {
         if (step instanceof Step.Single write) {
             checkReadsUpTo(write.start().statements(), isNeeded);
             connection.continueFrom(write.start().counts());
-            expect(write.expected(), write.text(), () -> runWrite(write.start().statements(), write.passesOn(), write.text().sql(), () -> write.fails() ? connection.write(write.recorded()) : connection.redo(write.recorded())));
+            expect(
+                    write.expected(),
+                    write.text(),
+                    () -> runWrite(
+                            write.start().statements(),
+                            write.passesOn(),
+                            write.text().sql(),
+                            () -> write.fails()
+                                    ? connection.write(write.recorded())
+                                    : connection.redo(write.recorded())));
         } else if (step instanceof Step.Merged writes) {
             run(writes, isNeeded);
+        } else {
+            throw new IllegalStateException("unknown step " + step);
         }
     }
 
-    private void checkReadsUpTo(int position, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException { List<Read> reads = record.reads();
+    private void checkReadsUpTo(int position, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {
+        List<Read> reads = record.reads();
         for (; nextRead < reads.size() && reads.get(nextRead).position() <= position; nextRead++) {
             Read read = reads.get(nextRead);
             if (isNeeded.test(read)) {
@@ -169,13 +181,12 @@ public final class Replayer {
         }
     }
 
-
-
     private interface Run {
         StatementResult run() throws SQLException, TransactionLost, TransactionEndedException;
     }
 
-    private static void expect(ExpectedResult expected, SqlText text, Run statement) throws SQLException, TransactionEndedException {
+    private static void expect(ExpectedResult expected, SqlText text, Run statement)
+            throws SQLException, TransactionEndedException {
         try {
             if (!expected.matches(statement.run())) {
                 throw new ConflictException(Conflict.ofAnswer(text.sql()));
@@ -186,7 +197,8 @@ public final class Replayer {
     }
 
     /** Runs the write at a position of the log, and checks the rows that it leaves if they could be others. */
-    private StatementResult runWrite(int position, Optional<WritePlan> passesOn, String sql, Run write) throws SQLException, TransactionLost, TransactionEndedException {
+    private StatementResult runWrite(int position, Optional<WritePlan> passesOn, String sql, Run write)
+            throws SQLException, TransactionLost, TransactionEndedException {
         Optional<WrittenRows> unstable = record.unstable().at(position);
         if (unstable.isEmpty() && passesOn.isEmpty()) {
             return write.run();
@@ -211,17 +223,14 @@ public final class Replayer {
     }
 
     /** Triggers and cascades search again, and may find rows that the first run did not. */
-    private void lockAgain(WritePlan plan, TouchedRows touched, String sql) throws SQLException, TransactionEndedException {
+    private void lockAgain(WritePlan plan, TouchedRows touched, String sql)
+            throws SQLException, TransactionEndedException {
         int hashes = record.hashes().size();
         try (CommittedRows committed = record.committedRows()) {
             LockSet locks = record.locksOf(plan, connection, committed)
                     .addTouched(touched)
                     .locks();
-            if (!(record.locker()
-                            .acquire(
-                                    locks,
-                                    LockTable.IfTaken.REFUSE, sql)
-                    instanceof LockTable.Granted)) {
+            if (!(record.locker().acquire(locks, LockTable.IfTaken.REFUSE, sql) instanceof LockTable.Granted)) {
                 throw new ConflictException(Conflict.ofTriggers(sql));
             }
         } finally {
@@ -230,7 +239,8 @@ public final class Replayer {
     }
 
     /** Their triggers lock no further rows. Whoever holds such a row finds its hash changed. */
-    private void run(Step.Merged writes, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException { long digest = writes.start().digest();
+    private void run(Step.Merged writes, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {
+        long digest = writes.start().digest();
         Counts counts = writes.start().counts();
         try {
             for (int position = writes.start().statements();
@@ -239,7 +249,8 @@ public final class Replayer {
                 checkReadsUpTo(position, isNeeded);
                 connection.continueFrom(counts);
                 RecordedStatement write = record.log().get(position);
-                StatementResult result = runWrite(position, Optional.empty(), write.statement().sql(), () -> connection.write(write));
+                StatementResult result =
+                        runWrite(position, Optional.empty(), write.statement().sql(), () -> connection.write(write));
                 digest = RunningHash.fold(digest, position, List.of(result));
                 counts = connection.counts();
             }

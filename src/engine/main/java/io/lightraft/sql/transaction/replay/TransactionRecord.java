@@ -34,8 +34,6 @@ import io.lightraft.sql.transaction.rows.WriteLocks;
 import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +55,7 @@ public final class TransactionRecord {
 
     private static final int STEP_BYTES = 500;
     private static final int LOCK_BYTES = 16;
-private static final int UNSTABLE_WRITE_BYTES = 100;
+    private static final int UNSTABLE_WRITE_BYTES = 100;
 
     /**
      * A query that a replay must answer in the same way.
@@ -109,7 +107,7 @@ private static final int UNSTABLE_WRITE_BYTES = 100;
 
     private final UnstableWrites unstable = new UnstableWrites();
 
-private SessionValues session;
+    private SessionValues session;
     private Counts sessionCounts = log.end().counts();
     private boolean replayable = true;
     private boolean followsClock;
@@ -410,11 +408,15 @@ private SessionValues session;
         return validAt.isPresent() && !tables.isAll() && !services.tables().changedSince(validAt.getAsLong(), tables);
     }
 
-/** Notes that a replay of the write that is added next may leave other rows in these tables. */
-    public void addUnstable(WrittenRows write, Map<String, UnstableWrites.Table> tables) { unstable.add(log.end().statements(), write, tables); }
+    /** Notes that a replay of the write that is added next may leave other rows in these tables. */
+    public void addUnstable(WrittenRows write, Map<String, UnstableWrites.Table> tables) {
+        unstable.add(log.end().statements(), write, tables);
+    }
 
-/** See {@link #addUnstable}. */
-public UnstableWrites unstable() { return unstable; }
+    /** See {@link #addUnstable}. */
+    public UnstableWrites unstable() {
+        return unstable;
+    }
 
     /** Whether a write with row locks may have changed a table. ROLLBACK TO may have undone that. */
     public boolean mayHaveWritten(String table) {
@@ -535,8 +537,11 @@ public UnstableWrites unstable() { return unstable; }
 
     /** Estimates the memory that grows with its statements. */
     public long heapBytes() {
-        long unbounded =
-                locksRows() ? (long) STEP_BYTES * (steps.size() + reads.size()) + (long) LOCK_BYTES * hashes.size() + (long) UNSTABLE_WRITE_BYTES * unstable.size() : 0;
+        long unbounded = locksRows()
+                ? (long) STEP_BYTES * (steps.size() + reads.size())
+                        + (long) LOCK_BYTES * hashes.size()
+                        + (long) UNSTABLE_WRITE_BYTES * unstable.size()
+                : 0;
         return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
     }
 

@@ -46,15 +46,20 @@ public final class UnstableWrites {
     void add(int position, WrittenRows write, Map<String, Table> written) {
         writes.put(position, write);
         written.forEach((name, table) -> {
-            tables.merge(name, table, (known, more) -> new Table(new LockSet().addAll(known.guards).addAll(more.guards), known.isHashed && more.isHashed));
+            tables.merge(
+                    name,
+                    table,
+                    (known, more) -> new Table(
+                            new LockSet().addAll(known.guards).addAll(more.guards), known.isHashed && more.isHashed));
             unfixed.computeIfAbsent(name, first -> new ArrayList<>()).add(write);
         });
     }
 
-    /** Makes every replay leave the same rows as the last one, for all writes to a table so far. */
-    public void fix(String table) {
-        unfixed.getOrDefault(table, List.of()).forEach(WrittenRows::fix);
-        unfixed.remove(table);
+    /** Returns the writes to a table that aren't {@linkplain WrittenRows#fix fixed} yet. */
+    public List<WrittenRows> unfixed(String table) {
+        List<WrittenRows> ofTable = unfixed.getOrDefault(table, new ArrayList<>());
+        ofTable.removeIf(WrittenRows::isFixed);
+        return List.copyOf(ofTable);
     }
 
     Optional<WrittenRows> at(int position) {

@@ -165,7 +165,9 @@ public final class TableShape {
     }
 
     /** Selects something that changes when rows are added or removed. */
-    public String rowidsSummaryQuery() { return select("count(*), total(" + rowid + ")", "1"); }
+    public String rowidsSummaryQuery() {
+        return select("count(*), total(" + rowid + ")", "1");
+    }
 
     int keyWidth() {
         return keyTerms.size();

@@ -30,7 +30,8 @@ public final class WrittenRows {
     }
 
     /** Returns a hash of the rows that the write's triggers may delete unreported. Call it before the write runs. */
-    public static long before(WritePlan plan, StatementPlanner planner, RowSource rows) throws SQLException, TransactionEndedException {
+    public static long before(WritePlan plan, StatementPlanner planner, RowSource rows)
+            throws SQLException, TransactionEndedException {
         long hash = 0;
         for (String name : plan.effects().emptied()) {
             Optional<TableShape> table = planner.table(name).filter(TableShape::reportsRows);
@@ -45,6 +46,10 @@ public final class WrittenRows {
         return plan;
     }
 
+    public boolean isFixed() {
+        return isFixed;
+    }
+
     public void fix() {
         isFixed = true;
     }
@@ -55,17 +60,22 @@ public final class WrittenRows {
      * @param before the result of {@link #before}
      * @return false if it is fixed, and this run has left other rows
      */
-    public boolean ran(long before, TouchedRows touched, StatementPlanner planner, RowSource written) throws SQLException, TransactionEndedException {
+    public boolean ran(long before, TouchedRows touched, StatementPlanner planner, RowSource written)
+            throws SQLException, TransactionEndedException {
         long now = before;
         for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
-            TableShape table = planner.table(rows.getKey()).filter(TableShape::reportsRows).orElse(null);
+            TableShape table =
+                    planner.table(rows.getKey()).filter(TableShape::reportsRows).orElse(null);
             LongSet rowids = rows.getValue().rowids;
             for (int i = 0; table != null && i < rowids.size(); i++) {
                 now = fold(now, rowids.get(i), written.row(table.rowQuery(), List.of(rowids.get(i))));
             }
         }
         for (RowId row : ownRows) {
-            now = fold(now, row.id(), written.row(planner.table(plan.table()).orElseThrow().rowQuery(), row.key()));
+            now = fold(
+                    now,
+                    row.id(),
+                    written.row(planner.table(plan.table()).orElseThrow().rowQuery(), row.key()));
         }
         if (!isFixed) {
             hash = now;

@@ -27,12 +27,12 @@ import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.ColumnUse;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
+import io.lightraft.sql.transaction.rows.WrittenRows;
 import io.lightraft.sql.transaction.statement.Outcome.Done;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -63,6 +63,9 @@ public final class Attempt {
 
     /** The queries that a replay must answer in the same way, if the statement succeeds. */
     private final List<Execution> checks = new ArrayList<>(0);
+
+    /** The writes that a replay must repeat exactly, if the statement succeeds. */
+    private final List<WrittenRows> shownWrites = new ArrayList<>(0);
 
     /** Whether it uses rows that a replay could write differently without anybody noticing. */
     private boolean needsChecks;
@@ -116,10 +119,11 @@ public final class Attempt {
         } else if (needsChecks) {
             used.forEach(table -> guards.add(LockKey.ofContent(table), LockMode.SHARE));
         }
-        Optional<Outcome> blocked = locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
+        Optional<Outcome> blocked =
+                locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
         if (blocked.isEmpty()) {
             workspace.with(neededSteps()); // this replay is the one that counts
-            used.forEach(record.unstable()::fix);
+            used.forEach(table -> shownWrites.addAll(record.unstable().unfixed(table)));
         }
         return blocked;
     }
@@ -304,9 +308,10 @@ public final class Attempt {
         }
     }
 
-    private void recordChecks() {
+    void recordChecks() {
         checks.forEach(query -> record.addRead(query, request.text, TableSet.ALL));
         checks.clear();
+        shownWrites.forEach(WrittenRows::fix);
     }
 
     Execution read(TransactionConnection connection, Statement query) throws SQLException, TransactionLost {
@@ -396,6 +401,7 @@ public final class Attempt {
         if (record.locksRows()) {
             locks.drop();
             checks.clear();
+            shownWrites.clear();
         }
     }
 

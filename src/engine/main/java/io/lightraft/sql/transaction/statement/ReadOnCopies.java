@@ -208,6 +208,7 @@ public final class ReadOnCopies {
             return NOT_COPYABLE; // it is too large, the disk is full, or SQLite no longer accepts an old definition
         }
         Outcome done = attempt.answer(CommittedRead.read(record, reader, request.statement()));
+        attempt.recordChecks();
         attempt.locks.settle();
         return done;
     }

@@ -89,8 +89,10 @@ final class RowWrite {
             return select(plan, selected, statement, values);
         } else if (method instanceof WritePlan.Values insert) {
             return insert(plan, insert, statement, values);
+        } else if (method instanceof WritePlan.Keyed) {
+            return finish(tryWithFewSteps(plan, connection -> Form.of(statement, 1)));
         }
-        return finish(tryWithFewSteps(plan, connection -> Form.of(statement, 1)));
+        throw new IllegalStateException("unknown method " + method);
     }
 
     /** Runs a statement as it was written. It takes its guards first, as it may be too slow to run twice. */
@@ -394,8 +396,9 @@ final class RowWrite {
         }
     }
 
-/** Triggers see the data of each replay. They need guards only once the transaction uses what they have written. */
-    private void noteUnstableTables(Trial trial, Optional<TableShape> own) throws SQLException, TransactionEndedException {
+    /** Triggers see the data of each replay. They need guards only once the transaction uses what they have written. */
+    private void noteUnstableTables(Trial trial, Optional<TableShape> own)
+            throws SQLException, TransactionEndedException {
         WritePlan plan = trial.plan();
         WriteEffects effects = plan.effects();
         boolean isAsWritten = trial.flaw().isPresent();
@@ -407,12 +410,19 @@ final class RowWrite {
         LockSet guards = guardsOf(plan, names, isAsWritten ? attempt.tablesUsed() : Set.of());
         Map<String, UnstableWrites.Table> tables = new HashMap<>();
         for (String name : names) {
-            boolean isReported = planner.table(name).filter(TableShape::reportsRows).isPresent();
-            boolean isNamed = name.equals(plan.table()) && !trial.locks().includes(LockKey.ofTable(name), LockMode.UNKNOWN_ROWS);
+            boolean isReported =
+                    planner.table(name).filter(TableShape::reportsRows).isPresent();
+            boolean isNamed =
+                    name.equals(plan.table()) && !trial.locks().includes(LockKey.ofTable(name), LockMode.UNKNOWN_ROWS);
             tables.put(name, new UnstableWrites.Table(guards, isReported || isNamed));
         }
-        WrittenRows rows = new WrittenRows(plan, own.filter(TableShape::reportsRows).isPresent() ? List.of() : trial.ownRows());
-        rows.ran(trial.emptiedRows(), trial.touched(), planner, RowSource.of(trial.run().connection()));
+        WrittenRows rows =
+                new WrittenRows(plan, own.filter(TableShape::reportsRows).isPresent() ? List.of() : trial.ownRows());
+        rows.ran(
+                trial.emptiedRows(),
+                trial.touched(),
+                planner,
+                RowSource.of(trial.run().connection()));
         if (isAsWritten || !effects.emptied().isEmpty()) { // it keeps others out already
             rows.fix();
         }
@@ -424,7 +434,9 @@ final class RowWrite {
         WriteEffects effects = trial.plan().effects();
         return effects.writtenByTriggers().equals(Set.of(trial.plan().table()))
                 && !effects.triggersRead()
-                && own.filter(table -> trial.touched().countIn(table) == trial.run().after().rowsAffected()).isPresent();
+                && own.filter(table -> trial.touched().countIn(table)
+                                == trial.run().after().rowsAffected())
+                        .isPresent();
     }
 
     /** The locks name the rows of the first run. If a replay may change others, only the update hook can tell which. */

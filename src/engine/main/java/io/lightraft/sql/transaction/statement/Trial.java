@@ -44,7 +44,9 @@ record Trial(
         Execution run,
         TouchedRows touched,
         List<RowId> ownRows,
-        boolean hasWritten, LockSet locks, long emptiedRows) {
+        boolean hasWritten,
+        LockSet locks,
+        long emptiedRows) {
     /**
      * The statement as it is recorded.
      *
@@ -87,7 +89,8 @@ record Trial(
         long seed = ThreadLocalRandom.current().nextLong();
         Optional<List<RowId>> ownRows = probe(attempt, connection, plan, form, seed);
         long emptiedRows = WrittenRows.before(plan, record.planner(connection), RowSource.of(connection));
-TouchedRows touched = new TouchedRows(record.locker().room() + record.hashes().size());
+        TouchedRows touched =
+                new TouchedRows(record.locker().room() + record.hashes().size());
         Execution run;
         connection.onRowChanged(touched);
         try {
@@ -95,7 +98,9 @@ TouchedRows touched = new TouchedRows(record.locker().room() + record.hashes().s
         } finally {
             connection.onRowChanged(null);
         }
-        boolean hasWritten = hasWritten(plan, run, touched);
+        // A full-text table flushes earlier writes during any statement, which the hook reports.
+        boolean hasFoundNothing = form.searched.filter(List::isEmpty).isPresent();
+        boolean hasWritten = !hasFoundNothing && hasWritten(plan, run, touched);
         if (plan.ownRows() instanceof WritePlan.LastInserted && !run.hasFailed()) {
             ownRows = Optional.of(hasWritten ? List.of(RowId.ofRowid(run.after().rowid())) : List.of());
         }

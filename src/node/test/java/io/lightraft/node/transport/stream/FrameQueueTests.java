@@ -104,6 +104,7 @@ class FrameQueueTests {
                         "Join: control, small",
                         "Admission: control, small",
                         "Clock: control, small",
+                        "StampAnswer: control, small",
                         "EntryFate: control, small");
     }
 
