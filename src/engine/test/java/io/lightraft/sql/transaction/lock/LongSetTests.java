@@ -17,13 +17,13 @@ class LongSetTests {
             List<Long> list = new ArrayList<>();
             int ascending = random.nextInt(100);
             for (int step = 0; step < 500; step++) {
-                long value = step < ascending ? step : random.nextInt(300) - 100;
+                long value = step < ascending ? step : random.nextInt(300) - 100L;
                 if (random.nextInt(4) == 0 && !list.isEmpty()) {
                     assertThat(set.removeLast()).as("seed %d", seed).isEqualTo(list.remove(list.size() - 1));
                 } else {
                     assertThat(set.add(value)).as("seed %d", seed).isEqualTo(!list.contains(value) && list.add(value));
                 }
-                long wanted = random.nextInt(300) - 100;
+                long wanted = random.nextInt(300) - 100L;
                 assertThat(set.positionOf(wanted)).as("seed %d", seed).isEqualTo(list.indexOf(wanted));
             }
         }
