@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -114,6 +115,15 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
             return without(exchange.session);
         }
         return run(exchange).commit(exchange.session, Answer.OK);
+    }
+
+    /** Runs an auto-commit statement under READ COMMITTED whose commit is still to come. Empty for other exchanges. */
+    Optional<Model> beforeCommitOf(Exchange exchange) {
+        boolean commitsLater = open.get(exchange.session).start == Start.AUTO_COMMIT
+                && setting.script.sessions().get(exchange.session) == Mode.READ_COMMITTED
+                && !exchange.endsTransaction()
+                && !exchange.answer.startsWith(Answer.FAILED);
+        return commitsLater ? Optional.of(run(exchange)) : Optional.empty();
     }
 
     /** One that has only read may have seen an earlier state, which {@link SerializabilityTests} checks. */

@@ -218,10 +218,21 @@ final class ScriptPlayer implements AutoCloseable {
             }
         }
         for (Exchange next : left) {
+            List<Exchange> rest =
+                    left.stream().filter(other -> !other.equals(next)).toList();
             try {
-                List<Exchange> rest =
-                        left.stream().filter(other -> !other.equals(next)).toList();
                 tryEveryOrder(model.after(next), rest, content, fitting, mismatches);
+            } catch (AssertionError mismatch) {
+                mismatches.add(mismatch);
+            }
+            try {
+                if (!rest
+                        .isEmpty()) { // it may have read before their commits, and waited for the write lock after that
+                    List<Exchange> withCommit = new ArrayList<>(rest);
+                    withCommit.add(new Exchange(next.session(), Sql.of("COMMIT"), Answer.OK));
+                    model.beforeCommitOf(next)
+                            .ifPresent(ran -> tryEveryOrder(ran, withCommit, content, fitting, mismatches));
+                }
             } catch (AssertionError mismatch) {
                 mismatches.add(mismatch);
             }

@@ -222,7 +222,7 @@ public final class Replayer {
         return result;
     }
 
-    /** Triggers and cascades search again, and may find rows that the first run did not. */
+    /** Triggers, cascades and REPLACE search again, and may find rows that the first run did not. */
     private void lockAgain(WritePlan plan, TouchedRows touched, String sql)
             throws SQLException, TransactionEndedException {
         int hashes = record.hashes().size();
@@ -230,6 +230,10 @@ public final class Replayer {
             LockSet locks = record.locksOf(plan, connection, committed)
                     .addTouched(touched)
                     .locks();
+            if (!plan.effects().passesOn() && record.hashes().hasCommittedRowFrom(hashes)) {
+                throw new ConflictException(
+                        Conflict.ofLockedRow(plan.table())); // a write without locks has taken its key
+            }
             if (!(record.locker().acquire(locks, LockTable.IfTaken.REFUSE, sql) instanceof LockTable.Granted)) {
                 throw new ConflictException(Conflict.ofTriggers(sql));
             }

@@ -20,7 +20,7 @@ sealed interface Step {
      *
      * @param text as the client sent it
      * @param fails whether it has failed, and may have kept some of its rows
-     * @param passesOn its plan, if its triggers or cascades lock their rows again in each replay
+     * @param passesOn its plan, if its triggers, cascades or REPLACE lock their rows again in each replay
      */
     record Single(
             RecordedLog.End start,

@@ -279,7 +279,8 @@ public final class TransactionRecord {
                 text,
                 ExpectedResult.of(write.result()),
                 write.hasFailed(),
-                plan.filter(planned -> planned.effects().passesOn())));
+                plan.filter(planned ->
+                        planned.effects().passesOn() || planned.effects().mayReplaceRowsOf(planned.table()))));
     }
 
     private void charge(Execution run, SqlText text) {

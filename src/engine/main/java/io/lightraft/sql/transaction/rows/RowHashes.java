@@ -100,6 +100,17 @@ public final class RowHashes {
         return order.size();
     }
 
+    /** Whether any row from that position on was committed when it was added. */
+    public boolean hasCommittedRowFrom(int start) {
+        Map<Rows, Integer> added = new HashMap<>();
+        order.subList(start, order.size()).forEach(rows -> added.merge(rows, 1, Integer::sum));
+        return added.entrySet().stream().anyMatch(table -> {
+            int end = table.getKey().ids.size();
+            return Arrays.stream(table.getKey().hashes, end - table.getValue(), end)
+                    .anyMatch(hash -> hash != ABSENT);
+        });
+    }
+
     public void truncate(int size) {
         while (order.size() > size) {
             Rows rows = order.remove(order.size() - 1);
