@@ -35,7 +35,7 @@ class OlderFrameworksIT {
                 public static class OwnDialect extends io.lightraft.jdbc.hibernate.LightraftDialect {
                     public OwnDialect(org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo info) { super(info); }
 
-                    @Override public String getWriteLockString(int timeout) { return super.getWriteLockString(timeout); }
+                    @Override public int getDefaultStatementBatchSize() { return 50; }
                 }
 
                 public static void main(String[] url) throws Exception {
