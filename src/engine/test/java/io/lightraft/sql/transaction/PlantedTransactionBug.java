@@ -203,6 +203,7 @@ enum PlantedTransactionBug {
             "acquire(tables,",
             "acquire(new LockSet(),",
             "transaction.RowLockTests#besideOtherModes"),
+    FOR_UPDATE_IS_REPORTED_AS_A_HEAVY_WRITE("transaction/leader/ExecutionPolicy.java", "return isForUpdate ?", "return !isForUpdate ?", "transaction.RowLockTests#aRequestWithForUpdateIsNoHeavyWrite"),
     LOCKS_ALONE_ARE_NOT_CONFIRMED(
             "transaction/replay/TransactionRecord.java",
             " && locker.count() == 0",

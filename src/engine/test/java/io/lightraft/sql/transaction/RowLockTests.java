@@ -3,7 +3,10 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.Session;
 import io.lightraft.sql.SingleNode;
+import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
@@ -69,7 +72,15 @@ class RowLockTests {
     }
 
     @Test
-    void aCommitKeepsItsLocksUntilItIsApplied() {
+    void aRequestWithForUpdateIsNoHeavyWrite() throws IOException {
+        try (ScriptedLeader leader = leaderWith(1)) {
+            List<Statement> request = List.of(Statement.of("SELECT stock FROM item WHERE id = 1 FOR UPDATE"), Statement.of("UPDATE item SET stock = 0 WHERE id = 1"));
+            leader.database.execute(new Session(), request, new WriteOptions(true, Duration.ofSeconds(30)), new Answer());
+            assertThat(leader.server.report().lockCauses()).extracting(locks -> locks.cause().reason()).contains(LockReason.FOR_UPDATE).doesNotContain(LockReason.HEAVY_WRITE);
+        }
+    }
+
+    @Test void aCommitKeepsItsLocksUntilItIsApplied() {
         try (ScriptedLeader leader = leaderWith(2)) {
             leader.startCommits(List.of(leader.client(BEGIN, "DELETE FROM item WHERE id = 1")));
             assertThat(leader.client(BEGIN).rows("SELECT id FROM item FOR UPDATE SKIP LOCKED"))
