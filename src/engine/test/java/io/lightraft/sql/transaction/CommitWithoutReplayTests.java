@@ -81,8 +81,13 @@ class CommitWithoutReplayTests {
         }
     }
 
+    /** Its row hashes don't show this conflict. */
     @Test
-    void anUpsertThatPassesThroughATakenKeyFailsAlone() {
+    void aKeyThatWasTakenWithoutALockFailsItAlone() {
+        aWriteThatIgnoresItsLocksFailsItAlone("UPDATE parent SET code = 8 WHERE id = 1", "BEGIN IMMEDIATE; INSERT INTO parent(id, code) VALUES(9, 8); COMMIT");
+    }
+
+    @Test void anUpsertThatPassesThroughATakenKeyFailsAlone() {
         try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
             Client upsert = leader.client(
                     BEGIN,

@@ -2,7 +2,7 @@ package io.lightraft.sql.transaction;
 
 /** A safety condition of READ COMMITTED, removed at one place, and the {@link Subject} whose scripts must notice. */
 enum PlantedRowLockBug {
-    OR_IS_READ_AS_AND("rewrite/SourceText.java", "\"OR\", \"BETWEEN\"", "\"BETWEEN\"", "accounts"),
+    OR_IS_READ_AS_AND("rewrite/SourceText.java", "\"OR\", \"BETWEEN\"", "\"BETWEEN\"", "conditions with OR"),
     A_PARTIAL_INDEX_IDENTIFIES_A_ROW(
             "rewrite/TableShape.java", "index -> index.where() == null", "index -> true", "partial indexes"),
     A_CHANGED_PARENT_KEY_ADMITS_CHILDREN(

@@ -186,8 +186,7 @@ enum PlantedTransactionBug {
     A_COMMIT_IGNORES_WRITES_WITHOUT_LOCKS(
             "transaction/commit/LockCoverage.java",
             "transaction.beginIndex() >= range.start",
-            "true",
-            "transaction.CommitWithoutReplayTests#randomSchedulesEndAsWithReplays"),
+            "true", "transaction.CommitWithoutReplayTests#aKeyThatWasTakenWithoutALockFailsItAlone"),
     A_ROW_IS_LOCKED_AFTER_A_STALE_READ(
             "transaction/leader/StatementLoop.java",
             "appliedIndex() == index",
