@@ -263,6 +263,17 @@ public final class LockTable<T> {
         return blockers;
     }
 
+    /** Looks at the latest holder first: in a long queue for one row, that one blocks all the others. */
+    private boolean isBlockedByHolder(Request request) {
+        List<Holding> holdings = request.space.holdings;
+        for (int i = holdings.size() - 1; i >= 0; i--) {
+            if (isBlockedBy(request, holdings.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean isBlockedBy(Request request, Holding held) {
         return request.waitsFor(held)
                 && !held.isSuspended
@@ -293,8 +304,7 @@ public final class LockTable<T> {
 
     private void serve(Space space) {
         for (Request request : List.copyOf(space.waiters)) {
-            if (blockers(request).isEmpty()) {
-                dequeue(request);
+            if (!isBlockedByHolder(request) && blockers(request).isEmpty()) { dequeue(request);
                 grant(request);
                 wake.accept(request.owner.transaction);
             }
