@@ -84,10 +84,13 @@ class CommitWithoutReplayTests {
     /** Its row hashes don't show this conflict. */
     @Test
     void aKeyThatWasTakenWithoutALockFailsItAlone() {
-        aWriteThatIgnoresItsLocksFailsItAlone("UPDATE parent SET code = 8 WHERE id = 1", "BEGIN IMMEDIATE; INSERT INTO parent(id, code) VALUES(9, 8); COMMIT");
+        aWriteThatIgnoresItsLocksFailsItAlone(
+                "UPDATE parent SET code = 8 WHERE id = 1",
+                "BEGIN IMMEDIATE; INSERT INTO parent(id, code) VALUES(9, 8); COMMIT");
     }
 
-    @Test void anUpsertThatPassesThroughATakenKeyFailsAlone() {
+    @Test
+    void anUpsertThatPassesThroughATakenKeyFailsAlone() {
         try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
             Client upsert = leader.client(
                     BEGIN,

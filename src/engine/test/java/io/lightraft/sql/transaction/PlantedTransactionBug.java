@@ -186,7 +186,8 @@ enum PlantedTransactionBug {
     A_COMMIT_IGNORES_WRITES_WITHOUT_LOCKS(
             "transaction/commit/LockCoverage.java",
             "transaction.beginIndex() >= range.start",
-            "true", "transaction.CommitWithoutReplayTests#aKeyThatWasTakenWithoutALockFailsItAlone"),
+            "true",
+            "transaction.CommitWithoutReplayTests#aKeyThatWasTakenWithoutALockFailsItAlone"),
     A_ROW_IS_LOCKED_AFTER_A_STALE_READ(
             "transaction/leader/StatementLoop.java",
             "appliedIndex() == index",
@@ -202,7 +203,11 @@ enum PlantedTransactionBug {
             "acquire(tables,",
             "acquire(new LockSet(),",
             "transaction.RowLockTests#besideOtherModes"),
-    FOR_UPDATE_IS_REPORTED_AS_A_HEAVY_WRITE("transaction/leader/ExecutionPolicy.java", "return isForUpdate ?", "return !isForUpdate ?", "transaction.RowLockTests#aRequestWithForUpdateIsNoHeavyWrite"),
+    FOR_UPDATE_IS_REPORTED_AS_A_HEAVY_WRITE(
+            "transaction/leader/ExecutionPolicy.java",
+            "return isForUpdate ?",
+            "return !isForUpdate ?",
+            "transaction.RowLockTests#aRequestWithForUpdateIsNoHeavyWrite"),
     LOCKS_ALONE_ARE_NOT_CONFIRMED(
             "transaction/replay/TransactionRecord.java",
             " && locker.count() == 0",

@@ -6,11 +6,11 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.Session;
 import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.transaction.report.LockReason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,13 +74,20 @@ class RowLockTests {
     @Test
     void aRequestWithForUpdateIsNoHeavyWrite() throws IOException {
         try (ScriptedLeader leader = leaderWith(1)) {
-            List<Statement> request = List.of(Statement.of("SELECT stock FROM item WHERE id = 1 FOR UPDATE"), Statement.of("UPDATE item SET stock = 0 WHERE id = 1"));
-            leader.database.execute(new Session(), request, new WriteOptions(true, Duration.ofSeconds(30)), new Answer());
-            assertThat(leader.server.report().lockCauses()).extracting(locks -> locks.cause().reason()).contains(LockReason.FOR_UPDATE).doesNotContain(LockReason.HEAVY_WRITE);
+            List<Statement> request = List.of(
+                    Statement.of("SELECT stock FROM item WHERE id = 1 FOR UPDATE"),
+                    Statement.of("UPDATE item SET stock = 0 WHERE id = 1"));
+            leader.database.execute(
+                    new Session(), request, new WriteOptions(true, Duration.ofSeconds(30)), new Answer());
+            assertThat(leader.server.report().lockCauses())
+                    .extracting(locks -> locks.cause().reason())
+                    .contains(LockReason.FOR_UPDATE)
+                    .doesNotContain(LockReason.HEAVY_WRITE);
         }
     }
 
-    @Test void aCommitKeepsItsLocksUntilItIsApplied() {
+    @Test
+    void aCommitKeepsItsLocksUntilItIsApplied() {
         try (ScriptedLeader leader = leaderWith(2)) {
             leader.startCommits(List.of(leader.client(BEGIN, "DELETE FROM item WHERE id = 1")));
             assertThat(leader.client(BEGIN).rows("SELECT id FROM item FOR UPDATE SKIP LOCKED"))

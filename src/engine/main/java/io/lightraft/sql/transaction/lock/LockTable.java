@@ -304,7 +304,8 @@ public final class LockTable<T> {
 
     private void serve(Space space) {
         for (Request request : List.copyOf(space.waiters)) {
-            if (!isBlockedByHolder(request) && blockers(request).isEmpty()) { dequeue(request);
+            if (!isBlockedByHolder(request) && blockers(request).isEmpty()) {
+                dequeue(request);
                 grant(request);
                 wake.accept(request.owner.transaction);
             }
