@@ -103,6 +103,8 @@ class JdbcHeartbeatTests {
         CyclicBarrier connected = new CyclicBarrier(PROTOCOLS.size(), () -> {
             cluster.stop((cutOff + 1) % ClusterFiles.NODES);
             cluster.stop((cutOff + 2) % ClusterFiles.NODES);
+            // Until its lease ends, it may answer by itself.
+            soon().until(() -> cluster.http(cutOff).get("/db/query?q=SELECT+*+FROM+sqlite_schema&timeout=100ms").text().contains("error"));
         });
         overEachProtocol(protocol -> {
             // The node itself would keep the read for all of this time.
