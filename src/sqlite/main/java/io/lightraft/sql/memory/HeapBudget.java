@@ -86,8 +86,11 @@ public final class HeapBudget {
         }
     }
 
-    private synchronized void take(long more, Deadline deadline) {
+    private synchronized void take(long more, long own, Deadline deadline) {
         while (free - clientBytes() < more) {
+            if (free + own == bytes && own + more > clientBytes()) {
+                throw tooLarge(); // no other claim will make room, and the connections are the smaller part
+            }
             long millis = deadline.remaining().toMillis();
             if (millis == 0) {
                 throw busy();
@@ -174,7 +177,7 @@ public final class HeapBudget {
             if (missing > 0) {
                 checkFits(taken + missing);
                 refused = wanted + more;
-                take(missing, Deadline.in(timeout));
+                take(missing, taken, Deadline.in(timeout));
                 refused = 0;
                 taken += missing;
             }
