@@ -209,7 +209,7 @@ final class Sequences {
         return uses(name).stream().map(Use::table).distinct().toList();
     }
 
-    /** Drops the sequence of a serial column once that column is gone. Any other gets its triggers anew. */
+    /** Drops the sequence of a serial column once that column is gone. Any other gets new triggers. */
     void release(String name) throws SQLException {
         connect(name);
         if (uses(name).isEmpty() && read(name, "is_owned") == 1) {

@@ -73,7 +73,7 @@ final class ServedTransaction {
         if (current != null
                 && current.kind() == TransactionRequest.Kind.COMMIT
                 && current.sequence() == request.sequence()) {
-            // Preparing a large COMMIT can take minutes, and the session's node must hear that it goes on.
+            // Preparing a large COMMIT can take minutes, and the session's node must hear that it is still running.
             return TransactionReply.of(Status.UNKNOWN, "it is still being committed")
                     .whileCommitting();
         }

@@ -1,7 +1,7 @@
 package io.lightraft.node.lease;
 
 /**
- * A moment on both clocks of this machine. The monotonic clock stands still while the machine sleeps, and the wall
+ * A moment on both clocks of this machine. The monotonic clock stops while the machine sleeps, and the wall
  * clock can be set. So a lease ends when either clock says so, and a wait only when the monotonic one does.
  */
 public record ClockReading(long monotonicMillis, long wallMillis) {
