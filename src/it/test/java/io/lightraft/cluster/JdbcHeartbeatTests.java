@@ -104,7 +104,10 @@ class JdbcHeartbeatTests {
             cluster.stop((cutOff + 1) % ClusterFiles.NODES);
             cluster.stop((cutOff + 2) % ClusterFiles.NODES);
             // Until its lease ends, it may answer by itself.
-            soon().until(() -> cluster.http(cutOff).get("/db/query?q=SELECT+*+FROM+sqlite_schema&timeout=100ms").text().contains("error"));
+            soon().until(() -> cluster.http(cutOff)
+                    .get("/db/query?q=SELECT+*+FROM+sqlite_schema&timeout=100ms")
+                    .text()
+                    .contains("error"));
         });
         overEachProtocol(protocol -> {
             // The node itself would keep the read for all of this time.

@@ -190,7 +190,8 @@ class SmallHeapIT {
         HttpSql node = cluster.http(follower());
         String stored = "{\"type\":\"store_sql\",\"sql_id\":1,\"sql\":\"SELECT 1 /*" + " ".repeat(100_000) + "*/\"}";
         String body = pipeline(stored + "," + batch(list("{\"stmt\":{\"sql_id\":1}}", 100)));
-        Callable<String> request = () -> node.post(PIPELINE + "?timeout=50s", body).text();
+        Callable<String> request =
+                () -> node.post(PIPELINE + "?timeout=50s", body).text();
         ExecutorService clients = Executors.newCachedThreadPool();
         try {
             for (Future<String> answer : clients.invokeAll(Collections.nCopies(8, request))) {
