@@ -104,10 +104,7 @@ class JdbcHeartbeatTests {
             cluster.stop((cutOff + 1) % ClusterFiles.NODES);
             cluster.stop((cutOff + 2) % ClusterFiles.NODES);
             // Until its lease ends, it may answer by itself.
-            soon().until(() -> cluster.http(cutOff)
-                    .get("/db/query?q=SELECT+*+FROM+sqlite_schema&timeout=100ms")
-                    .text()
-                    .contains("error"));
+            soon().until(() -> refusesToRead(cluster.http(cutOff)));
         });
         overEachProtocol(protocol -> {
             // The node itself would keep the read for all of this time.
@@ -280,6 +277,10 @@ class JdbcHeartbeatTests {
             assertThat(run(reading, "INSERT INTO t VALUES(1)")).isOne();
             assertThat(run(pausing, "COMMIT")).isZero();
         });
+    }
+
+    private static boolean refusesToRead(HttpSql node) throws IOException {
+        return node.get("/db/query?q=SELECT+*+FROM+sqlite_schema&timeout=100ms").status() == 503;
     }
 
     private interface Case {
