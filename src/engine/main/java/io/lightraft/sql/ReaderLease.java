@@ -35,11 +35,17 @@ final class ReaderLease {
     /** How long a client may read nothing while others wait for its reader. */
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
+    private enum State {
+        IDLE,
+        LENT,
+        TAKEN_AWAY
+    }
+
     private final StatementWatch watch;
     private volatile Deadline deadline = Deadline.in(Duration.ZERO);
     private volatile Ending ending = TIMEOUT;
     private volatile boolean abandoned;
-    private boolean lent;
+    private volatile State state = State.IDLE;
 
     ReaderLease(StatementWatch watch) {
         this.watch = watch;
@@ -48,13 +54,13 @@ final class ReaderLease {
 
     /** Starts the lease, with the time that its statements may take. */
     synchronized void start(Duration work) {
-        lent = true;
+        state = State.LENT;
         renew(work);
     }
 
     /** Sets how long the statements may run from now on. Returns false if the reader was taken away. */
     synchronized boolean renew(Duration work) {
-        if (!lent || abandoned) {
+        if (state != State.LENT || abandoned) {
             return false;
         }
         ending = TIMEOUT;
@@ -68,7 +74,7 @@ final class ReaderLease {
     synchronized void markIdle(Duration idle) {
         if (abandoned) {
             ending = new Ending("its last query could not be interrupted");
-        } else if (lent) {
+        } else if (state == State.LENT) {
             watch.end();
             watch.reset();
             watch.waitForClient();
@@ -79,12 +85,16 @@ final class ReaderLease {
 
     /** Ends the lease for its user. Returns false if the reader was taken away. */
     synchronized boolean end() {
-        boolean wasLent = lent;
-        lent = false;
-        if (wasLent && !abandoned) {
+        if (state != State.LENT) {
+            return false;
+        }
+        if (abandoned) {
+            state = State.TAKEN_AWAY;
+        } else {
+            state = State.IDLE;
             watch.end();
         }
-        return wasLent;
+        return true;
     }
 
     /**
@@ -97,10 +107,10 @@ final class ReaderLease {
             interrupt("interrupted: the client did not read this result for " + CLIENT_TIMEOUT.toSeconds()
                     + " s, and other queries need its read connection");
         }
-        if (!lent || !hasBeenOverFor(GRACE)) {
+        if (state != State.LENT || !hasBeenOverFor(GRACE)) {
             return false;
         }
-        lent = false;
+        state = State.TAKEN_AWAY;
         return true;
     }
 
@@ -115,15 +125,17 @@ final class ReaderLease {
     }
 
     private synchronized void interrupt(Ending reason) {
-        if (lent && !deadline.hasPassed()) { // otherwise repeated calls would keep the reader from being taken away
+        if (state == State.LENT
+                && !deadline.hasPassed()) { // otherwise repeated calls would keep the reader from being taken away
             ending = reason;
             deadline = Deadline.in(Duration.ZERO);
             watch.stop(StopReason.CANCELLED);
         }
     }
 
+    /** Is false between two users, when the pool's own BEGIN and ROLLBACK must not be interrupted. */
     boolean isOver() {
-        return watch.stopReason() != null || deadline.hasPassed();
+        return state != State.IDLE && (watch.stopReason() != null || deadline.hasPassed());
     }
 
     Ending ending() {

@@ -96,6 +96,20 @@ class ReaderPoolTests {
     }
 
     @Test
+    void aDeadlineThatHasPassedDoesNotInterruptTheReadersNextUser() {
+        ReadConnection first = node.readers.borrow(call(session, Duration.ofSeconds(30)));
+        node.readers.giveBack(first);
+
+        // SQLite asks the progress handler only after many steps, which add up over the runs of BEGIN and ROLLBACK.
+        for (int i = 0; i < 20_000; i++) {
+            ReadConnection reader = node.readers.borrow(call(session, Duration.ofSeconds(30)));
+            reader.lease.expire();
+            node.readers.giveBack(reader);
+            assertThat(reader).isSameAs(first);
+        }
+    }
+
+    @Test
     @Tag("thorough")
     @ResourceLock(Resources.GLOBAL) // measures the heap
     void handsOnRowsOneByOneHoweverManyThereAre() throws IOException {
