@@ -110,12 +110,13 @@ public final class ReadOnCopies {
                 || views.stream().map(SchemaObject::sql).anyMatch(ReadOnCopies::bypassesCopies)) {
             return;
         }
-        Optional<Outcome> blocked = attempt.stabilizeInputs();
+        TouchedRows touched = new TouchedRows(Integer.MAX_VALUE); // a replay's work is limited
+        Optional<Outcome> blocked = replay(attempt, touched);
         if (blocked.isPresent()) {
             sequel = blocked::get;
             return;
         }
-        TouchedRows touched = replay(attempt);
+
         for (TableShape table : written.get()) {
             if (!collectRows(table, touched, attempt.workspace.any())) {
                 return;
@@ -149,16 +150,20 @@ public final class ReadOnCopies {
         });
     }
 
-    private static TouchedRows replay(Attempt attempt) throws SQLException, TransactionEndedException {
-        TouchedRows touched = new TouchedRows(Integer.MAX_VALUE); // a replay's work is limited
+    /** Replays the writes that the query needs, unless it has to wait first. Making them stable may replay them already. */
+    private static Optional<Outcome> replay(Attempt attempt, TouchedRows touched)
+            throws SQLException, TransactionEndedException {
         TransactionConnection connection = attempt.workspace.any();
         connection.onRowReplayed(touched);
         try {
-            attempt.workspace.with(attempt.neededSteps());
+            Optional<Outcome> blocked = attempt.stabilizeInputs();
+            if (blocked.isEmpty()) {
+                attempt.workspace.with(attempt.neededSteps());
+            }
+            return blocked;
         } finally {
             connection.onRowReplayed(null);
         }
-        return touched;
     }
 
     /**
