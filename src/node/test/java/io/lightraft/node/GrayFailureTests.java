@@ -409,26 +409,27 @@ class GrayFailureTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void withOneNodeDownAHungDiskOnAnotherEndsTheLeadershipUntilItRecovers(boolean ofLeader) {
+    void withABareMajorityUpAHungDiskEndsTheLeadershipUntilItRecovers(boolean ofLeader) {
         forEachSeed(3, world -> {
             SimulationNode leader = leader(world);
             List<SimulationNode> others = others(world, leader);
-            others.get(0).crash(false);
-            SimulationNode hung = ofLeader ? leader : others.get(1);
+            others.subList(0, others.size() / 2).forEach(node -> node.crash(false));
+            List<SimulationNode> up = new ArrayList<>(others.subList(others.size() / 2, others.size()));
+            SimulationNode hung = ofLeader ? leader : up.get(0);
+            up.add(leader);
             hung.logDisk.slowDown(FOR_EVER);
 
             write(world, leader, 60 * SECOND);
             world.runFor(25 * SECOND);
 
             assertThat(hung.status().condition().fault()).isEqualTo(Fault.LOG_STALLED);
-            assertThat(List.of(leader, others.get(1)))
+            assertThat(up)
                     .noneMatch(node -> node.status().ready() || node.status().leaderId() != null);
 
             hung.logDisk.heal();
             world.runFor(20 * SECOND);
 
-            assertThat(List.of(leader, others.get(1)))
-                    .allMatch(node -> node.status().ready());
+            assertThat(up).allMatch(node -> node.status().ready());
         });
     }
 }
