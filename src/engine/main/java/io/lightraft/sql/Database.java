@@ -92,6 +92,7 @@ public final class Database implements SqlEngine {
                 commands,
                 new HeavyWrites(client, commands),
                 new LockingWrites(client, commands),
+                new SchemaWrites(client, commands),
                 readers,
                 drops,
                 checks);

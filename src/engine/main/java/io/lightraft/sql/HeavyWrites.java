@@ -84,7 +84,11 @@ final class HeavyWrites {
         if (code == SqlErrors.NOT_DONE) {
             throw new ReplicaException.Busy("nothing was done: " + trial.message() + ". Try again.");
         }
-        Failed failure = new Failed(code, "nothing was done: " + trial.message());
+        return failedAsWhole(write, new Failed(code, "nothing was done: " + trial.message()));
+    }
+
+    /** Returns the outcome of a write of which no statement has run. */
+    static WriteOutcome failedAsWhole(Command.Write write, Failed failure) {
         return new WriteOutcome.Answered(Collections.nCopies(
                 write.mode() == Mode.EACH ? write.statements().size() : 1, failure));
     }

@@ -138,10 +138,15 @@ final class LockingWrites {
         if (reply.status() == Status.ENDED && last != null && last.code() == SqlErrors.BUSY_SNAPSHOT) {
             throw new Retry("it had a conflict with another write");
         }
-        boolean isDeadlock = ErrorCode.causeOf(reply.errorCode()) == ErrorCode.DEADLOCK;
-        if (reply.status() == Status.GONE && (isDeadlock || !client.leadership().equals(before))) {
+        if (mayPassNextTime(reply, before, client.leadership())) {
             throw new Retry(reply.message());
         }
+    }
+
+    /** Whether a deadlock or a change of the leader has ended the transaction. */
+    static boolean mayPassNextTime(TransactionReply reply, Leadership before, Leadership now) {
+        boolean isDeadlock = ErrorCode.causeOf(reply.errorCode()) == ErrorCode.DEADLOCK;
+        return reply.status() == Status.GONE && (isDeadlock || !now.equals(before));
     }
 
     /** Returns the outcome of a write that the failure of its last result has undone completely. */

@@ -26,6 +26,7 @@ final class Writes {
     private final ClusterCommands commands;
     private final HeavyWrites heavy;
     private final LockingWrites locking;
+    private final SchemaWrites schema;
     private final ReaderPool readers;
     private final TableDrops drops;
     private final SchemaChecks checks;
@@ -35,12 +36,14 @@ final class Writes {
             ClusterCommands commands,
             HeavyWrites heavy,
             LockingWrites locking,
+            SchemaWrites schema,
             ReaderPool readers,
             TableDrops drops,
             SchemaChecks checks) {
         this.commands = commands;
         this.heavy = heavy;
         this.locking = locking;
+        this.schema = schema;
         this.readers = readers;
         this.drops = drops;
         this.checks = checks;
@@ -66,9 +69,12 @@ final class Writes {
     }
 
     private WriteOutcome run(RequestContext call, Step step, Command.Write write) throws IOException {
-        if (locking.isNeededFor(call.session(), step)) {
-            return locking.run(call, step, write);
-        }
+        return locking.isNeededFor(call.session(), step)
+                ? locking.run(call, step, write)
+                : schema.withTablesLocked(call, step, write, () -> runWithoutRowLocks(call, step, write));
+    }
+
+    private WriteOutcome runWithoutRowLocks(RequestContext call, Step step, Command.Write write) throws IOException {
         if (needsLock(call.session(), step)) {
             return heavy.run(call, write, false);
         }

@@ -69,7 +69,7 @@ class CommitWithoutReplayTests {
             SELECT n FROM parent WHERE id = 1 FOR UPDATE | UPDATE parent SET n = 9 WHERE id = 1
             UPDATE parent SET n = 1 WHERE id = 1         | BEGIN CONCURRENT; UPDATE parent SET n = 9; COMMIT
             INSERT INTO child(parent) VALUES(1)          | BEGIN IMMEDIATE; DELETE FROM parent WHERE id = 1; COMMIT
-            UPDATE parent SET n = 1 WHERE id = 1         | CREATE INDEX by_n ON parent(n)
+            UPDATE parent SET n = 1 WHERE id = 1         | BEGIN IMMEDIATE; ANALYZE; ALTER TABLE parent ADD COLUMN c; COMMIT
             DELETE FROM parent WHERE id = 1              | PRAGMA foreign_keys = 0; %s; INSERT INTO child VALUES(1, 1); COMMIT
             """)
     void aWriteThatIgnoresItsLocksFailsItAlone(String statement, String others) {

@@ -52,6 +52,11 @@ class RowLockTests {
         play("row-locks-beside-other-modes.txt");
     }
 
+    @Test
+    void besideSchemaChanges() throws IOException {
+        play("schema-changes.txt");
+    }
+
     private void play(String file) throws IOException {
         List<Executable> plays = new ArrayList<>();
         for (Schedule schedule : Schedule.read(file)) {

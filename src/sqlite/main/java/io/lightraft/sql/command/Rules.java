@@ -229,6 +229,11 @@ public record Rules(int version) {
         return areAtLeast(7);
     }
 
+    /** Whether every node can lock tables for DDL outside of transactions. Its entries are like any others. */
+    public boolean hasSchemaLocks() {
+        return areAtLeast(8);
+    }
+
     /** Whether a statement fails that the driver has rewritten for other definitions of its tables. */
     public boolean checksAssumedSchema() {
         return areAtLeast(8);

@@ -151,6 +151,16 @@ public final class ClientTransaction {
         return run(write, locking, Purpose.AUTO_COMMIT, deadline, work);
     }
 
+    /**
+     * Only locks the tables of DDL that the session runs outside of this transaction.
+     *
+     * @return if it is OPEN, no result or a failure
+     */
+    public TransactionReply lockTablesOf(List<Statement> definitions, Deadline deadline, Duration work) {
+        Command.Write command = new Command.Write(definitions, Mode.EACH, session, null);
+        return run(command, Locking.TABLES, Purpose.AUTO_COMMIT, deadline, work);
+    }
+
     /** Takes the write lock, and runs one statement. */
     public TransactionReply runLocked(List<Statement> statement, boolean waits, Deadline deadline, Duration work) {
         Command.Write command = new Command.Write(statement, Mode.EACH, session, null);

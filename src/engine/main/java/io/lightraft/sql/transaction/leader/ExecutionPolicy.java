@@ -14,7 +14,6 @@ import io.lightraft.sql.transaction.leader.TransactionState.Stale;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
-import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
@@ -95,7 +94,9 @@ final class ExecutionPolicy {
         if (state instanceof Exclusive || readsSnapshot) {
             return Run.ON_OWN_CONNECTION;
         }
-        if (mode == Mode.DEFAULT || state instanceof Stale) {
+        if (record.hasChangedDefinitions()) { // it has waited for a lock
+            return new Escalate(LockReason.SCHEMA_CHANGE);
+        } else if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
         } else if (writes(text) && !changesOnlyRows(text)) {
             return new Escalate(LockReason.SCHEMA_CHANGE);
@@ -155,11 +156,14 @@ final class ExecutionPolicy {
         };
     }
 
-    /** Decides whether a COMMIT takes the write lock for itself, because its replay would hold up a group. */
-    static Optional<LockReason> beforeCommit(TransactionState state, ReplayBudget budget) {
-        return state instanceof Optimistic && budget.isSpent()
-                ? Optional.of(LockReason.REPLAY_BUDGET)
-                : Optional.empty();
+    /** Decides whether a COMMIT takes the write lock for itself, because its replay would hold up or affect a group. */
+    static Optional<LockReason> beforeCommit(TransactionState state, TransactionRecord record) {
+        if (!(state instanceof Optimistic)) {
+            return Optional.empty();
+        } else if (record.hasChangedDefinitions()) {
+            return Optional.of(LockReason.SCHEMA_CHANGE);
+        }
+        return record.budget().isSpent() ? Optional.of(LockReason.REPLAY_BUDGET) : Optional.empty();
     }
 
     private static Decision escalate(TransactionState state, LockReason reason) {

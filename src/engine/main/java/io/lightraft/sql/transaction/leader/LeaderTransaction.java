@@ -179,13 +179,14 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         move(new Optimistic(term));
     }
 
-    /** Gives up the write lock, and becomes {@link Optimistic}. Its record must be replayable. */
+    /** Gives up the write lock, and becomes {@link Optimistic}. See {@link TransactionRecord#canWait}. */
     void releaseLock() throws SQLException, TransactionLost, TransactionEndedException {
         move(onOwnConnection(connection -> {
-            if (!record().isReplayable()) {
+            if (!record().canWait()) {
                 throw new IllegalStateException("a transaction that can't be replayed must keep the write lock");
             }
             new GeneratedRowids(record(), connection).keepForReplays();
+            record().forgetRowsOfOwnSchema();
             return new Optimistic(term());
         }));
     }

@@ -78,7 +78,20 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
                         deadline);
     }
 
-    private Optional<Failed> acquire(LockSet locks, LockTable.IfTaken ifTaken, String sql, RequestDeadline deadline)
+    /** Like {@link #acquire}, but it merely stops waiting at the deadline, or where it would close a deadlock. */
+    void acquireIfPossible(LockSet locks, String sql, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Locker locker = transaction.locker();
+        while (locker.acquire(locks, LockTable.IfTaken.WAIT, sql) instanceof LockTable.Queued<Locker> queued) {
+            if (await(queued, deadline).isPresent()) {
+                locker.releaseAfter(locker.count()); // leaves the queue
+                return;
+            }
+        }
+    }
+
+    /** Returns the failure of the statement if it can't have the locks. The caller must then release its locks. */
+    Optional<Failed> acquire(LockSet locks, LockTable.IfTaken ifTaken, String sql, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         while (true) {
             LockTable.Answer<Locker> answer = transaction.locker().acquire(locks, ifTaken, sql);
@@ -113,7 +126,7 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
     private void giveBackWriteLock(LockTable.Wait<Locker> wait)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (transaction.state() instanceof Exclusive exclusive) {
-            if (!transaction.record().isReplayable()) {
+            if (!transaction.record().canWait()) {
                 transaction.locker().close(); // before its write lock, or the blocker would still find it waiting
                 Locker blocker = wait.blockers().get(0);
                 throw deadlock(describe(wait, blocker) + " after " + statementOf(blocker)

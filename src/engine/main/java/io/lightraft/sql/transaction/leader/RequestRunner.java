@@ -128,8 +128,8 @@ public final class RequestRunner {
                     if (new LockWaits(transaction, leader).awaitGuards(deadline).isPresent()) {
                         throw EndReason.COMMIT_TIMED_OUT.exception();
                     }
-                    Optional<LockReason> reason = ExecutionPolicy.beforeCommit(
-                            transaction.state(), transaction.record().budget());
+                    Optional<LockReason> reason =
+                            ExecutionPolicy.beforeCommit(transaction.state(), transaction.record());
                     if (reason.isPresent()) {
                         writer.takeLock(reason.get(), deadline);
                     }
@@ -208,6 +208,9 @@ public final class RequestRunner {
         if (statements.hasNext()) {
             transaction.setStatement(statements.next().sql());
         }
+        if (request.options().locking() == Locking.TABLES) {
+            return lockTablesFor(request.command().statements(), deadline);
+        }
         boolean hasSnapshot = transaction.state() instanceof TransactionState.Connected && record.recordsReads();
         if (request.options().delivery() == TransactionRequest.Delivery.PAGES && (hasSnapshot || record.locksRows())) {
             return nextPage(statements.next(), hasSnapshot);
@@ -227,7 +230,7 @@ public final class RequestRunner {
             actAsEntry(request.command());
         }
         try {
-            new StatementLoop(writer, statements, deadline).run();
+            new StatementLoop(writer, statements, request.options().purpose(), deadline).run();
         } catch (ReplicaException.Busy e) {
             checkNotTimedOut(request, statements);
             throw e;
@@ -239,6 +242,17 @@ public final class RequestRunner {
             writer.lendLockIfDue(Duration.ZERO);
         }
         return reply(Status.OPEN, "", statements.results());
+    }
+
+    private TransactionReply lockTablesFor(List<Statement> definitions, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        freshness.reset();
+        freshness.await(deadline);
+        Optional<StatementResult.Failed> failure = new SchemaLocks(transaction, leader).takeFor(definitions, deadline);
+        return reply(
+                Status.OPEN,
+                "",
+                failure.stream().map(StatementResult.class::cast).toList());
     }
 
     /** A slow statement has used up the client's time by itself, so "busy" would invite a futile retry. */

@@ -14,8 +14,10 @@ import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.statement.Attempt;
 import io.lightraft.sql.transaction.statement.CommittedRead;
 import io.lightraft.sql.transaction.statement.Finding;
@@ -44,9 +46,17 @@ final class StatementLoop {
     private final RequestStatements statements;
     private final RequestDeadline deadline;
     private final Attempt.Logging logging;
+    private final SchemaLocks schemaLocks;
+    private final Purpose purpose;
 
     /** The count of the transaction's locks before the next statement. */
+    private int firstLockMark;
+
+    /** The same, but after the statement's {@link SchemaLocks}. */
     private int lockMark;
+
+    /** Whether the next statement has had its turn at the {@link SchemaLocks}. */
+    private boolean hasSchemaLocks;
 
     /** The lock that the last attempt did not get; null once it was waited for. */
     private Outcome.@Nullable Blocked obstacle;
@@ -54,7 +64,7 @@ final class StatementLoop {
     /** The limit of the next statement's NOWAIT or WAIT. */
     private Optional<RequestDeadline> lockTimeout = Optional.empty();
 
-    StatementLoop(WriterAccess writer, RequestStatements statements, RequestDeadline deadline)
+    StatementLoop(WriterAccess writer, RequestStatements statements, Purpose purpose, RequestDeadline deadline)
             throws TransactionEndedException {
         transaction = writer.transaction();
         leader = writer.leader();
@@ -62,6 +72,8 @@ final class StatementLoop {
         record = transaction.record();
         this.statements = statements;
         this.deadline = deadline;
+        this.purpose = purpose;
+        schemaLocks = new SchemaLocks(transaction, leader);
         boolean isOneWrite =
                 statements.hasNext() && statements.isAtLast() && ExecutionPolicy.writes(statements.nextText());
         logging = statements.hasKey() && !isOneWrite ? Attempt.Logging.EVERY_STATEMENT : Attempt.Logging.WRITES;
@@ -85,7 +97,7 @@ final class StatementLoop {
                 advance();
             }
         } catch (ReplicaException e) {
-            transaction.locker().releaseAfter(lockMark);
+            transaction.locker().releaseAfter(firstLockMark);
             throw e;
         }
         if (seesNewCommits && !onlyReads && record.isEmpty()) {
@@ -95,7 +107,9 @@ final class StatementLoop {
 
     private void beginStatement() {
         if (statements.hasNext()) {
-            lockMark = transaction.locker().count();
+            firstLockMark = transaction.locker().count();
+            lockMark = firstLockMark;
+            hasSchemaLocks = purpose == Purpose.HEAVY_WRITE; // its session holds them in another transaction
             lockTimeout = statements
                     .nextText()
                     .lockTimeout()
@@ -105,6 +119,11 @@ final class StatementLoop {
     }
 
     private void answer(StatementResult result) {
+        if (result instanceof StatementResult.Failed
+                && record.locksRows()
+                && RedefinedTables.isDefinition(statements.nextText())) {
+            transaction.locker().releaseAfter(firstLockMark);
+        }
         statements.answer(result);
         beginStatement();
     }
@@ -122,6 +141,10 @@ final class StatementLoop {
         }
         writer.lendLockIfDue(Duration.ZERO);
         Decision decision = statements.decide();
+        if (!hasSchemaLocks && schemaLocks.areDueFor(statements.nextText())) {
+            takeSchemaLocks();
+            return;
+        }
         boolean isLimited = lockTimeout.isPresent() && leader.stats().isLocked();
         try {
             carryOut(
@@ -149,11 +172,21 @@ final class StatementLoop {
         }
     }
 
+    private void takeSchemaLocks() throws SQLException, TransactionLost, TransactionEndedException {
+        Optional<StatementResult.Failed> failure = schemaLocks.take(statements.nextText(), deadline);
+        if (failure.isPresent()) {
+            giveUp(failure.get());
+        } else {
+            hasSchemaLocks = true;
+            lockMark = transaction.locker().count();
+        }
+    }
+
     private void giveUp(StatementResult.Failed failure) throws TransactionLost {
         if (logging == Attempt.Logging.EVERY_STATEMENT) {
             throw new TransactionLost(failure); // no statement in the log could give this result
         }
-        transaction.locker().releaseAfter(lockMark);
+        transaction.locker().releaseAfter(firstLockMark);
         answer(failure);
     }
 

@@ -16,18 +16,26 @@ public enum LockMode {
     /** Like KEY_SHARE, on a table that such rows refer to. */
     UNKNOWN_PARENTS,
     /** What a COMMIT takes on the {@linkplain LockKey.Kind#CONTENT content} of the tables that it changes. */
-    COMMIT;
+    COMMIT,
+    /** On a table or view that a write depends on, but has no other lock in. Only {@link #DEFINE} waits for it. */
+    USE,
+    /** What a change of the schema takes on a table or view. */
+    DEFINE;
 
     /** Whether a request in this mode has to wait for a holder in the other. */
     public boolean waitsFor(LockMode held) {
+        if (held == USE) {
+            return this == DEFINE;
+        }
         boolean keepsKeys = held == KEY_SHARE || held == UNKNOWN_PARENTS;
         return switch (this) {
             case KEY_SHARE, UNKNOWN_PARENTS -> !keepsKeys && held != SHARE && held != NO_KEY_UPDATE;
             case SHARE -> !keepsKeys && held != SHARE;
             case NO_KEY_UPDATE -> !keepsKeys;
-            case UPDATE, UNKNOWN_ROWS -> true;
+            case UPDATE, UNKNOWN_ROWS, DEFINE -> true;
             case SERIALIZABLE, COMMIT -> held != this;
             case REMAINING_ROWS -> false;
+            case USE -> held == DEFINE;
         };
     }
 

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.lock;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -29,6 +30,13 @@ public final class LockSet implements Iterable<LockSet.Lock> {
 
     /** The group of each lock. */
     private final List<Group> order = new ArrayList<>(2);
+
+    /** Returns locks on whole tables, in the given order. */
+    public static LockSet ofTables(Collection<String> tables, LockMode mode) {
+        LockSet locks = new LockSet();
+        tables.forEach(table -> locks.add(LockKey.ofTable(table), mode));
+        return locks;
+    }
 
     /** Adds a lock. One that is there already keeps its place, and gets the stronger mode. */
     public LockSet add(LockKey key, LockMode mode) {

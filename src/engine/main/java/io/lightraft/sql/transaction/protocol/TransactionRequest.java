@@ -40,7 +40,12 @@ public record TransactionRequest(
         /** Releases the lock, and continues as a concurrent transaction. */
         RELEASE,
         /** Asks nothing of it, but renews the lease on the row locks. */
-        RENEW
+        RENEW,
+        /**
+         * Asks nothing of it, and runs nothing. It waits until the leader has applied all that is committed, and locks the
+         * tables that its statements would redefine.
+         */
+        TABLES
     }
 
     /** Why a transaction exists. */

@@ -102,7 +102,7 @@ public final class Replayer {
     }
 
     private Optional<Conflict> obstacle() throws SQLException {
-        if (!record.isReplayable()) {
+        if (!record.canWait()) {
             return Optional.of(Conflict.TOO_MUCH_READ);
         } else if (!record.fitsSchema(connection)) {
             return Optional.of(Conflict.SCHEMA);
@@ -152,6 +152,9 @@ public final class Replayer {
     private void replay(Step step, Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {
         if (step instanceof Step.Single write) {
             checkReadsUpTo(write.start().statements(), isNeeded);
+            if (write.text().head().changesSchema()) {
+                record.willChangeSchema(connection);
+            }
             connection.continueFrom(write.start().counts());
             expect(
                     write.expected(),

@@ -80,12 +80,17 @@ public final class TransactionRecord {
             int hashes,
             int locks,
             int settings,
-            boolean replayable,
+            Replays replays,
             Map<String, UnstableWrites.Table> unstable,
-            @Nullable Schema schema) {}
+            UsedDefinitions definitions) {}
 
-    /** What the meaning of a write with row locks depends on. Statistics only change how it finds its rows. */
-    private record Schema(List<String> definitions, Settings settings) {}
+    /** Where its statements can run again. */
+    private enum Replays {
+        ANYWHERE,
+        /** It has changed the schema, which no other transaction's connection may see. */
+        WITH_WRITE_LOCK,
+        NOWHERE
+    }
 
     private final Isolation isolation;
     private final TransactionRowids rowids;
@@ -95,7 +100,7 @@ public final class TransactionRecord {
     private final ReplayBudget budget = new ReplayBudget();
     private final RowHashes hashes = new RowHashes();
 
-    /** Those from while it was replayable, like the reads. */
+    /** Those from while it could be replayed, like the reads. */
     private final Steps steps = new Steps();
 
     private final List<Read> reads = new ArrayList<>();
@@ -109,7 +114,7 @@ public final class TransactionRecord {
 
     private SessionValues session;
     private Counts sessionCounts = log.end().counts();
-    private boolean replayable = true;
+    private Replays replays = Replays.ANYWHERE;
     private boolean followsClock;
     private @Nullable RollbackRecovery recovery;
 
@@ -119,8 +124,10 @@ public final class TransactionRecord {
     /** The {@code last_sql_index} of the committed state on which all answers were last seen together, if that is known. */
     private OptionalLong validAt = OptionalLong.empty();
 
-    /** Null before its first write with row locks. */
-    private @Nullable Schema schema;
+    private UsedDefinitions definitions = UsedDefinitions.NONE;
+
+    /** The number of its hashes before it changed the schema. */
+    private int hashesOfCommittedSchema;
 
     /** For a schema that the transaction has changed itself; null until they are needed. */
     private StatementPlanner.@Nullable Cache ownPlans;
@@ -244,7 +251,7 @@ public final class TransactionRecord {
 
     /** Adds a query that replays must answer in the same way; see {@link Read}. */
     public void addRead(Execution query, SqlText text, TableSet inputs) {
-        if (replayable) {
+        if (canWait()) {
             charge(query, text);
             reads.add(new Read(
                     log.end().statements(),
@@ -264,10 +271,12 @@ public final class TransactionRecord {
         if (plan.isPresent()) {
             writtenTables.addAll(plan.get().effects().written());
         }
-        if (!replayable) {
+        if (hasChangedDefinitions()
+                && plan.filter(planned -> planned.effects().passesOn()).isPresent()) {
+            makeUnreplayable(); // it may write tables that it has not locked
+        }
+        if (!canWait()) {
             return;
-        } else if (plan.isPresent() && schema == null) {
-            schema = schemaOf(write.connection());
         }
         charge(write, text);
         budget.chargeMemory(bytes);
@@ -279,8 +288,16 @@ public final class TransactionRecord {
                 text,
                 ExpectedResult.of(write.result()),
                 write.hasFailed(),
-                plan.filter(planned ->
-                        planned.effects().passesOn() || planned.effects().mayReplaceRowsOf(planned.table()))));
+                plan.filter(planned -> isReplayable() && locksAgain(planned))));
+    }
+
+    private static boolean locksAgain(WritePlan plan) {
+        return plan.effects().passesOn() || plan.effects().mayReplaceRowsOf(plan.table());
+    }
+
+    /** Notes the tables and views whose definitions a write with row locks depends on. */
+    public void dependOn(Set<String> tables, TransactionConnection connection) throws SQLException {
+        definitions = definitions.with(tables, planner(connection), connection.settings(session));
     }
 
     private void charge(Execution run, SqlText text) {
@@ -300,7 +317,7 @@ public final class TransactionRecord {
     /** Merges the steps since the last savepoint if they are many. Returns whether it has, which changes their positions. */
     public boolean mergeSteps() {
         int from = savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).steps;
-        if (recordsReads() || !replayable || steps.size() - from <= MAX_UNMERGED_STEPS) {
+        if (recordsReads() || !isReplayable() || steps.size() - from <= MAX_UNMERGED_STEPS) {
             return false;
         }
         steps.merge(from, log.end(), locker::excludes);
@@ -361,12 +378,42 @@ public final class TransactionRecord {
 
     /** If it is not, its transaction can't move to another state of the database. */
     public boolean isReplayable() {
-        return replayable;
+        return replays == Replays.ANYWHERE;
+    }
+
+    /** Whether its transaction can give up the write lock while it waits, even if it then has to take it again. */
+    public boolean canWait() {
+        return replays != Replays.NOWHERE;
+    }
+
+    /** Whether it has run DDL, and can still be replayed by a holder of the write lock. */
+    public boolean hasChangedDefinitions() {
+        return replays == Replays.WITH_WRITE_LOCK;
+    }
+
+    /** Notes that the statement that is added next is DDL. */
+    public void changeDefinitions() {
+        if (isReplayable()) {
+            replays = Replays.WITH_WRITE_LOCK;
+            hashesOfCommittedSchema = hashes.size();
+        }
+    }
+
+    /** Called before it gives up the write lock. A replay compares hashes before it repeats any DDL. */
+    public void forgetRowsOfOwnSchema() {
+        if (hasChangedDefinitions()) {
+            hashes.truncate(hashesOfCommittedSchema);
+        }
+    }
+
+    /** Returns the texts of its statements, if it {@link #recordsReads} and {@link #canWait}. */
+    public Set<String> texts() {
+        return texts;
     }
 
     /** The transaction must have a connection of its own, and keep it. */
     public void makeUnreplayable() {
-        replayable = false;
+        replays = Replays.NOWHERE;
         if (recordsReads()) { // otherwise ROLLBACK TO may make it replayable again
             budget.spendAll();
             steps.truncate(0);
@@ -375,9 +422,9 @@ public final class TransactionRecord {
         }
     }
 
-    /** Stops keeping what a replay needs if that has become too much, as it can only if every answer is recorded. */
+    /** Stops keeping what a replay needs if that has become too much, unless its row locks rely on replays. */
     public void trim(ReplayBudget.Retention retention) {
-        if (recordsReads() && budget.exceeds(retention)) {
+        if ((recordsReads() || hasChangedDefinitions()) && budget.exceeds(retention)) {
             makeUnreplayable();
         }
     }
@@ -389,11 +436,9 @@ public final class TransactionRecord {
 
     /** Whether its writes mean the same in the connection's schema. */
     boolean fitsSchema(TransactionConnection connection) throws SQLException {
-        return fitsGeneration(connection.generation()) && (schema == null || schema.equals(schemaOf(connection)));
-    }
-
-    private Schema schemaOf(TransactionConnection connection) throws SQLException {
-        return new Schema(planner(connection).definitions(), connection.settings(session));
+        return fitsGeneration(connection.generation())
+                && (definitions.isEmpty()
+                        || definitions.areUnchangedIn(planner(connection), connection.settings(session)));
     }
 
     void markValidAt(OptionalLong lastSqlIndex) {
@@ -491,9 +536,9 @@ public final class TransactionRecord {
                 hashes.size(),
                 locker.count(),
                 settings.size(),
-                replayable,
+                replays,
                 unstable.tables(),
-                schema));
+                definitions));
     }
 
     public OptionalInt findSavepoint(String name) {
@@ -515,9 +560,9 @@ public final class TransactionRecord {
         reads.subList(saved.reads, reads.size()).clear();
         hashes.truncate(saved.hashes);
         locker.releaseAfter(saved.locks);
-        replayable = saved.replayable;
+        replays = saved.replays;
         unstable.rollBack(saved.end.statements(), saved.unstable);
-        schema = saved.schema;
+        definitions = saved.definitions;
         ownPlans = null;
         List<Statement> later = settings.subList(saved.settings, settings.size());
         List<Statement> lasting = List.copyOf(later);
@@ -560,7 +605,7 @@ public final class TransactionRecord {
     public boolean isCoveredByLocks() {
         Settings own = settings();
         return locksRows()
-                && replayable
+                && isReplayable()
                 && reads.isEmpty()
                 && steps.areCoveredByLocks()
                 && own.has(Setting.FOREIGN_KEYS)

@@ -37,10 +37,12 @@ public final class StatementPlanner {
     public static final class Cache {
         private final SchemaCatalog catalog;
         private final List<String> definitions;
+        private final Map<String, Set<String>> definitionsByTable;
         private final Map<String, Optional<TableShape>> tables = new ConcurrentHashMap<>();
         private final TextCache<WritePlan> writes = new TextCache<>();
         private final TextCache<Optional<QueryPlan>> queries = new TextCache<>();
         private final TextCache<Set<String>> names = new TextCache<>();
+        private final TextCache<Set<SchemaObject>> objects = new TextCache<>();
         private final TextCache<ColumnUse> columns = new TextCache<>();
 
         public Cache(SchemaCatalog catalog) {
@@ -49,6 +51,11 @@ public final class StatementPlanner {
                     .filter(object -> !object.isInternal())
                     .map(SchemaObject::sql)
                     .toList();
+            definitionsByTable = catalog.objects().stream()
+                    .filter(object -> object.type() != SchemaObject.Type.INDEX)
+                    .collect(Collectors.groupingBy(
+                            object -> AsciiCase.lower(object.table()),
+                            Collectors.mapping(SchemaObject::sql, Collectors.toSet())));
         }
     }
 
@@ -176,6 +183,12 @@ public final class StatementPlanner {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** See {@link #objectsNamedIn(String, SchemaCatalog)}. */
+    public Set<SchemaObject> objectsNamedIn(String sql) {
+        Set<SchemaObject> known = cache.objects.get(sql);
+        return known != null ? known : cache.objects.put(sql, objectsNamedIn(sql, cache.catalog));
+    }
+
     /** Returns the tables, views and indexes whose names occur in a statement or in its views. */
     public static Set<SchemaObject> objectsNamedIn(String sql, SchemaCatalog catalog) {
         Set<SchemaObject> objects = new LinkedHashSet<>();
@@ -202,8 +215,13 @@ public final class StatementPlanner {
     }
 
     /** Returns the CREATE statements of the user's objects. */
-    public List<String> definitions() {
+    List<String> definitions() {
         return cache.definitions;
+    }
+
+    /** Returns the CREATE statements of a table or view and of its triggers. The name is in lower case. */
+    public Set<String> definitionsOf(String table) {
+        return cache.definitionsByTable.getOrDefault(table, Set.of());
     }
 
     public SchemaCatalog catalog() {

@@ -25,6 +25,7 @@ import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.Footprint;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.ColumnUse;
+import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.WrittenRows;
@@ -200,11 +201,11 @@ public final class Attempt {
         return answer(withSessionRowid(run.result()));
     }
 
-    /** Runs a statement that has no plan. With row locks it can't be replayed, but needs no write lock in order to fail. */
+    /** Runs a statement that has no plan. With row locks it needs the write lock, unless it fails. */
     Outcome runAsWritten(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
         if (record.recordsReads()) {
             if (request.text.head().changesSchema()) {
-                record.makeUnreplayable();
+                limitReplays();
             }
             return runBarrier(statement);
         }
@@ -212,13 +213,21 @@ public final class Attempt {
         if (run.hasFailed() && !logsEverything()) {
             workspace.undoTrial();
         } else if (workspace.hasWriteLock()) {
-            record.makeUnreplayable();
+            limitReplays();
             keepBarrier(run);
         } else {
             workspace.undoTrial();
             return new Outcome.Unfit(Finding.NOT_REPLAYABLE);
         }
         return answer(withSessionRowid(run.result()));
+    }
+
+    private void limitReplays() {
+        if (RedefinedTables.isDefinition(request.text)) {
+            record.changeDefinitions();
+        } else {
+            record.makeUnreplayable();
+        }
     }
 
     /** The log gets SAVEPOINT and RELEASE, so that a replay has the savepoints. ROLLBACK TO shortens the record instead. */

@@ -5,6 +5,9 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
@@ -246,7 +249,9 @@ final class RowWrite {
             undo();
             return new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.NOT_REPLAYABLE);
         }
-        Optional<Outcome> obstacle = lock(trial, /* needsGuards= */ isLogged && !endsReplays);
+        boolean isReplayed = isLogged && !endsReplays && record.isReplayable();
+        Set<String> used = isReplayed ? definitionsUsed(trial) : Set.of();
+        Optional<Outcome> obstacle = lock(trial, used, /* needsGuards= */ isReplayed);
         if (obstacle.isPresent()) {
             undo();
             return obstacle.get();
@@ -261,6 +266,7 @@ final class RowWrite {
         }
         StatementResult result = count(trial);
         if (isLogged) {
+            record.dependOn(used, trial.run().connection());
             keep(trial);
         } else {
             forget(trial);
@@ -268,16 +274,48 @@ final class RowWrite {
         return new Outcome.Done(result);
     }
 
-    private Optional<Outcome> lock(Trial trial, boolean needsGuards) throws SQLException, TransactionEndedException {
+    /** Returns the tables and views whose definitions a write depends on. A column or a text may be spelled like a table. */
+    private Set<String> definitionsUsed(Trial trial) throws SQLException {
+        Set<String> used = new TreeSet<>(trial.plan().effects().written());
+        used.addAll(trial.plan().effects().readByTriggers());
+        SqlText text = attempt.request.text();
+        for (SchemaObject named : record.planner(trial.run().connection()).objectsNamedIn(text.sql())) {
+            String table = AsciiCase.lower(named.table());
+            if (!used.contains(table)
+                    && (named.type() == SchemaObject.Type.VIEW
+                            || record.analysis(text).reads().intersects(TableSet.of(table)))) {
+                used.add(table);
+            }
+        }
+        return used;
+    }
+
+    private Optional<Outcome> lock(Trial trial, Set<String> used, boolean needsGuards)
+            throws SQLException, TransactionEndedException {
         Optional<Outcome> obstacle = makeRoom(trial);
         if (obstacle.isEmpty() && !trial.locks().isEmpty()) {
             boolean isSlow = workspace.hasWriteLock() && !trial.plan().inserts();
             obstacle = isSlow ? locks.acquireBeforeRetry(trial.locks()) : locks.acquire(trial.locks());
         }
+        if (obstacle.isEmpty()) {
+            obstacle = keepDefinitions(used, trial.locks());
+        }
         if (obstacle.isEmpty() && needsGuards && trial.flaw().isPresent()) {
             obstacle = guard(trial.plan(), trial.flaw().get());
         }
         return obstacle;
+    }
+
+    /** Makes changes of the schema wait for the transaction. Any lock in a table does that already. */
+    private Optional<Outcome> keepDefinitions(Set<String> used, LockSet rows) {
+        Set<String> unlocked = new TreeSet<>(used);
+        unlocked.removeAll(rows.tables());
+        if (unlocked.isEmpty()) {
+            return Optional.empty();
+        }
+        LockSet tables = LockSet.ofTables(unlocked, LockMode.USE);
+        locks.hold(tables);
+        return locks.acquire(tables);
     }
 
     /** Keeps others from committing changes to the tables of a write that is replayed as it was written. */
@@ -341,8 +379,7 @@ final class RowWrite {
      */
     private void holdTablesInstead(LockSet rows) {
         record.hashes().truncate(hashMark);
-        LockSet tables = new LockSet();
-        rows.tables().forEach(table -> tables.add(LockKey.ofTable(table), LockMode.REMAINING_ROWS));
+        LockSet tables = LockSet.ofTables(rows.tables(), LockMode.REMAINING_ROWS);
         int before = record.locker().count();
         locks.acquire(tables);
         locks.hold(tables);

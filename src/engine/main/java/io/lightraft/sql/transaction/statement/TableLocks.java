@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction.statement;
 
 import io.lightraft.sql.analysis.StatementAnalysis;
-import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import java.util.Set;
@@ -14,9 +13,7 @@ public final class TableLocks {
 
     /** Returns locks on the {@link #used} tables. */
     public static LockSet of(Set<String> named, StatementAnalysis analysis, LockMode mode) {
-        LockSet locks = new LockSet();
-        used(named, analysis).forEach(table -> locks.add(LockKey.ofTable(table), mode));
-        return locks;
+        return LockSet.ofTables(used(named, analysis), mode);
     }
 
     /** Returns the tables that a statement both names and reads, sorted. A column or a text may be spelled like a table. */
