@@ -9,6 +9,7 @@ import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableClause;
 import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;

@@ -3,9 +3,9 @@ package io.lightraft.sql.schema;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,20 +82,11 @@ public record TableDefinition(
 
     /** Returns the names in the expressions of all generated columns, in lower case. */
     public Set<String> generatedFrom() {
-        Set<String> names = new HashSet<>();
-        List<Token> tokens = SqlLexer.tokens(sql);
-        int depth = 0; // of the parentheses after AS
-        for (int i = 1; i < tokens.size(); i++) {
-            Token token = tokens.get(i);
-            boolean belongsToExpression = depth > 0 || tokens.get(i - 1).isWord("AS");
-            if (token.isOther('(') && belongsToExpression) {
-                depth++;
-            } else if (depth > 0 && token.isOther(')')) {
-                depth--;
-            } else if (depth > 0) {
-                names.add(AsciiCase.lower(token.text()));
-            }
-        }
-        return names;
+        return TableClause.allIn(sql).stream()
+                .filter(clause -> clause.kind() == TableClause.Kind.AS)
+                .flatMap(clause -> SqlLexer.tokens(clause.expression()).stream())
+                .filter(token -> !token.isOther('(') && !token.isOther(')'))
+                .map(token -> AsciiCase.lower(token.text()))
+                .collect(Collectors.toSet());
     }
 }

@@ -1,4 +1,4 @@
-package io.lightraft.backup.dump;
+package io.lightraft.sql.schema;
 
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
@@ -11,17 +11,17 @@ import java.util.List;
  * @param start the offset of its first word, which may be CONSTRAINT
  * @param expression with its parentheses
  */
-record TableClause(Kind kind, int start, int end, String expression) {
+public record TableClause(Kind kind, int start, int end, String expression) {
 
     /** Each is named after the word before its expression. */
-    enum Kind {
+    public enum Kind {
         CHECK,
         DEFAULT,
         AS
     }
 
     /** Returns the clauses in their order. */
-    static List<TableClause> allIn(String createTable) {
+    public static List<TableClause> allIn(String createTable) {
         List<Token> tokens = SqlLexer.tokens(createTable);
         List<TableClause> clauses = new ArrayList<>();
         int depth = 0;
@@ -56,7 +56,7 @@ record TableClause(Kind kind, int start, int end, String expression) {
     }
 
     /** Returns the definition without this clause. The offsets of earlier clauses stay valid. */
-    String removeFrom(String createTable) {
+    public String removeFrom(String createTable) {
         List<Token> before = SqlLexer.tokens(createTable.substring(0, start));
         Token previous = before.get(before.size() - 1);
         String rest = createTable.substring(end);
