@@ -28,6 +28,8 @@ import org.hibernate.tool.schema.spi.TableMigrator;
  */
 final class SchemaTool extends HibernateSchemaManagementTool {
 
+    private static final boolean QUIET = false;
+
     private final ColumnDefaults defaults;
 
     SchemaTool(ColumnDefaults defaults) {
@@ -49,10 +51,16 @@ final class SchemaTool extends HibernateSchemaManagementTool {
     }
 
     /** An application's dialect may have a migrator of its own. */
-    private TableMigrator migratorOf(Dialect dialect) {
+    private String[] alterations(
+            Table table, TableInformation existing, Metadata metadata, SqlStringGenerationContext context) {
+        Dialect dialect = context.getDialect();
         TableMigrator own = dialect.getTableMigrator();
-        return own.getClass() == StandardTableMigrator.class ? SchemaExporters.Migrator.of(dialect, defaults) : own;
+        TableMigrator migrator =
+                own.getClass() == StandardTableMigrator.class ? SchemaExporters.Migrator.of(dialect, defaults) : own;
+        return migrator.getSqlAlterStrings(table, metadata, existing, context);
     }
+
+    // Hibernate has a class for each way of reading the schema, and no hook that both share.
 
     private final class Grouped extends GroupedSchemaMigratorImpl {
 
@@ -70,8 +78,7 @@ final class SchemaTool extends HibernateSchemaManagementTool {
                 ExecutionOptions options,
                 SqlStringGenerationContext context,
                 GenerationTarget... targets) {
-            String[] sql = migratorOf(dialect).getSqlAlterStrings(table, metadata, existing, context);
-            applySqlStrings(/* quiet= */ false, sql, formatter, options, targets);
+            applySqlStrings(QUIET, alterations(table, existing, metadata, context), formatter, options, targets);
         }
     }
 
@@ -91,8 +98,7 @@ final class SchemaTool extends HibernateSchemaManagementTool {
                 ExecutionOptions options,
                 SqlStringGenerationContext context,
                 GenerationTarget... targets) {
-            String[] sql = migratorOf(dialect).getSqlAlterStrings(table, metadata, existing, context);
-            applySqlStrings(/* quiet= */ false, sql, formatter, options, targets);
+            applySqlStrings(QUIET, alterations(table, existing, metadata, context), formatter, options, targets);
         }
     }
 }
