@@ -65,6 +65,11 @@ final class Errors {
                 && String.valueOf(e.getMessage()).contains("syntax error");
     }
 
+    /** Whether SQLite lacks a statement's syntax or one of its functions. */
+    static boolean isUnknownSql(SQLException e) {
+        return isSyntaxError(e) || String.valueOf(e.getMessage()).contains("no such function");
+    }
+
     /** Whether a node has refused a statement because it was rewritten for another schema. */
     static boolean isSchemaChanged(SQLException e) {
         return e.getErrorCode() == SCHEMA;

@@ -101,6 +101,11 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 : DeclaredType.of(null);
     }
 
+    /** Parses a program's text. */
+    ParsedSql parse(String sql) {
+        return compatibility.isPresent() ? ParsedSql.of(sql) : ParsedSql.ofProgram(sql);
+    }
+
     /** Returns a program's statement in SQLite's SQL. */
     ParsedSql inSqlite(ParsedSql sql, TableKeys.Query query) throws SQLException {
         return compatibility.isPresent() ? compatibility.get().rewrite(sql, query) : sql;

@@ -55,7 +55,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
 
     LightraftPreparedStatement(LightraftConnection connection, String sql, GeneratedKeys keys, boolean scrolls) {
         super(connection, scrolls);
-        this.sql = ParsedSql.ofProgram(sql);
+        this.sql = connection.parse(sql);
         this.keys = keys;
         this.parameters = new ParametersMetaData(this.sql.parameterCount());
         this.arguments = new Argument[parameters.getParameterCount()];

@@ -5,11 +5,12 @@ import io.lightraft.jdbc.base.PlainStatement;
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.metadata.ColumnsMetaData.Origin;
 import io.lightraft.jdbc.postgres.Refusal;
-import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.postgres.Untranslated;
 import io.lightraft.jdbc.text.SqlKind;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -87,6 +88,9 @@ class LightraftStatement extends PlainStatement {
             return statements.size() > 1 ? runSeveral(statements) : runOne(statement);
         } catch (Refusal refusal) {
             throw refusal.within(statement.sql());
+        } catch (SQLSyntaxErrorException e) {
+            boolean mayBePostgresql = connection.compatibility.isPresent() && Errors.isUnknownSql(e);
+            throw mayBePostgresql ? Untranslated.explain(e, statement.sql()) : e;
         } finally {
             running = null;
         }
@@ -196,7 +200,7 @@ class LightraftStatement extends PlainStatement {
 
     private BoundStatement withoutParameters(String sql) throws SQLException {
         checkOpen();
-        return new BoundStatement(ParsedSql.ofProgram(escapes ? connection.nativeSQL(sql) : sql), List.of());
+        return new BoundStatement(connection.parse(escapes ? connection.nativeSQL(sql) : sql), List.of());
     }
 
     @Override

@@ -41,6 +41,9 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     @Override
     public Executed runOne(BoundStatement statement, int rows) throws SQLException {
         ParsedSql sql = statement.parsed();
+        if (sql.firstWord().equals("BEGIN") && session.transaction.isOpen()) { // PostgreSQL only warns
+            return new Executed(sql, false, NOTHING);
+        }
         return switch (compatibility.handling(sql, this)) {
             case SENT -> sqlite.runOne(rewritten(statement), rows);
             case USES_SEQUENCES -> drawAndSend(statement);

@@ -126,6 +126,25 @@ class ApplicationsTests {
     }
 
     @Test
+    void migrationsForPostgresqlRunIfThePropertySaysSo() {
+        application
+                .withPropertyValues("lightraft.jdbc.compatibility=postgresql")
+                .run(context -> {
+                    JdbcTemplate db = new JdbcTemplate(context.getBean(DataSource.class));
+                    context.getBean(EmbeddedNode.class).beginSchemaChange();
+                    db.execute("CREATE TABLE public.tag(id bigserial, name varchar(9), made date DEFAULT now())");
+                    db.execute("ALTER TABLE tag ADD PRIMARY KEY (id), ADD UNIQUE (name)");
+                    context.getBean(EmbeddedNode.class).endSchemaChange();
+
+                    db.update("INSERT INTO tag(name) VALUES (?), (?)", "Java", "java");
+
+                    assertThat(db.queryForMap("SELECT count(*), max(id) FROM tag WHERE name LIKE ?", "j%"))
+                            .containsEntry("count", 1L)
+                            .containsEntry("max", 2);
+                });
+    }
+
+    @Test
     void transactionsAreConcurrentIfThePropertySaysSoExceptInMigrations() {
         application.withPropertyValues("lightraft.jdbc.begin=concurrent").run(context -> {
             DataSource source = context.getBean(DataSource.class);

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.ResourceProvider;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.sqlite.SQLiteDatabase;
 import org.flywaydb.core.internal.database.sqlite.SQLiteDatabaseType;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
+import org.flywaydb.core.internal.parser.Parser;
+import org.flywaydb.core.internal.parser.ParsingContext;
 
 /** Lightraft as Flyway sees it: SQLite with another driver, and a {@code clean} that can drop full-text tables. */
 public final class LightraftDatabaseType extends SQLiteDatabaseType {
@@ -77,6 +80,11 @@ public final class LightraftDatabaseType extends SQLiteDatabaseType {
                 }
             }
         };
+    }
+
+    @Override
+    public Parser createParser(Configuration configuration, ResourceProvider resources, ParsingContext context) {
+        return new ScriptParser(configuration, context);
     }
 
     /** Flyway hides these when it logs the URL. */

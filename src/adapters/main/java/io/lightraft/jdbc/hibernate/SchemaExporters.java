@@ -157,7 +157,8 @@ final class SchemaExporters {
         }
     }
 
-    /** The helper tables of bulk statements. SQLite numbers their rows only if that number is the whole key. */
+    /** The helper tables of bulk statements. SQLite numbers their rows only if that number is the whole key, and
+     * {@code compatibility=postgresql} only if it is asked to. */
     static final class HelperTables extends StandardTemporaryTableExporter {
 
         HelperTables(Dialect dialect) {
@@ -166,7 +167,8 @@ final class SchemaExporters {
 
         @Override
         public String getSqlCreateCommand(TemporaryTable table) {
-            return super.getSqlCreateCommand(table).replaceFirst("(primary key \\(HTE_IDENTITY),[^)]*", "$1");
+            return super.getSqlCreateCommand(table)
+                    .replaceFirst("(primary key \\(HTE_IDENTITY)[^)]*", "$1 autoincrement");
         }
     }
 

@@ -40,10 +40,12 @@ public final class AlterGenerator extends LightraftGenerator {
                 || statement instanceof DropTableStatement;
     }
 
-    /** For these two, Liquibase would ask PostgreSQL's catalog, or send ALTER TABLE for a view. */
+    /** For these, Liquibase would ask PostgreSQL's catalog, send ALTER TABLE for a view, or write MySQL's SQL. */
     @Override
     boolean isSentAsToPostgresql(AbstractSqlStatement statement) {
-        return !(statement instanceof DropPrimaryKeyStatement || statement instanceof RenameViewStatement);
+        return !(statement instanceof DropPrimaryKeyStatement
+                || statement instanceof RenameViewStatement
+                || statement instanceof AddAutoIncrementStatement);
     }
 
     @Override

@@ -11,6 +11,7 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.SqlGeneratorFactory;
 import liquibase.sqlgenerator.core.AbstractSqlGenerator;
 import liquibase.statement.AbstractSqlStatement;
+import liquibase.statement.DatabaseFunction;
 
 /**
  * Generates SQL for Lightraft only. Liquibase caches one choice of generators for everything called {@code sqlite}, so
@@ -54,7 +55,7 @@ abstract class LightraftGenerator extends AbstractSqlGenerator<AbstractSqlStatem
             AbstractSqlStatement statement, Database database, SqlGeneratorChain<AbstractSqlStatement> standard) {
         if (database instanceof LightraftDatabase lightraft) {
             if (lightraft.isPostgresql() && isSentAsToPostgresql(statement)) {
-                return SqlGeneratorFactory.getInstance().generateSql(statement, new PostgresDatabase());
+                return SqlGeneratorFactory.getInstance().generateSql(statement, postgresql());
             }
             return generate(statement, lightraft, standard).stream()
                     .map(UnparsedSql::new)
@@ -63,6 +64,15 @@ abstract class LightraftGenerator extends AbstractSqlGenerator<AbstractSqlStatem
             throw new IllegalStateException(statement.getClass().getSimpleName() + " is not supported on SQLite");
         }
         return standard.generateSql(statement, database);
+    }
+
+    /** Changelogs for H2 give the current time as a {@code defaultValue}, which would be quoted as a text. */
+    private static Database postgresql() {
+        Database postgresql = new PostgresDatabase();
+        for (String function : List.of("CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME")) {
+            postgresql.getDateFunctions().add(new DatabaseFunction(function));
+        }
+        return postgresql;
     }
 
     private static boolean isUnsupported(AbstractSqlStatement statement, Database database) {

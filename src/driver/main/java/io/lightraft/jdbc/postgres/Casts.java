@@ -7,6 +7,7 @@ import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -28,6 +29,10 @@ final class Casts {
 
     Casts(DateTimes dateTimes) {
         this.dateTimes = dateTimes;
+    }
+
+    boolean storesUtc() {
+        return dateTimes.zone().normalized().equals(ZoneOffset.UTC);
     }
 
     /** Converts a value for a column. It stays as it is if the column's affinity or {@code types=declared} will do. */
@@ -149,9 +154,9 @@ final class Casts {
     private String constant(String text, DataType to) throws SQLException {
         Optional<String> converted = switch (to.kind()) {
             case BOOLEAN ->
-                Optional.of(TRUE.matcher(text).matches() ? "TRUE" : "FALSE")
-                        .filter(truth ->
-                                truth.equals("TRUE") || FALSE.matcher(text).matches());
+                TRUE.matcher(text).matches()
+                        ? Optional.of("TRUE")
+                        : matching(text, FALSE.pattern()).map(no -> "FALSE");
             case INTEGER -> matching(text, INTEGER_TEXT).map(number -> "(" + number + ")");
             case DECIMAL, FLOAT ->
                 matching(text, NUMBER_TEXT).map(number -> toNumber(new Value(number, DataType.NUMERIC), to));

@@ -37,7 +37,7 @@ final class DataStatement implements Expressions.Context {
     private OptionalInt consumedFrom = OptionalInt.empty();
 
     DataStatement(String sql, TableColumn.Catalog catalog, Settings settings, SequenceCalls sequences) {
-        tokens = new Tokens(sql);
+        tokens = new Tokens(Clauses.respell(sql));
         operands = new OperandTypes(tokens, catalog);
         casts = new Casts(settings.dateTimes);
         expressions = new Expressions(tokens, this, casts);
@@ -53,18 +53,7 @@ final class DataStatement implements Expressions.Context {
         if (table.isPresent()) {
             assignments(table.getAsInt());
         }
-        if (tokens.is(0, "UPDATE", "DELETE") && !tokens.is(1, "OR")) {
-            markAlias(tokens.is(0, "UPDATE") ? 1 : 2);
-        }
         return tokens.output();
-    }
-
-    /** SQLite needs AS before the alias of the table that is changed. */
-    private void markAlias(int table) {
-        int alias = tokens.is(table + 1, ".") ? table + 3 : table + 1;
-        if (tokens.is(alias + 1, "SET", "WHERE")) {
-            tokens.replace(alias, "AS " + tokens.output(new Range(alias, alias)));
-        }
     }
 
     /** Converts the values that the statement stores. */
@@ -94,7 +83,7 @@ final class DataStatement implements Expressions.Context {
                         .map(name -> find(columns, name.first()))
                         .toList();
         if (tokens.is(rows, "SELECT")) {
-            assignRow(operands.selected(rows), targets);
+            assignRow(OperandTypes.selected(tokens, rows), targets);
         } else {
             for (Range row : operands.listAfter(rows)) {
                 assignRow(tokens.split(row.first(), ","), targets);

@@ -45,13 +45,14 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType TEXT = plain(Kind.TEXT, "TEXT");
     static final DataType BIGINT = integer("BIGINT", Long.SIZE);
     static final DataType NUMERIC = plain(Kind.DECIMAL, "NUMERIC");
+    static final DataType DOUBLE = plain(Kind.FLOAT, "DOUBLE");
     static final DataType UUID = plain(Kind.UUID, "UUID");
     static final DataType DATE = plain(Kind.DATE, "DATE");
     static final DataType TIME = plain(Kind.TIME, "TIME");
     static final DataType TIMESTAMP = plain(Kind.TIMESTAMP, "TIMESTAMP");
     static final DataType BOOLEAN = plain(Kind.BOOLEAN, "BOOLEAN").limited("BOOLEAN", value -> value + " IN (0, 1)");
 
-    private static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
+    static final DataType ARRAY = plain(Kind.ARRAY, "JSON ARRAY TEXT")
             .limited("JSON ARRAY", value -> "json_valid(" + value + ") AND " + value + " GLOB '[[]*'");
 
     private static final Pattern ARRAY_SUFFIX = Pattern.compile("(?is).+(]|\\sARRAY)");
@@ -65,6 +66,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         DeclaredType type = DeclaredType.of(written.replaceFirst("(?i)(\\d) +(CHAR|BYTE)\\)", "$1)"));
         return switch (type.name().replaceFirst("^PG_CATALOG\\.", "").replaceFirst(" WITH(OUT)? TIME ZONE$", "")) {
             case "BOOLEAN", "BOOL" -> BOOLEAN;
+            case "BIT" -> type.precision() <= 1 ? BOOLEAN : UNKNOWN;
             case "TINYINT" -> integer("TINYINT", Byte.SIZE);
             case "SMALLINT", "INT2", "SMALLSERIAL" -> integer("SMALLINT", Short.SIZE);
             case "INTEGER" ->
@@ -73,7 +75,7 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "BIGINT", "INT8", "LONG", "BIGSERIAL", "SERIAL8", "IDENTITY" -> BIGINT;
             case "NUMERIC", "DECIMAL", "DEC", "NUMBER" -> decimal(type.precision(), type.scale());
             case "REAL", "FLOAT4", "FLOAT" -> plain(Kind.FLOAT, "FLOAT");
-            case "DOUBLE PRECISION", "DOUBLE", "FLOAT8" -> plain(Kind.FLOAT, "DOUBLE");
+            case "DOUBLE PRECISION", "DOUBLE", "FLOAT8" -> DOUBLE;
             case "VARCHAR", "CHARACTER VARYING", "CHAR VARYING", "NVARCHAR", "VARCHAR2", "NVARCHAR2" ->
                 text("VARCHAR", type.precision());
             case "VARCHAR_IGNORECASE" -> text("VARCHAR", type.precision()).collated("UNICODE_NOCASE");

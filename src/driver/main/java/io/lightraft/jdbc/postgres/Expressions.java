@@ -8,6 +8,7 @@ import io.lightraft.jdbc.text.Tokens;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +37,7 @@ final class Expressions {
         /** Returns what stands for a call of {@code nextval}, {@code currval} or {@code setval}. */
         String sequenceCall(String function, String sequence, List<String> arguments) throws SQLException;
 
-        /** Whether the driver leaves the literals of comparisons alone, so that they must be converted here. */
+        /** Whether {@code types=declared} passes over the SQL, so that comparisons and divisions are converted here. */
         boolean isDefinition();
 
         boolean likeRespectsCase();
@@ -146,28 +147,38 @@ final class Expressions {
         return replace(at, last.range.last(), "GLOB " + glob, DataType.BOOLEAN).next();
     }
 
-    /** {@code = ANY (ARRAY[…])} is how pg_dump writes IN. The scanner takes the brackets for one name. */
+    /** {@code = ANY (ARRAY[…])} is how pg_dump writes IN. */
     private int anyOfArray(int any) throws SQLException {
         int array = any + 1;
         while (tokens.is(array, "(")) {
             array++;
         }
-        if (!tokens.is(array, "ARRAY") || !tokens.word(array + 1).startsWith("[")) {
+        if (!isArray(array)) {
             return any + 1;
         }
-        String items = new Expressions(new Tokens(tokens.name(array + 1)), context, casts)
-                .rewrite()
-                .sql();
-        return replace(any - 1, tokens.partner(any + 1), "IN (" + items + ")", DataType.BOOLEAN)
+        return replace(any - 1, tokens.partner(any + 1), "IN (" + items(array) + ")", DataType.BOOLEAN)
                 .next();
     }
 
+    private boolean isArray(int at) {
+        return tokens.is(at, "ARRAY") && tokens.word(at + 1).startsWith("[");
+    }
+
+    /** The scanner takes the brackets for one name. */
+    private String items(int array) throws SQLException {
+        return new Expressions(new Tokens(tokens.name(array + 1)), context, casts)
+                .rewrite()
+                .sql();
+    }
+
     private int regularExpression(int tilde) {
-        boolean negated = tokens.is(tilde - 1, "!");
-        boolean ignoresCase = tokens.is(tilde + 1, "*");
-        String sql = (negated ? "NOT " : "") + "REGEXP" + (ignoresCase ? " '(?i)' ||" : "");
-        return replace(negated ? tilde - 1 : tilde, ignoresCase ? tilde + 1 : tilde, sql, DataType.BOOLEAN)
-                .next();
+        int first = tokens.is(tilde - 1, "!") ? tilde - 1 : tilde;
+        String operator = first < tilde ? "NOT REGEXP" : "REGEXP";
+        if (tokens.is(tilde + 1, "*")) {
+            return replace(first, tilde + 1, operator + " '(?i)' ||", DataType.BOOLEAN)
+                    .next();
+        }
+        return replace(first, tilde, operator, DataType.BOOLEAN).next();
     }
 
     private boolean startsOperand(int at) {
@@ -189,15 +200,39 @@ final class Expressions {
 
     private Operand comparison(int at) throws SQLException {
         Operand left = concatenation(at);
-        if (!continues(left, COMPARISONS)) {
+        int operator = tokens.is(left.next(), "NOT") ? left.next() + 1 : left.next();
+        List<Range> sides = new ArrayList<>(List.of(left.range));
+        Operand last;
+        if (tokens.is(operator, "IN") && tokens.is(operator + 1, "(") && startsOperand(operator + 1)) {
+            last = group(operator + 1);
+            sides.addAll(tokens.split(operator + 1, ","));
+        } else if ((tokens.is(operator, COMPARISONS) || tokens.is(operator, "BETWEEN"))
+                && startsOperand(operator + 1)) {
+            last = concatenation(operator + 1);
+            sides.add(last.range);
+            if (tokens.is(operator, "BETWEEN") && continues(last, "AND")) {
+                last = concatenation(last.next() + 1);
+                sides.add(last.range);
+            }
+        } else {
             return left;
         }
-        Operand right = concatenation(left.next() + 1);
-        boolean converts = left.type.is(Kind.BOOLEAN) || (context.isDefinition() && !left.type.isNumber());
-        if (converts && value(right).text().isPresent()) {
-            replace(right.range.first(), right.range.last(), casts.convert(value(right), left.type), left.type);
+        makeComparable(sides);
+        return remember(new Operand(at, last.range.last(), DataType.BOOLEAN));
+    }
+
+    /** Gives literals the type of what they are compared with, and a date that of a timestamp. */
+    private void makeComparable(List<Range> sides) throws SQLException {
+        DataType type = widest(sides);
+        if (!type.is(Kind.BOOLEAN) && (!context.isDefinition() || type.isNumber())) {
+            return;
         }
-        return remember(new Operand(at, right.range.last(), DataType.BOOLEAN));
+        for (Range side : sides) {
+            Value value = value(side);
+            if (value.text().isPresent() || value.type().is(Kind.DATE)) {
+                replace(side.first(), side.last(), casts.convert(value, type), type);
+            }
+        }
     }
 
     private Operand remember(Operand operand) {
@@ -220,9 +255,8 @@ final class Expressions {
     }
 
     private void asPart(Operand part) throws SQLException {
-        if (part.type.is(Kind.BOOLEAN)) {
-            replace(part.range.first(), part.range.last(), casts.convert(value(part), DataType.TEXT), DataType.TEXT);
-        } else if (tokens.find(part.range.first(), part.next(), "+", "-", "*", "/", "%") >= 0) {
+        replace(part.range.first(), part.range.last(), casts.assign(value(part), DataType.TEXT), DataType.TEXT);
+        if (tokens.find(part.range.first(), part.next(), "+", "-", "*", "/", "%") >= 0) {
             tokens.wrap(part.range, sql -> "(" + sql + ")");
         }
     }
@@ -240,7 +274,7 @@ final class Expressions {
     private Operand sum(int at) throws SQLException {
         Operand left = product(at);
         while (continues(left, "+", "-")) {
-            left = add(withoutInterval(left), tokens.word(left.next()), product(left.next() + 1));
+            left = add(left, tokens.word(left.next()), product(left.next() + 1));
         }
         return left;
     }
@@ -248,12 +282,16 @@ final class Expressions {
     private Operand add(Operand left, String operator, Operand right) throws SQLException {
         int first = left.range.first();
         int last = right.range.last();
-        if (!left.type.isTemporal() && !right.type.isTemporal() && right.interval.isEmpty()) {
+        Optional<Value> computed;
+        if (right.interval.isPresent()) {
+            computed = Times.plus(value(left), right.interval.get().times(operator + "1"));
+        } else if (left.interval.isPresent()) {
+            computed = Times.plus(value(right), left.interval.get()).filter(sum -> operator.equals("+"));
+        } else if (left.type.isTemporal() || right.type.isTemporal()) {
+            computed = Times.compute(value(left), operator, value(right));
+        } else {
             return new Operand(first, last, common(left.type, right.type));
         }
-        Optional<Value> computed = right.interval.isPresent()
-                ? Times.plus(value(left), right.interval.get().times(operator + "1"))
-                : Times.compute(value(left), operator, value(right));
         Value result = computed.orElseThrow(() -> refusal(
                 first,
                 last,
@@ -282,9 +320,13 @@ final class Expressions {
             if (interval.isPresent() && !(operator.equals("*") && factor.type.is(Kind.INTEGER))) {
                 throw refusal(at, right.range.last(), "Multiply an interval by an integer.");
             }
+            DataType type = common(left.type, right.type);
+            if (operator.equals("/") && type.is(Kind.DECIMAL) && context.isDefinition()) {
+                tokens.replace(left.next(), "* 1.0 /"); // SQLite stores 5.00 as an integer
+            }
             left = new Operand(
                     new Range(at, right.range.last()),
-                    common(left.type, right.type),
+                    type,
                     interval.map(unit -> unit.times(tokens.output(factor.range))));
         }
         return left;
@@ -296,7 +338,7 @@ final class Expressions {
             int last = endOfType(operand.next() + 1);
             operand = cast(at, last, value(operand), tokens.source(new Range(operand.next() + 1, last)));
         }
-        return operand;
+        return isAtTimeZone(operand.next()) ? inUtc(at, endOfUtc(operand.next() + 3), value(operand)) : operand;
     }
 
     private int endOfType(int first) {
@@ -343,6 +385,8 @@ final class Expressions {
             return new Operand(at, at, DataType.UNKNOWN);
         } else if (Character.isDigit(first)) {
             return number(at);
+        } else if (isArray(at)) {
+            return replace(at, at + 1, "json_array(" + items(at) + ")", DataType.ARRAY);
         }
         int literal = endOfType(at) + 1;
         if (tokens.word(literal).startsWith("'") && tokens.is(at, "INTERVAL")) {
@@ -382,17 +426,22 @@ final class Expressions {
 
     /** Returns the type of an expression that chooses among others, and gives that type to those that differ. */
     private DataType oneOf(List<Range> choices) throws SQLException {
+        DataType type = widest(choices);
+        for (Range choice : type.isTemporal() ? choices : List.<Range>of()) {
+            replace(choice.first(), choice.last(), casts.assign(value(choice), type), type);
+        }
+        return type;
+    }
+
+    private DataType widest(List<Range> values) {
         DataType type = DataType.UNKNOWN;
-        for (Range choice : choices) {
-            DataType next = types.getOrDefault(choice, DataType.UNKNOWN);
+        for (Range value : values) {
+            DataType next = types.getOrDefault(value, DataType.UNKNOWN);
             if (type.is(Kind.UNKNOWN) || next.is(Kind.TIMESTAMP)) {
                 type = next;
             } else if (type.isNumber() && next.isNumber() && type.kind() != next.kind()) {
                 type = common(type, next);
             }
-        }
-        for (Range choice : type.isTemporal() ? choices : List.<Range>of()) {
-            replace(choice.first(), choice.last(), casts.assign(value(choice), type), type);
         }
         return type;
     }
@@ -438,11 +487,32 @@ final class Expressions {
     }
 
     private Operand now(int first, int last, DataType type) throws SQLException {
-        if (tokens.is(last + 1, "AT") && tokens.name(last + 4).equalsIgnoreCase("UTC")) { // AT TIME ZONE 'UTC'
-            return replace(first, last + 4, Times.now(type, ZoneOffset.UTC).sql(), type);
+        if (isAtTimeZone(last + 1)) {
+            int end = endOfUtc(last + 4);
+            return replace(first, end, Times.now(type, ZoneOffset.UTC).sql(), type);
         }
         ZoneOffset offset = context.offset(tokens.source(new Range(first, last)));
         return replace(first, last, Times.now(type, offset).sql(), type);
+    }
+
+    private boolean isAtTimeZone(int at) {
+        return tokens.is(at, "AT") && tokens.is(at + 1, "TIME") && tokens.is(at + 2, "ZONE");
+    }
+
+    /** Reads the name of a zone, which may have a cast. Timestamps are stored without one, so only UTC can be known. */
+    private int endOfUtc(int zone) throws SQLException {
+        if (!tokens.is(zone, "'UTC'")) {
+            throw refusal(zone, zone, "Use the zone 'UTC', or add the offset as an interval.");
+        }
+        return tokens.is(zone + 1, "::") ? endOfType(zone + 2) : zone;
+    }
+
+    /** A conversion to or from UTC changes nothing while timestamps are stored in UTC. */
+    private Operand inUtc(int first, int last, Value moment) throws SQLException {
+        if (!casts.storesUtc()) {
+            throw refusal(first, last, "Timestamps are stored in the URL's zone. Add its offset as an interval.");
+        }
+        return replace(first, last, casts.convert(moment, DataType.TIMESTAMP), DataType.TIMESTAMP);
     }
 
     private Operand call(int first, int name) throws SQLException {
@@ -452,6 +522,8 @@ final class Expressions {
         int as = tokens.find(open + 1, close, "AS");
         if (function.equals("CAST") && as > 0) {
             return standardCast(first, as, close);
+        } else if (function.equals("EXTRACT") && tokens.is(open + 2, "FROM")) {
+            return extract(first, open, close);
         }
         scanInside(open);
         List<Range> arguments = tokens.split(open, ",");
@@ -473,12 +545,32 @@ final class Expressions {
                 new Operand(first, close, common(oneOf(arguments), DataType.BIGINT));
             case "COUNT" -> new Operand(first, close, DataType.BIGINT);
             case "DATE" -> new Operand(first, close, arguments.size() == 1 ? DataType.DATE : DataType.UNKNOWN);
-            case "SUBSTR", "SUBSTRING", "REPLACE", "TRIM", "CONCAT" -> new Operand(first, close, DataType.TEXT);
+            case "SUBSTR", "SUBSTRING", "REPLACE", "TRIM" -> new Operand(first, close, DataType.TEXT);
+            case "TIMEZONE" -> timeZone(first, open, close);
+            case "CONCAT", "CONCAT_WS", "RANDOM", "REGEXP_REPLACE" -> {
+                Value result = new Namesakes(casts)
+                        .call(function, arguments.stream().map(this::value).toList());
+                yield replace(first, close, result.sql(), result.type());
+            }
             default -> {
                 rename(first, name);
                 yield new Operand(first, close, DataType.UNKNOWN);
             }
         };
+    }
+
+    private Operand extract(int first, int open, int close) throws SQLException {
+        Range moment = new Range(open + 3, close - 1);
+        scan(moment);
+        Value field = Times.extract(tokens.name(open + 1), value(moment))
+                .filter(known -> !tokens.name(open + 1).equalsIgnoreCase("epoch") || casts.storesUtc())
+                .orElseThrow(
+                        () -> refusal(first, close, "Write CAST(strftime(format, x) AS integer), or unixepoch(x)."));
+        return replace(first, close, field.sql(), field.type());
+    }
+
+    private Operand timeZone(int first, int open, int close) throws SQLException {
+        return inUtc(first, close, value(new Range(endOfUtc(open + 1) + 2, close - 1)));
     }
 
     private Operand renamed(int first, int name, String function, DataType type) {

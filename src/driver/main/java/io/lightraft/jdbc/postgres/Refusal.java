@@ -1,5 +1,7 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.text.Tokens;
+import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLFeatureNotSupportedException;
 
 /** Says that a construct can't have PostgreSQL's effect, where it is, and what to write instead. */
@@ -28,6 +30,13 @@ public final class Refusal extends SQLFeatureNotSupportedException {
         this.advice = advice;
         this.text = text;
         this.position = position;
+    }
+
+    /** Refuses some tokens of a text. The parenthesis of a call is not shown. */
+    static Refusal at(Tokens tokens, Range range, String advice, String sql) {
+        String construct = tokens.source(range);
+        int position = tokens.end(range.last()) - construct.length();
+        return new Refusal(construct.replaceFirst("\\s*\\($", ""), advice, sql, position);
     }
 
     /** Counts the line in a longer text: the statement, or the script that has the statement. */

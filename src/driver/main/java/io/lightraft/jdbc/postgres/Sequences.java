@@ -76,8 +76,12 @@ final class Sequences {
         return columns;
     }
 
-    void create(String name, Cursor options) throws SQLException {
+    private void createTable(String name) throws SQLException {
         schema.run("CREATE TABLE " + quote(name) + "(next_val BIGINT, " + String.join(", ", SETTINGS) + ")");
+    }
+
+    void create(String name, Cursor options) throws SQLException {
+        createTable(name);
         schema.run("INSERT INTO " + quote(name) + " DEFAULT VALUES");
         alter(name, options);
         set(name, "next_val = start_with");
@@ -91,6 +95,12 @@ final class Sequences {
         create(name, options);
         set(name, "is_owned = TRUE");
         return name;
+    }
+
+    void copy(String name, String newName) throws SQLException {
+        alter(name, new Cursor("")); // adds the settings
+        createTable(newName);
+        schema.run("INSERT INTO " + quote(newName) + " SELECT * FROM " + quote(name));
     }
 
     void alter(String name, Cursor options) throws SQLException {
@@ -130,8 +140,6 @@ final class Sequences {
             set(name, "is_owned = " + !option.name().equalsIgnoreCase("NONE"));
         } else if (option.accept("AS", "CACHE", "OWNER TO")) {
             option.word();
-        } else if (option.accept("RENAME TO")) {
-            throw option.refusal("Create a sequence with the new name, and make it the default of the columns.");
         } else if (!option.accept("NO MINVALUE", "NOMINVALUE", "NO CYCLE", "NOCYCLE", "NO CACHE", "NOCACHE")) {
             throw option.refusal("Remove this option of the sequence.");
         }

@@ -9,6 +9,7 @@ import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Interprets the statements that define a schema. */
@@ -130,7 +131,7 @@ final class Statements {
             return;
         }
         if (words.accept("AS")) {
-            schema.run("CREATE " + kind + " " + quote(name.name()) + " AS " + queries.rewrite(words.rest()));
+            schema.run("CREATE " + kind + " " + quote(name.name()) + " AS " + query(words));
         } else {
             tables.create(kind, name, words);
         }
@@ -144,8 +145,14 @@ final class Statements {
         if (replaces) {
             schema.run("DROP VIEW IF EXISTS " + name);
         }
-        schema.run("CREATE " + kind + ifMissing + name + columns + " AS " + queries.rewrite(words.rest()));
+        schema.run("CREATE " + kind + ifMissing + name + columns + " AS " + query(words));
         schema.rows("SELECT * FROM " + name + " LIMIT 0"); // SQLite would accept a query that can't run
+    }
+
+    /** Reads the rest as a query. SQLite allows no parentheses around it. */
+    private String query(Cursor words) throws SQLException {
+        String from = words.sees("(") ? "SELECT * FROM " : "";
+        return queries.rewrite(from + words.rest());
     }
 
     private void alter(Cursor words) throws SQLException {
@@ -167,7 +174,33 @@ final class Statements {
         } else if (kind.equals("TABLE") && (!ifExists || tables.exists(target))) {
             new AlterTable(tables, name).run(words);
         } else if (kind.equals("SEQUENCE") && (schema.has(name) || !ifExists)) {
+            alterSequence(name, words);
+        }
+    }
+
+    private void alterSequence(String name, Cursor words) throws SQLException {
+        if (!words.accept("RENAME TO")) {
             tables.sequences.alter(name, words);
+            return;
+        }
+        String newName = words.word();
+        words.expectEnd();
+        tables.sequences.copy(name, newName);
+        replaceDefaults(name, (edit, column) -> column.add("DEFAULT " + Sequences.asDefault(newName)));
+        schema.run("DROP TABLE " + quote(name));
+    }
+
+    /** Removes each default that draws from a sequence, and then changes its column. */
+    private void replaceDefaults(String sequence, BiConsumer<TableEdit, Column> change) throws SQLException {
+        for (String table : tables.sequences.users(sequence)) {
+            tables.rebuild(table, edit -> {
+                for (Column column : edit.table.columns()) {
+                    if (Sequences.of(column).filter(sequence::equalsIgnoreCase).isPresent()) {
+                        column.remove("DEFAULT");
+                        change.accept(edit, column);
+                    }
+                }
+            });
         }
     }
 
@@ -227,15 +260,8 @@ final class Statements {
         tables.sequences.alter(name, new Cursor("")); // fails for an ordinary table
         for (String table : tables.sequences.users(name)) {
             Tables.checkCascades(cascades, "a default in " + table, name);
-            tables.rebuild(table, edit -> {
-                for (Column column : edit.table.columns()) {
-                    if (Sequences.of(column).filter(name::equalsIgnoreCase).isPresent()) {
-                        edit.stopGenerating(column);
-                        column.remove("DEFAULT");
-                    }
-                }
-            });
         }
+        replaceDefaults(name, TableEdit::stopGenerating);
         schema.run("DROP TABLE " + quote(name));
     }
 

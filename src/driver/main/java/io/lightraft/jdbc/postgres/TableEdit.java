@@ -84,6 +84,11 @@ final class TableEdit {
             column.constraints().add(constraint);
         } else if (constraint.kind().equals("DEFAULT")) {
             setDefault(column, type, constraint.value());
+        } else if (constraint.kind().matches("GENERATED|AS")) {
+            Cursor words = new Cursor(constraint.sql());
+            String head = words.until("(");
+            Value value = tables.expression(words.group().rest(), table);
+            column.add(head + " (" + stored(value, type) + ") " + words.rest());
         } else if (!constraint.kind().equals("NULL")) {
             String sql = translate(constraint);
             if (!sql.isBlank()) {
@@ -125,12 +130,17 @@ final class TableEdit {
         } else if (value.sql().contains("'nextval(")) {
             throw new Refusal(written, "Make nextval() the whole default of an integer column.");
         }
-        boolean isConstant = value.text().isPresent() || type.size().hasScale();
-        String sql = isConstant ? tables.casts.convert(value, type) : tables.casts.assign(value, type);
-        tables.schema.rows(
-                "SELECT " + sql); // SQLite would store an unknown word, and miss an unknown function until later
+        String sql = stored(value, type);
+        // SQLite would store an unknown word, and miss an unknown function until later.
+        tables.schema.rows("SELECT " + sql);
         boolean isPlain = new Value(sql, type).text().isPresent() || sql.matches("(?i)-?[\\d.]+|TRUE|FALSE|NULL");
         column.add("DEFAULT " + (isPlain ? sql : "(" + sql + ")"));
+    }
+
+    /** {@code types=declared} doesn't see what SQLite computes for a column, so constants and scales are converted here. */
+    private String stored(Value value, DataType type) throws SQLException {
+        boolean needsForm = value.text().isPresent() || type.size().hasScale();
+        return needsForm ? tables.casts.convert(value, type) : tables.casts.assign(value, type);
     }
 
     /** @param clause SERIAL, AUTO_INCREMENT or GENERATED … AS IDENTITY, with its options */

@@ -14,6 +14,7 @@ import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +131,6 @@ final class Tables {
             for (String child : schema.children(name)) {
                 if (names.stream().noneMatch(other -> SqlNames.same(other, child))) {
                     checkCascades(cascades, "a foreign key of " + child, name);
-                    rebuild(child, edit -> edit.table.remove(key -> key.references(name)));
                 }
             }
         }
@@ -138,17 +138,37 @@ final class Tables {
         for (String name : names) {
             used.addAll(schema.findTable(name).map(Sequences::of).orElse(List.of()));
         }
-        used.removeIf(sequence -> names.stream().anyMatch(name -> SqlNames.same(name, sequence)));
         for (String sequence : used) {
             sequences.catchUp(sequence);
         }
+        // Sequences go last, since a table can't be rebuilt without its own.
+        List<String> waiting = new ArrayList<>();
         for (String name : names) {
-            for (String sql : RebuildScript.dropKeepingChildren(name)) {
-                schema.run(sql);
-            }
+            boolean isSequence = used.removeIf(sequence -> SqlNames.same(name, sequence));
+            waiting.add(isSequence ? waiting.size() : 0, name);
+        }
+        while (!waiting.isEmpty()) {
+            dropAfterChildren(waiting.remove(0), waiting);
         }
         for (String sequence : used) {
             sequences.release(sequence);
+        }
+    }
+
+    /** SQLite may fail to drop a table whose parent is gone. A child that stays, or is in a cycle, loses its key. */
+    private void dropAfterChildren(String name, List<String> waiting) throws SQLException {
+        for (String child : schema.children(name)) {
+            if (waiting.removeIf(other -> SqlNames.same(other, child))) {
+                dropAfterChildren(child, waiting);
+            }
+        }
+        for (String child : schema.children(name)) {
+            if (!SqlNames.same(child, name)) {
+                rebuild(child, edit -> edit.table.remove(key -> key.references(name)));
+            }
+        }
+        for (String sql : RebuildScript.dropKeepingChildren(name)) {
+            schema.run(sql);
         }
     }
 

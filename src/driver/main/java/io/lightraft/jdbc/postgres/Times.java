@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,9 @@ final class Times {
 
     private static final Pattern PART = Pattern.compile("\\G\\s*([+-]?\\d+)\\s*([a-z]+?)s?\\b\\s*");
     private static final long DAY = 86_400;
+    private static final Map<String, String> FIELDS = Map.of(
+            "year", "%Y", "month", "%m", "day", "%d", "hour", "%H", "minute", "%M", "dow", "%w", "isodow", "%u", "doy",
+            "%j", "week", "%V");
 
     /** @param factor the SQL of an integer by which it is multiplied */
     record Interval(long months, long seconds, String factor) {
@@ -74,13 +78,31 @@ final class Times {
         return Optional.of(new Value(sql, DataType.TIMESTAMP));
     }
 
-    /** Adds days to a date, or subtracts days or a date from it. Returns empty for other operands. */
+    /** Returns a field of a date, time or timestamp. */
+    static Optional<Value> extract(String field, Value moment) {
+        String name = field.toLowerCase(Locale.ROOT);
+        if (name.equals("epoch") && moment.type().is(Kind.DATE, Kind.TIMESTAMP)) {
+            return Optional.of(new Value(moment.in("unixepoch($, 'subsec')"), DataType.NUMERIC));
+        }
+        return Optional.ofNullable(FIELDS.get(name))
+                .filter(format -> moment.type().isTemporal())
+                .map(format ->
+                        new Value(moment.in("CAST(strftime('" + format + "', $) AS NUMERIC)"), DataType.NUMERIC));
+    }
+
+    /** Computes a sum or difference whose operands are not typed as intervals. Returns empty if it has no meaning. */
     static Optional<Value> compute(Value left, String operator, Value right) {
         boolean isSum = operator.equals("+");
         if (isSum && left.type().is(Kind.INTEGER)) {
             return right.type().is(Kind.DATE) ? compute(right, operator, left) : Optional.empty();
+        } else if (left.type().is(Kind.TIMESTAMP) && right.type().is(Kind.UNKNOWN)) {
+            return right.text()
+                    .flatMap(Interval::parse)
+                    .flatMap(interval -> plus(left, interval.times(operator + "1")));
         } else if (!left.type().is(Kind.DATE)) {
             return Optional.empty();
+        } else if (isSum && right.type().is(Kind.TIME)) {
+            return Optional.of(new Value(left.in("($ || ' ' || ") + right.in("$)"), DataType.TIMESTAMP));
         } else if (right.type().is(Kind.INTEGER) || (isSum && right.isParameter())) {
             String sql = left.in("date($, ") + right.in("(0 " + operator + " $) || ' days')");
             return Optional.of(new Value(sql, DataType.DATE));

@@ -41,14 +41,14 @@ public final class OperandTypes {
     }
 
     /** Returns the items of a SELECT. */
-    public List<Range> selected(int select) {
-        return scopes.at(select).selected;
+    public static List<Range> selected(Tokens tokens, int select) {
+        return new Operands(tokens).selected(select);
     }
 
     /** Returns the first expression of any SELECT that has this alias, or this text. */
     public Optional<Range> selectedAs(String label) {
         for (int at = 0; at < tokens.size(); at++) {
-            for (Range item : tokens.is(at, "SELECT") ? selected(at) : List.<Range>of()) {
+            for (Range item : tokens.is(at, "SELECT") ? operands.selected(at) : List.<Range>of()) {
                 int last = item.last();
                 boolean hasAlias = last > item.first() && operands.isName(last) && !tokens.is(last - 1, ".");
                 if (hasAlias && SqlNames.same(tokens.name(last), label)) {

@@ -72,7 +72,7 @@ public final class ParsedSql {
         return parsed;
     }
 
-    /** Like {@link #of}, for a text that a program has written. Warns of the casts in it that SQLite misreads. */
+    /** Like {@link #of}, for a text that SQLite gets as a program has written it. Warns of casts that it misreads. */
     public static ParsedSql ofProgram(String text) {
         ParsedSql parsed = of(text);
         if (!parsed.castsChecked) {

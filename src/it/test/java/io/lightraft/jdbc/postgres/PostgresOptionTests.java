@@ -8,6 +8,8 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
+import jakarta.persistence.Inheritance;
+import jakarta.persistence.InheritanceType;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.SequenceGenerator;
 import java.math.BigDecimal;
@@ -16,12 +18,14 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLSyntaxErrorException;
 import java.time.Instant;
 import java.util.List;
 import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
 import org.junit.jupiter.api.AfterEach;
@@ -31,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
@@ -101,6 +106,10 @@ class PostgresOptionTests {
             UPDATE t SET id = nextval('t_id_seq')                  | nextval('t_id_seq')    | row_number()
             CREATE SEQUENCE s CYCLE                                | 2: CYCLE               | only count up
             ALTER TABLE t ADD UNIQUE NULLS NOT DISTINCT (at)       | 2: NULLS NOT DISTINCT  | partial unique index
+            SELECT~ DISTINCT ON (id) at FROM t                     | 3: DISTINCT ON         | row_number()
+            UPDATE t~~ SET id = greatest(id, 1)                    | 4: greatest            | max(a, b)
+            UPDATE t SET at = at AT TIME ZONE 'Asia/Tokyo'         | 2: 'Asia/Tokyo'        | interval
+            MERGE INTO t KEY(id) VALUES(1, NULL)                   | 2: MERGE INTO          | ON CONFLICT
             DROP TABLE IF EXISTS archive.t                         | 2: archive.t           | no schemas
             """)
     void refusalNamesTheLineTheConstructAndWhatToWrite(String statement, String construct, String advice) {
@@ -111,6 +120,14 @@ class PostgresOptionTests {
                 .isInstanceOf(SQLFeatureNotSupportedException.class)
                 .hasMessageContainingAll(construct, advice);
         assertThat(column("SELECT name FROM pragma_table_info('t')")).containsExactly("id", "at");
+    }
+
+    @Test
+    void aMistakeStaysASyntaxError() {
+        assertThatThrownBy(() -> db.execute("INSERT INTO age(id) VALUE (1)"))
+                .cause()
+                .isInstanceOf(SQLSyntaxErrorException.class)
+                .hasMessageContaining("VALUE");
     }
 
     @Test
@@ -171,6 +188,21 @@ class PostgresOptionTests {
         Visit visit;
     }
 
+    @Entity(name = "Page")
+    @Inheritance(strategy = InheritanceType.JOINED)
+    static class Page {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        Long id;
+
+        String path;
+    }
+
+    @Entity(name = "Form")
+    static class Form extends Page {
+        int fields;
+    }
+
     private SessionFactory hibernate(String action, Class<?>... entities) {
         Configuration settings = new Configuration()
                 .setProperty("hibernate.connection.url", node.url + OPTION)
@@ -214,11 +246,23 @@ class PostgresOptionTests {
     }
 
     @Test
+    void hibernateNumbersTheRowsOfItsHelperTables() {
+        try (SessionFactory pages = hibernate("create-drop", Page.class, Form.class)) {
+            pages.inTransaction(session -> session.createMutationQuery("insert into Form(path, fields) values ('a', 2)")
+                    .executeUpdate());
+
+            assertThat(column("SELECT path || fields FROM page JOIN form USING (id)"))
+                    .containsExactly("a2");
+        }
+    }
+
+    @Test
     void flywayCleansTablesWithSequencesAndForeignKeys() {
         db.execute("""
                 CREATE TYPE mood AS ENUM ('fine');
                 CREATE TABLE a(id serial PRIMARY KEY, m mood);
-                CREATE TABLE b(id serial PRIMARY KEY, a int REFERENCES a ON DELETE CASCADE)""");
+                CREATE TABLE b(id serial PRIMARY KEY, a int REFERENCES a ON DELETE CASCADE);
+                CREATE TABLE c(a int REFERENCES a, b int REFERENCES b ON DELETE CASCADE)""");
 
         Flyway.configure()
                 .dataSource(node.url + OPTION, "", "")
@@ -230,15 +274,44 @@ class PostgresOptionTests {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"public", "shop"})
+    void flywayTakesASchemaAndAScriptWithItsOwnTransaction(String schema, @TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("V1__table.sql"), "BEGIN; CREATE TABLE t(n int); COMMIT;");
+        Files.writeString(folder.resolve("V2__row.sql"), "BEGIN; INSERT INTO t VALUES(1); END;");
+        Flyway flyway = flyway(folder).schemas(schema).load();
+
+        assertThat(flyway.migrate().migrationsExecuted).isEqualTo(2);
+
+        assertThat(flyway.migrate().migrationsExecuted).isZero();
+        assertThat(column("SELECT n FROM t")).containsExactly("1");
+    }
+
+    @Test
+    void flywayReportsAFunctionAsRefused(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("V1__function.sql"), """
+                CREATE FUNCTION f() RETURNS int AS $$
+                BEGIN IF true THEN RETURN 1; END IF; END; $$ LANGUAGE plpgsql;""");
+
+        assertThatThrownBy(flyway(folder).load()::migrate).hasMessageContaining("import the database");
+    }
+
+    private FluentConfiguration flyway(Path folder) {
+        return Flyway.configure().dataSource(node.url + OPTION, "", "").locations("filesystem:" + folder);
+    }
+
     @Test
     void liquibaseSeesPostgresql(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("log.yaml"), """
                 databaseChangeLog:
                 - changeSet: {id: a, author: a, dbms: postgresql, changes: [
                     {createSequence: {sequenceName: s, startValue: 7}},
-                    {createTable: {tableName: t, columns: [{column: {name: id, type: bigserial}},
+                    {createTable: {tableName: t, columns: [{column: {name: id, type: bigint}},
+                      {column: {name: made, type: timestamp, defaultValue: CURRENT_TIMESTAMP}},
                       {column: {name: n, type: int, constraints: {unique: true}}}]}},
                     {addPrimaryKey: {tableName: t, columnNames: id}},
+                    {addAutoIncrement: {tableName: t, columnName: id, columnDataType: bigint}},
+                    {renameSequence: {oldSequenceName: t_id_seq, newSequenceName: ids}},
                     {dropUniqueConstraint: {tableName: t, constraintName: t_n_key}},
                     {insert: {tableName: t, columns: [{column: {name: n, valueSequenceNext: s}}]}},
                     {insert: {tableName: t, columns: [{column: {name: n, valueNumeric: 7}}]}}]}""");
@@ -249,7 +322,7 @@ class PostgresOptionTests {
 
             liquibase.dropAll();
         }
-        assertThat(column("SELECT name FROM sqlite_schema WHERE name IN ('t', 't_id_seq', 's')"))
+        assertThat(column("SELECT name FROM sqlite_schema WHERE name IN ('t', 'ids', 's')"))
                 .isEmpty();
     }
 }
