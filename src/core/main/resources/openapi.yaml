@@ -362,6 +362,16 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/SlowStatements" }
         default: { $ref: "#/components/responses/Problem" }
+  /admin/statements:
+    get:
+      tags: [Cluster]
+      operationId: statements
+      x-role: read
+      summary: Returns the statements of all nodes by their shape, with their times and plans. Requires the role read.
+      description: Totals are since each node started. At most 1,000 shapes are listed.
+      responses:
+        "200": { $ref: "#/components/responses/Statements" }
+        default: { $ref: "#/components/responses/Problem" }
   /admin/transactions:
     get:
       tags: [Cluster]
@@ -1213,9 +1223,42 @@ components:
                           together: { type: integer, description: The number of statements in its request. }
                           count: { type: integer, format: int64 }
                           totalMillis: { type: integer, format: int64 }
+                          waitingMillis:
+                            type: [integer, "null"]
+                            format: int64
+                            description: The part of the total that it waited. Null from a node of an older release.
                           longestMillis: { type: integer, format: int64 }
                           lastMillis: { type: integer, format: int64, description: "When it last ran, in milliseconds since 1970." }
                           outcome: { type: string, enum: [done, failed, refused, unknown] }
+    Statements:
+      description: The one that ran longest comes first.
+      content:
+        application/json:
+          schema:
+            type: object
+            properties:
+              unanswered: { $ref: "#/components/schemas/NodeIds" }
+              statements:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    sql: { type: string, description: The SQL with each constant replaced by a question mark. }
+                    whole: { type: boolean, description: False if the statement was truncated. }
+                    calls: { type: integer, format: int64 }
+                    runningMillis: { type: number, description: "The time that it ran, with its replays." }
+                    waitingMillis: { type: number, description: "The time that it waited for locks, the shared writer and other nodes." }
+                    rows: { type: integer, format: int64, description: The rows that it returned or changed. }
+                    scans: { type: boolean, description: Whether its plan goes through a whole table. Omitted without a plan. }
+                    plan:
+                      type: array
+                      description: The rows of EXPLAIN QUERY PLAN in the current schema. Omitted if it has no plan.
+                      items:
+                        type: object
+                        properties:
+                          id: { type: integer }
+                          parent: { type: integer, description: The id of the row above it in the tree; 0 at the top. }
+                          detail: { type: string }
     Transactions:
       description: The transactions on the leader.
       content:

@@ -303,6 +303,7 @@ const PAGES = [
   { name: 'sql', title: 'SQL', role: 'read' },
   { name: 'tables', title: 'Tables', role: 'read' },
   { name: 'transactions', title: 'Transactions', role: 'read' },
+  { name: 'statements', title: 'Statements', role: 'read' },
   { name: 'slow', title: 'Slow statements', short: 'Slow', role: 'read' }
 ]
 const shown = {}

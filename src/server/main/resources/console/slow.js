@@ -3,7 +3,7 @@ import { ask, count, duration, fill, h, plural, sentence, time } from './console
 import { plan } from './plan.js'
 
 const PAUSE_MILLIS = 5000
-const COLUMNS = ['Count', 'Mean', 'Longest', 'Last', 'Node']
+const COLUMNS = ['Count', 'Mean', 'Mean wait', 'Longest', 'Last', 'Node']
 /** One that was cancelled, or ran out of time, is "refused" to programs. */
 const ENDS = { failed: 'failed', refused: 'not finished', unknown: 'outcome unknown' }
 
@@ -54,6 +54,7 @@ function merge(nodes) {
       ...known,
       count: known.count + one.count,
       totalMillis: known.totalMillis + one.totalMillis,
+      waitingMillis: (known.waitingMillis ?? 0) + (one.waitingMillis ?? 0),
       longestMillis: Math.max(known.longestMillis, one.longestMillis),
       lastMillis: Math.max(known.lastMillis, one.lastMillis),
       nodes: [...known.nodes, nodeId]
@@ -70,7 +71,7 @@ function when(at) {
 
 function rows(one) {
   const hasPlan = one.whole && /^\s*(SELECT|WITH|INSERT|UPDATE|DELETE|REPLACE|VALUES)\b/i.test(one.sql)
-  const below = h('tr', { hidden: true }, h('td', { colspan: 6 }))
+  const below = h('tr', { hidden: true }, h('td', { colspan: COLUMNS.length + 1 }))
   const toggle = async event => {
     below.hidden = !below.hidden
     event.currentTarget.setAttribute('aria-expanded', !below.hidden)
@@ -86,6 +87,7 @@ function rows(one) {
       : h('code', null, one.sql),
     one.together > 1 && h('small.muted', null, `and ${plural(one.together - 1, 'other')} in one request`),
     one.outcome !== 'done' && h('span.mark', null, ENDS[one.outcome])),
-    [count(one.count), duration(one.totalMillis / one.count), duration(one.longestMillis), when(one.lastMillis), one.nodes.join(', ')]
+    [count(one.count), duration(one.totalMillis / one.count), duration((one.waitingMillis ?? 0) / one.count),
+      duration(one.longestMillis), when(one.lastMillis), one.nodes.join(', ')]
       .map((value, i) => h('td.number', { 'data-name': COLUMNS[i] }, value))), below)
 }

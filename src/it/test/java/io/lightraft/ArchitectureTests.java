@@ -179,6 +179,8 @@ class ArchitectureTests {
                 .definedBy(ROOT + "sql.guard")
                 .layer("plan")
                 .definedBy(ROOT + "sql.plan")
+                .layer("stats")
+                .definedBy(ROOT + "sql.stats")
                 .layer("table")
                 .definedBy(ROOT + "sql.table")
                 .layer("feed")
@@ -197,6 +199,8 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers("command")
                 .whereLayer("memory")
                 .mayOnlyAccessLayers("command", "text")
+                .whereLayer("stats")
+                .mayOnlyAccessLayers("text")
                 .whereLayer("function")
                 .mayOnlyAccessLayers("command")
                 .whereLayer("connection")
@@ -236,6 +240,7 @@ class ArchitectureTests {
                         "table",
                         "apply",
                         "watchdog",
+                        "stats",
                         "memory")
                 .check(CLASSES);
     }

@@ -16,8 +16,10 @@ import io.lightraft.server.console.NodeAnswers;
 import io.lightraft.server.console.NodeQuestions;
 import io.lightraft.server.console.NodeReporter;
 import io.lightraft.server.console.NodeReporter.Findings;
+import io.lightraft.sql.Database;
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.transaction.TransactionServer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,8 +81,8 @@ class ConsoleConfiguration {
     }
 
     @Bean
-    NodeQuestions nodeQuestions(NodeReporter reporter, RequestLog requests) {
-        return new NodeQuestions(reporter, requests);
+    NodeQuestions nodeQuestions(NodeReporter reporter, RequestLog requests, TransactionServer transactions) {
+        return new NodeQuestions(reporter, requests, transactions.stats().replays());
     }
 
     @Bean
@@ -91,7 +93,7 @@ class ConsoleConfiguration {
     }
 
     @Bean
-    ClusterView clusterView(ClusterConfig cluster, NodeAnswers answers) {
-        return new ClusterView(cluster.name(), answers);
+    ClusterView clusterView(ClusterConfig cluster, NodeAnswers answers, Database database) {
+        return new ClusterView(cluster.name(), answers, database.plans());
     }
 }

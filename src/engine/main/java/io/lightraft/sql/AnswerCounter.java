@@ -7,6 +7,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.StatementPlan;
 import java.io.IOException;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the answers to a plan's statements, and passes one answer per SQL string on to a sink. That is the answer of
@@ -23,6 +24,10 @@ final class AnswerCounter extends ForwardingSink {
     private Outcome outcome = Outcome.DONE;
     private boolean ownFailure;
     private boolean lastFailed;
+    private StatementMeter meter = StatementMeter.NONE;
+
+    /** How many rows the current statement has returned or changed. */
+    private long rows;
 
     /** Creates a counter for statements that were each sent as a string of their own. */
     AnswerCounter(ResultSink sink) {
@@ -33,6 +38,11 @@ final class AnswerCounter extends ForwardingSink {
     AnswerCounter(ResultSink sink, StatementPlan plan) {
         this.sink = sink;
         endOfString = plan::endOfString;
+    }
+
+    /** Sets who is told of the answers that follow. */
+    void useMeter(StatementMeter newMeter) {
+        meter = newMeter;
     }
 
     /** The index in the plan of the statement whose answer comes next. */
@@ -72,16 +82,36 @@ final class AnswerCounter extends ForwardingSink {
     }
 
     @Override
+    public void row(@Nullable Object[] values) throws IOException {
+        rows++;
+        super.row(values);
+    }
+
+    @Override
+    public void changed(long rowsAffected, long lastInsertRowid) throws IOException {
+        rows = rowsAffected;
+        super.changed(rowsAffected, lastInsertRowid);
+    }
+
+    @Override
     protected void answered() {
+        meter.answered(next, rows);
         lastFailed = false;
-        last = next++;
+        continueAt(next + 1);
+    }
+
+    private void continueAt(int index) {
+        rows = 0;
+        last = next;
+        next = index;
+        meter.continueAt(index);
     }
 
     @Override
     public void failed(int code, String message) throws IOException {
+        meter.failed(next, code);
         lastFailed = true;
-        last = next;
-        next = endOfString.applyAsInt(next);
+        continueAt(endOfString.applyAsInt(next));
         outcome = Outcome.of(code);
         ownFailure |= SqlErrors.isOfLightraft(code);
         sink.failed(code, message);

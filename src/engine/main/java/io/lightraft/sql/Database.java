@@ -99,7 +99,7 @@ public final class Database implements SqlEngine {
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         router = new StatementRouter(reads, writes, transactions, feed, new Statistics(this));
-        runner = new PlanRunner(router, reads, checks, drops);
+        runner = new PlanRunner(router, reads, checks, drops, log.statementStats());
         descriptions = new Descriptions(this, reads);
         quick = new QuickStatements(reads, readers, transactions, requests);
     }
@@ -107,6 +107,10 @@ public final class Database implements SqlEngine {
     /** Returns the operations that concern the whole database rather than a session. */
     public ClusterCommands commands() {
         return commands;
+    }
+
+    public QueryPlans plans() {
+        return new QueryPlans(reads, checks);
     }
 
     public ChangeFeed changes() {
@@ -151,7 +155,9 @@ public final class Database implements SqlEngine {
             RequestContext call = reads.call(session, options);
             AnswerCounter answers = new AnswerCounter(sink);
             session.beginStep();
-            router.run(call, checks.checked(call, statement), answers);
+            ParsedStatement checked = checks.checked(call, statement);
+            StatementMeter.measure(
+                    requests.statementStats(), session, only, answers, () -> router.run(call, checked, answers));
             router.optimizeIfAsked(call, only);
             return answers.outcome();
         });

@@ -53,6 +53,7 @@ final class HeavyWrites {
         session.setCanceller(transaction::close);
         try {
             TransactionReply trial = transaction.runHeavy(write, concurrent, call.deadline(), call.work());
+            session.meter().ran(trial.results());
             if (trial.status() == Status.COMMITTED) {
                 return WriteOutcome.of(trial.results()); // of an earlier request with the same key
             }

@@ -113,6 +113,7 @@ final class LockingWrites {
         session.setCanceller(transaction::close);
         try {
             TransactionReply trial = transaction.runAutoCommit(write, locking, call.deadline(), call.work());
+            session.meter().ran(trial.results());
             checkForRetry(trial, before);
             if (trial.status() != Status.OPEN && trial.status() != Status.ENDED) {
                 return HeavyWrites.notDone(call, write, trial);

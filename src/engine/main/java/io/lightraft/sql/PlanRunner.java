@@ -10,6 +10,7 @@ import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.plan.StepKind;
 import io.lightraft.sql.plan.StepPlanner;
+import io.lightraft.sql.stats.StatementStats;
 import java.io.IOException;
 
 /** Runs scripts and batches step by step, and decides after a failure whether the next step runs. Thread-safe. */
@@ -34,12 +35,14 @@ final class PlanRunner {
     private final Reads reads;
     private final SchemaChecks checks;
     private final TableDrops drops;
+    private final StatementStats stats;
 
-    PlanRunner(StatementRouter router, Reads reads, SchemaChecks checks, TableDrops drops) {
+    PlanRunner(StatementRouter router, Reads reads, SchemaChecks checks, TableDrops drops, StatementStats stats) {
         this.router = router;
         this.reads = reads;
         this.checks = checks;
         this.drops = drops;
+        this.stats = stats;
     }
 
     /**
@@ -91,7 +94,7 @@ final class PlanRunner {
         Step step = planner.next(begin, situation(call));
         int end = begin + step.statements().size();
         try {
-            runStep(call, step, answers);
+            StatementMeter.measure(stats, session, step.statements(), answers, () -> runStep(call, step, answers));
         } catch (ReplicaException.OutcomeUnknown | OutOfMemoryError e) {
             boolean concernsOneWriteAtMost = step.kind() == StepKind.SNAPSHOT || answers.next() >= end - 1;
             if (plan.isSingleStep() || concernsOneWriteAtMost) {

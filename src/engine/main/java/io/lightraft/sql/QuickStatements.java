@@ -1,6 +1,5 @@
 package io.lightraft.sql;
 
-import io.lightraft.sql.RequestLog.Outcome;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.UserLimits;
@@ -73,6 +72,7 @@ final class QuickStatements {
             transactions.control(reads.call(session, options), Step.of(statement), answers);
             return answers.outcome();
         });
+        requests.statementStats().addCall(statement.text(), 0, 0, 0); // timing it would take longer than it has
         return true;
     }
 
@@ -103,7 +103,7 @@ final class QuickStatements {
         if (open != null) {
             open.markUsed(endNanos);
         }
-        requests.add(session, List.of(query), Outcome.DONE, endNanos - startNanos);
+        requests.addQuery(session, query, endNanos - startNanos, rows.rows().size());
         return true;
     }
 

@@ -52,7 +52,7 @@ final class ReadOnlyTransactions {
                 switch (statement.kind()) {
                     case NOTHING -> answers.nothing();
                     case SETTING -> reader.use(settings, answers);
-                    default -> reader.read(statement.forSqlite(settings), answers);
+                    default -> Reads.runTimed(session, reader, statement.forSqlite(settings), answers);
                 }
                 if (!answers.lastFailed()) {
                     open.savepoints.follow(statement.control());

@@ -6,13 +6,13 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.api.ResultSink;
 import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
@@ -91,7 +91,19 @@ final class Reads {
         });
     }
 
-    private void read(Session session, ReadConnection reader, ParsedStatement statement, ResultSink sink)
+    /** Runs a query on a reader, and tells the session's meter how long it took. */
+    static void runTimed(Session session, ReadConnection reader, Statement query, AnswerCounter answers)
+            throws IOException {
+        int index = answers.next();
+        long startNanos = System.nanoTime();
+        try {
+            reader.read(query, answers);
+        } finally {
+            session.meter().ran(index, System.nanoTime() - startNanos);
+        }
+    }
+
+    private void read(Session session, ReadConnection reader, ParsedStatement statement, AnswerCounter sink)
             throws IOException {
         session.set(statement, settingsOfCluster(), false);
         switch (statement.kind()) {
@@ -99,7 +111,7 @@ final class Reads {
                 sink.failed(statement.text().code(), statement.text().refusal());
             case NOTHING -> sink.nothing();
             case SETTING -> reader.use(settings(session), sink);
-            case READ, LOCAL_READ -> reader.read(statement.forSqlite(settings(session)), sink);
+            case READ, LOCAL_READ -> runTimed(session, reader, statement.forSqlite(settings(session)), sink);
             case CHANGES -> sink.failed(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
             case WRITE, TEMPORARY, CONTROL -> sink.failed(SqlErrors.READONLY, ReadConnection.WRITE_REFUSED);
         }

@@ -7,6 +7,7 @@ import io.lightraft.sql.api.UserLimits;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import java.io.IOException;
@@ -98,6 +99,7 @@ public final class RequestLog {
     private final Map<Purpose, Map<Outcome, DurationStats>> durations = new EnumMap<>(Purpose.class);
     private final Latencies writes = new Latencies();
     private final SlowStatements slowStatements = new SlowStatements();
+    private final StatementStats statementStats = new StatementStats();
 
     /**
      * Creates an empty log.
@@ -129,6 +131,11 @@ public final class RequestLog {
         return slowStatements;
     }
 
+    /** The calls of this node's clients, by shape. */
+    public StatementStats statementStats() {
+        return statementStats;
+    }
+
     /** The duration from which a request counts as slow, or null if none ever does. */
     public @Nullable Duration slow() {
         return slowNanos == NEVER_SLOW ? null : Duration.ofNanos(slowNanos);
@@ -136,6 +143,7 @@ public final class RequestLog {
 
     Outcome measure(Session session, List<ParsedStatement> statements, Request request) throws IOException {
         long start = System.nanoTime() - session.waitedNanos();
+        long heldUpBefore = session.heldUpNanos();
         Outcome outcome = Outcome.FAILED;
         UserLimits limits = session.limits();
         try {
@@ -153,27 +161,35 @@ public final class RequestLog {
             outcome = Outcome.of(e.code());
             throw e;
         } finally {
-            add(session, statements, outcome, System.nanoTime() - session.waitedNanos() - start);
+            long nanos = System.nanoTime() - session.waitedNanos() - start;
+            add(session, statements, outcome, nanos, session.heldUpNanos() - heldUpBefore);
         }
     }
 
-    /** Records a request that its caller has timed. */
-    void add(Session session, List<ParsedStatement> statements, Outcome outcome, long nanos) {
+    /** Records a query that has succeeded without waiting, and that its caller has timed. */
+    void addQuery(Session session, ParsedStatement query, long nanos, long rows) {
+        statementStats.addCall(query.text(), nanos, 0, rows);
+        add(session, List.of(query), Outcome.DONE, nanos, 0);
+    }
+
+    private void add(
+            Session session, List<ParsedStatement> statements, Outcome outcome, long nanos, long waitingNanos) {
         Purpose purpose = Purpose.of(statements);
         durations(purpose, outcome).add(nanos);
         if (purpose == Purpose.WRITE && outcome == Outcome.DONE) {
             writes.add(nanos);
         }
         if (nanos >= slowNanos) {
-            logSlow(session, statements, outcome, nanos);
+            logSlow(session, statements, outcome, nanos, waitingNanos);
         }
     }
 
     /** Logs a slow request. Parameter values are left out, as they are private. */
-    private void logSlow(Session session, List<ParsedStatement> statements, Outcome outcome, long nanos) {
+    private void logSlow(
+            Session session, List<ParsedStatement> statements, Outcome outcome, long nanos, long waitingNanos) {
         String sql = statements.get(0).text().shown();
         String ended = outcome.name().toLowerCase(Locale.ROOT);
-        slowStatements.add(sql, statements.size(), nanos, ended, System.currentTimeMillis());
+        slowStatements.add(sql, statements.size(), nanos, waitingNanos, ended, System.currentTimeMillis());
         String more = statements.size() > 1 ? " (and " + (statements.size() - 1) + " more)" : "";
         log.info(
                 "slow: {} ms, {}, for {}: {}{}",

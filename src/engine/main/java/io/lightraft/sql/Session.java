@@ -54,6 +54,11 @@ public final class Session {
     /** How long the session has waited for changes, which doesn't count as the duration of its requests. */
     private long waitedNanos;
 
+    /** How long its statements have waited instead of running. */
+    private long heldUpNanos;
+
+    private StatementMeter meter = StatementMeter.NONE;
+
     private long lockingWrites;
 
     private @Nullable FeedClient feedClient;
@@ -201,6 +206,23 @@ public final class Session {
 
     void addWait(long nanos) {
         waitedNanos += nanos;
+    }
+
+    long heldUpNanos() {
+        return heldUpNanos;
+    }
+
+    void addHeldUp(long nanos) {
+        heldUpNanos += nanos;
+    }
+
+    /** Returns what measures the statements that are running. */
+    StatementMeter meter() {
+        return meter;
+    }
+
+    void useMeter(StatementMeter newMeter) {
+        meter = newMeter;
     }
 
     void requestOptimize() {

@@ -255,7 +255,7 @@ final class SessionTransactions {
         for (ParsedStatement statement : step.statements()) {
             open.hasWritten |= statement.kind() == SqlText.Kind.WRITE || statement.kind() == SqlText.Kind.TEMPORARY;
         }
-        List<StatementResult> results = reply.results();
+        List<StatementResult> results = session.meter().ran(reply.results());
         for (int i = 0; i < results.size(); i++) {
             ParsedStatement statement = step.statements().get(i);
             if (!(results.get(i) instanceof Failed failed)) {
@@ -283,7 +283,9 @@ final class SessionTransactions {
             throws IOException {
         Session session = call.session();
         Statement statement = query.forSqlite(session.settings(clusterSettings.get()));
+        long startNanos = System.nanoTime();
         TransactionReply last = PagedResults.stream(call, open.client, statement, answers);
+        session.meter().ran(answers.next(), System.nanoTime() - startNanos);
         if (last.results().isEmpty()) {
             answerStatus(open, last, /* begins= */ false, answers);
         } else if (last.results().get(0) instanceof Failed failed) {

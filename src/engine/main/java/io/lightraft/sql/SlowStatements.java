@@ -1,5 +1,7 @@
 package io.lightraft.sql;
 
+import static java.util.Objects.requireNonNull;
+
 import io.lightraft.sql.text.StatementShape;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The statements that were slow recently. Those that differ only in their constants count as one. When the list is
@@ -22,6 +25,7 @@ public final class SlowStatements {
      * @param sql the text without its constants
      * @param whole false if the text was cut short
      * @param together how many statements its last request had, itself included; the times cover all of them
+     * @param waitingMillis the part of the total that it spent waiting; null from a node of an older release
      * @param lastMillis when it was last slow, by this node's clock
      * @param outcome how it ended the last time
      */
@@ -31,6 +35,7 @@ public final class SlowStatements {
             int together,
             long count,
             long totalMillis,
+            @Nullable Long waitingMillis,
             long longestMillis,
             long lastMillis,
             String outcome) {
@@ -43,6 +48,7 @@ public final class SlowStatements {
                     together,
                     count + earlier.count,
                     totalMillis + earlier.totalMillis,
+                    requireNonNull(waitingMillis) + requireNonNull(earlier.waitingMillis),
                     Math.max(longestMillis, earlier.longestMillis),
                     lastMillis,
                     outcome);
@@ -59,12 +65,13 @@ public final class SlowStatements {
      *
      * @param sql the first statement of the request
      */
-    public void add(String sql, int together, long nanos, String outcome, long nowMillis) {
+    public void add(String sql, int together, long nanos, long waitingNanos, String outcome, long nowMillis) {
         StatementShape shape = StatementShape.of(sql);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        long waiting = TimeUnit.NANOSECONDS.toMillis(waitingNanos);
         Key key = new Key(shape.sql(), together == 1);
         SlowStatement once =
-                new SlowStatement(shape.sql(), shape.whole(), together, 1, millis, millis, nowMillis, outcome);
+                new SlowStatement(shape.sql(), shape.whole(), together, 1, millis, waiting, millis, nowMillis, outcome);
         synchronized (statements) {
             SlowStatement earlier = statements.remove(key);
             statements.put(key, earlier == null ? once : once.plus(earlier));

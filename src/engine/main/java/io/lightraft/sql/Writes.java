@@ -83,7 +83,8 @@ final class Writes {
         String sql = step.statements().get(0).text().sql();
         boolean wasJustTooHeavy = maySkipEntry && recentlyHeavy.contains(sql);
         if (!wasJustTooHeavy) {
-            WriteOutcome outcome = WriteOutcome.of(commands.propose(write, call.deadline()));
+            WriteOutcome outcome =
+                    WriteOutcome.of(call.session().meter().ran(commands.propose(write, call.deadline())));
             if (!(outcome instanceof WriteOutcome.TooHeavy)) {
                 return outcome;
             }

@@ -13,7 +13,13 @@ class SlowStatementsTests {
     private long now;
 
     private void slow(String sql, int together, long millis) {
-        statements.add(sql, together, TimeUnit.MILLISECONDS.toNanos(millis), "done", ++now);
+        statements.add(
+                sql,
+                together,
+                TimeUnit.MILLISECONDS.toNanos(millis),
+                TimeUnit.MILLISECONDS.toNanos(100),
+                "done",
+                ++now);
     }
 
     @Test
@@ -23,8 +29,8 @@ class SlowStatementsTests {
         slow("SELECT * FROM t WHERE a = 2", 1, 2_500);
         assertThat(statements.newest())
                 .containsExactly(
-                        new SlowStatement("SELECT * FROM t WHERE a = ?", true, 1, 2, 4_000, 2_500, 3, "done"),
-                        new SlowStatement("SELECT * FROM u", true, 1, 1, 1_000, 1_000, 2, "done"));
+                        new SlowStatement("SELECT * FROM t WHERE a = ?", true, 1, 2, 4_000, 200L, 2_500, 3, "done"),
+                        new SlowStatement("SELECT * FROM u", true, 1, 1, 1_000, 100L, 1_000, 2, "done"));
     }
 
     @Test

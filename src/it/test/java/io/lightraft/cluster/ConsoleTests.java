@@ -254,7 +254,7 @@ class ConsoleTests extends ConsoleCluster {
     @Test
     void fitsOnATelephone() {
         browser.resize(390, 800);
-        for (String name : List.of("cluster", "sql", "tables", "slow")) {
+        for (String name : List.of("cluster", "sql", "tables", "statements", "slow")) {
             page(name);
             browser.see("main h1, main .CodeMirror");
             assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))

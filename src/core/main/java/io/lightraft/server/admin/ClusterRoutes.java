@@ -13,7 +13,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
- * The calls below {@code /admin} that the console needs: the state of all nodes, slow statements, and a token for eight
+ * The calls below {@code /admin} that the console needs: the state of all nodes, their statements, and a token for eight
  * hours. Other programs may use them, too.
  */
 record ClusterRoutes(ClusterView view, SessionTokens sessions) {
@@ -29,6 +29,7 @@ record ClusterRoutes(ClusterView view, SessionTokens sessions) {
         return List.of(
                 new AdminRoute(HttpMethod.GET, "cluster", false, request -> view.state()),
                 new AdminRoute(HttpMethod.GET, "slow", false, request -> view.slowStatements()),
+                new AdminRoute(HttpMethod.GET, "statements", false, request -> view.statements()),
                 new AdminRoute(HttpMethod.POST, "login", false, this::login));
     }
 

@@ -6,7 +6,10 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.console.ClusterState.Node;
 import io.lightraft.server.console.NodeQuestions.Question;
 import io.lightraft.server.console.NodeQuestions.SlowAnswer;
+import io.lightraft.server.console.NodeQuestions.StatementsAnswer;
+import io.lightraft.sql.QueryPlans;
 import io.lightraft.sql.SlowStatements.SlowStatement;
+import io.lightraft.sql.stats.StatementTotals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +36,19 @@ public final class ClusterView {
 
     private final String cluster;
     private final NodeAnswers answers;
+    private final QueryPlans plans;
     private final SharedAnswer<ClusterState> state = new SharedAnswer<>(this::readState, System::nanoTime);
     private final SharedAnswer<SlowStatementReport> slow =
             new SharedAnswer<>(this::readSlowStatements, System::nanoTime);
+    private final SharedAnswer<StatementReport> statements = new SharedAnswer<>(this::readStatements, System::nanoTime);
     /** The commit index at the previous poll, used to find the nodes that lag. */
     private long committedBefore;
 
     /** Creates the view of the cluster with this name. */
-    public ClusterView(String cluster, NodeAnswers answers) {
+    public ClusterView(String cluster, NodeAnswers answers, QueryPlans plans) {
         this.cluster = cluster;
         this.answers = answers;
+        this.plans = plans;
     }
 
     public ClusterState state() {
@@ -51,6 +57,10 @@ public final class ClusterView {
 
     public SlowStatementReport slowStatements() {
         return slow.get();
+    }
+
+    public StatementReport statements() {
+        return statements.get();
     }
 
     private ClusterState readState() {
@@ -112,6 +122,18 @@ public final class ClusterView {
             }
         });
         return new SlowStatementReport(unanswered(byNode), nodes);
+    }
+
+    private StatementReport readStatements() {
+        Map<NodeId, @Nullable StatementsAnswer> byNode =
+                answers.ask(answers.status(), Question.STATEMENTS, StatementsAnswer.class);
+        List<StatementTotals> counts = new ArrayList<>();
+        for (StatementsAnswer answer : byNode.values()) {
+            if (answer != null) {
+                counts.addAll(answer.statements());
+            }
+        }
+        return StatementReport.of(unanswered(byNode), counts.stream(), plans);
     }
 
     private static List<NodeId> unanswered(Map<NodeId, ?> answers) {

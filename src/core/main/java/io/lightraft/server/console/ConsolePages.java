@@ -37,6 +37,7 @@ public final class ConsolePages {
             "cluster.js",
             "sql.js",
             "tables.js",
+            "statements.js",
             "slow.js",
             "transactions.js",
             "error.js",

@@ -2,9 +2,12 @@ package io.lightraft.server.console;
 
 import io.lightraft.sql.RequestLog;
 import io.lightraft.sql.SlowStatements.SlowStatement;
+import io.lightraft.sql.stats.StatementStats;
+import io.lightraft.sql.stats.StatementTotals;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -16,7 +19,8 @@ public final class NodeQuestions {
 
     enum Question {
         REPORT,
-        SLOW_STATEMENTS
+        SLOW_STATEMENTS,
+        STATEMENTS
     }
 
     private record Request(Question question) {}
@@ -26,12 +30,17 @@ public final class NodeQuestions {
      */
     record SlowAnswer(@Nullable Long slowMillis, List<SlowStatement> statements) {}
 
+    record StatementsAnswer(List<StatementTotals> statements) {}
+
     private final NodeReporter reporter;
     private final RequestLog requests;
+    private final StatementStats replays;
 
-    public NodeQuestions(NodeReporter reporter, RequestLog requests) {
+    /** @param replays what this node has spent as the leader on running statements of transactions again */
+    public NodeQuestions(NodeReporter reporter, RequestLog requests, StatementStats replays) {
         this.reporter = reporter;
         this.requests = requests;
+        this.replays = replays;
     }
 
     byte[] ask(Question question) {
@@ -63,6 +72,9 @@ public final class NodeQuestions {
                         slow == null ? null : slow.toMillis(),
                         requests.slowStatements().newest());
             }
+            case STATEMENTS ->
+                new StatementsAnswer(StatementTotals.sum(
+                        Stream.concat(requests.statementStats().totals().stream(), replays.totals().stream())));
         };
     }
 

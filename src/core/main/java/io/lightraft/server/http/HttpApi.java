@@ -63,6 +63,7 @@ public final class HttpApi {
                 new Route("/admin/login", UserRole.METRICS, management),
                 new Route("/admin/changes", UserRole.READ, management),
                 new Route("/admin/slow", UserRole.READ, management),
+                new Route("/admin/statements", UserRole.READ, management),
                 new Route("/admin/transactions", UserRole.READ, management));
     }
 

@@ -178,7 +178,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         stats,
                         new Pacing(this::countActive, clock),
                         time),
-                new RecordServices(rowLocks, new SharedPlans(), connections, changes),
+                new RecordServices(rowLocks, new SharedPlans(), connections, changes, stats.replays()),
                 stats,
                 time,
                 appenders,

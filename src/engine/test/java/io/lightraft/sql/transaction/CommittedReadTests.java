@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
@@ -57,7 +58,7 @@ class CommittedReadTests {
                 SessionValues.NONE,
                 new TransactionRowids(new RowidReservations()),
                 locks.newLocker(UUID.randomUUID()),
-                new RecordServices(locks, new SharedPlans(), connections, changes));
+                new RecordServices(locks, new SharedPlans(), connections, changes, new StatementStats()));
         TransactionConnection writer = connections.beginWriting(record.session());
         new Replayer(record, writer).replayOnCommitted();
         Attempt.Request write = new Attempt.Request(

@@ -78,11 +78,16 @@ final class ScriptedLeader implements AutoCloseable {
         watchdog = new Watchdog(machine, () -> nativeBytes.getAsLong());
         readers = new ReaderPool(machine, watchdog, 2);
         server = new TransactionServer(log, machine, watchdog, limits, 0, time);
-        database = engine(NodeId.of(0));
-        follower = engine(NodeId.of(1));
+        database = engine(NodeId.of(0), new RequestLog(Duration.ZERO));
+        follower = follower(new RequestLog(Duration.ZERO));
     }
 
-    private Database engine(NodeId node) {
+    /** Returns another {@link #follower}, whose requests go into that log. */
+    Database follower(RequestLog requests) {
+        return engine(NodeId.of(1), requests);
+    }
+
+    private Database engine(NodeId node, RequestLog requests) {
         return new Database(
                 new Database.Cluster(
                         log,
@@ -97,7 +102,7 @@ final class ScriptedLeader implements AutoCloseable {
                         machine.rules().inForce()),
                 readers,
                 TransactionLimits.DEFAULT,
-                new RequestLog(Duration.ZERO));
+                requests);
     }
 
     /** Opens the database of a new node, which can apply a leader's entries. */

@@ -317,7 +317,7 @@ final class BatchApplier {
                 entries.finish(work);
                 next = entries.after(next, work, outcome);
                 states.add(next);
-                done.add(outcome == null ? null : outcome.results());
+                done.add(outcome == null ? null : work.timed(outcome.results()));
             }
             InternalTables.write(database.writer(), next);
         } catch (CommandExecutor.TransactionLost lost) {

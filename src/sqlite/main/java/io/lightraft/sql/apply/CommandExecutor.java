@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -128,6 +129,7 @@ public final class CommandExecutor implements AutoCloseable {
      * @param quick whether it may take shortcuts, and use cached statements
      * @param from the state before the command, used if the command carries no session values
      * @param knownLost the statements known to roll back the transaction; they are not run, and fail as they did before
+     * @param timer gets the number of each statement, and the nanoseconds that it took
      * @throws TransactionLost if another statement rolled it back; run the command again with that one in {@code
      *     knownLost}
      * @throws SQLException on a failure of this node
@@ -137,7 +139,8 @@ public final class CommandExecutor implements AutoCloseable {
             boolean quick,
             EntryHeader header,
             AppliedState from,
-            Map<Integer, StatementResult.Failed> knownLost)
+            Map<Integer, StatementResult.Failed> knownLost,
+            ObjLongConsumer<Integer> timer)
             throws TransactionLost, SQLException {
         if (knownLost.containsValue(StatementRunner.TOO_HEAVY)) {
             return CommandOutcome.tooHeavy(from);
@@ -167,7 +170,13 @@ public final class CommandExecutor implements AutoCloseable {
                 counts.restoreSaved();
             }
             Call call = new Call(statement, text, moment, i, shortcuts);
-            StatementResult result = atomic ? runInAtomicCommand(call) : run(call);
+            StatementResult result;
+            long startNanos = System.nanoTime();
+            try {
+                result = atomic ? runInAtomicCommand(call) : run(call);
+            } finally {
+                timer.accept(i, System.nanoTime() - startNanos);
+            }
             results.add(result);
             if (result instanceof StatementResult.Failed failed) {
                 if (atomic) {

@@ -3,6 +3,7 @@ package io.lightraft.sql.apply;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.text.SqlHead;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class DecodedEntry {
     private final Command.@Nullable Assembled parts;
     private final List<SqlHead> heads = new ArrayList<>();
     private final Map<Integer, StatementResult.Failed> lost = new HashMap<>();
+    private final long[] runNanos;
     private @Nullable List<StatementResult> refusal;
     private boolean affectsLaterEntries;
     private boolean fresh;
@@ -33,6 +35,7 @@ final class DecodedEntry {
         if (command != null && hasStatementsInMemory(command)) {
             command.forEachStatement(statement -> add(cache.get(statement.sql()).head()));
         }
+        runNanos = new long[heads.size()];
     }
 
     private static boolean hasStatementsInMemory(Command command) {
@@ -76,6 +79,18 @@ final class DecodedEntry {
     /** Returns the statements known to roll back the transaction, as in {@link CommandExecutor#execute}. */
     Map<Integer, StatementResult.Failed> lost() {
         return lost;
+    }
+
+    /** Notes how long an attempt at a statement took. Only those of {@link #heads} are timed. */
+    void ran(int statement, long nanos) {
+        if (statement < runNanos.length) {
+            runNanos[statement] += nanos;
+        }
+    }
+
+    /** Adds the times of its statements to its results. */
+    List<StatementResult> timed(List<StatementResult> results) {
+        return new TimedResults(results, runNanos);
     }
 
     /** Returns the results of an entry that an earlier attempt has refused as a whole. */

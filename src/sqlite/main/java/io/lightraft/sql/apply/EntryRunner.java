@@ -270,7 +270,7 @@ final class EntryRunner {
     private CommandOutcome replay(DecodedEntry work, Command.Transaction transaction, AppliedState from)
             throws TransactionLost, SQLException {
         try {
-            return Replay.replay(database.executor(), transaction, work.isQuick(), from, work.lost());
+            return Replay.replay(database.executor(), transaction, work, from);
         } catch (Inconclusive e) {
             work.makeFresh();
             throw e;
@@ -280,7 +280,7 @@ final class EntryRunner {
     private CommandOutcome runWrite(DecodedEntry work, Command.Write write, EntryHeader header, AppliedState from)
             throws TransactionLost, SQLException {
         try {
-            return database.executor().execute(write, work.isQuick(), header, from, work.lost());
+            return database.executor().execute(write, work.isQuick(), header, from, work.lost(), work::ran);
         } catch (Inconclusive e) {
             work.makeFresh();
             throw e;

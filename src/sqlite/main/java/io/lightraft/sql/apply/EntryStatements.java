@@ -173,7 +173,8 @@ public final class EntryStatements {
         while (true) {
             begin(write);
             try {
-                CommandOutcome outcome = database.executor().execute(write, false, header, database.state(), lost);
+                CommandOutcome outcome = database.executor()
+                        .execute(write, false, header, database.state(), lost, (number, nanos) -> {});
                 if (!outcome.ran()) {
                     throw new SQLException("the statement can't be replayed separately from the rest of its log entry");
                 }

@@ -25,18 +25,16 @@ public final class Replay {
     /**
      * Runs the statements in the open transaction. If the outcome is {@link #CONFLICT}, the caller must roll back.
      *
-     * @param quick whether it may take shortcuts
-     * @param failing the statements that are known to roll back the SQLite transaction, by their numbers
-     * @throws CommandExecutor.TransactionLost after adding one to {@code failing}; roll back, and call this again
+     * @param work its entry
+     * @throws CommandExecutor.TransactionLost after adding a statement to {@link DecodedEntry#lost}; roll back, and call
+     *     this again
      * @throws SQLException on a failure of this node
      */
     static CommandOutcome replay(
-            CommandExecutor executor,
-            Command.Transaction transaction,
-            boolean quick,
-            AppliedState from,
-            Map<Integer, StatementResult.Failed> failing)
+            CommandExecutor executor, Command.Transaction transaction, DecodedEntry work, AppliedState from)
             throws SQLException, CommandExecutor.TransactionLost {
+        boolean quick = work.isQuick();
+        Map<Integer, StatementResult.Failed> failing = work.lost();
         if (transaction.base() != from.lastSqlIndex()) {
             return CommandOutcome.conflict(from);
         }
@@ -48,8 +46,10 @@ public final class Replay {
         int number = 0;
         try {
             for (RecordedStatement recorded : transaction.statements()) {
+                long startNanos = System.nanoTime();
                 StatementResult result =
                         quick ? executor.redo(recorded) : executor.repeat(recorded, failing.get(number));
+                work.ran(number, System.nanoTime() - startNanos);
                 digest = RunningHash.fold(digest, number++, List.of(result));
                 if (keepsAll) {
                     results.add(result);

@@ -158,6 +158,11 @@ public record SqlText(
         return VisibleSchema.restore(sql);
     }
 
+    /** The shape of the statement as it was given. */
+    public StatementShape shape() {
+        return StatementShape.of(VisibleSchema.restore(withLocks));
+    }
+
     /**
      * Whether a statement could read the password hashes. It searches string literals too: SQLite accepts one as a
      * table name, and virtual tables take table names from them.

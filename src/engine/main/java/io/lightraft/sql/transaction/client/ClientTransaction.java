@@ -10,6 +10,7 @@ import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
@@ -196,7 +197,7 @@ public final class ClientTransaction {
         return new TransactionReply(
                 reply.status(),
                 reply.message(),
-                results.subList(answered, results.size()),
+                TimedResults.skip(results, answered),
                 reply.term(),
                 reply.index(),
                 reply.committing(),

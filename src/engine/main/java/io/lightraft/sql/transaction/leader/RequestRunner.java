@@ -109,7 +109,7 @@ public final class RequestRunner {
         try {
             // A deadline of its own, as the statements may have run for longer than the request may wait.
             freshness.confirmBeforeShowing(statements.results(), RequestDeadline.in(request.timeout(), leader.time()));
-            return reply;
+            return reply.timed(statements.runNanos());
         } catch (TransactionEndedException e) {
             return rollBack(e.ending(), List.of());
         }

@@ -19,12 +19,14 @@ final class RequestStatements {
     private final Command.Write command;
     private final LeaderTransaction transaction;
     private final List<StatementResult> results = new ArrayList<>();
+    private final long[] runNanos;
     private Finding finding = Finding.NONE;
     private boolean stopped;
 
     RequestStatements(Command.Write command, LeaderTransaction transaction) {
         this.command = command;
         this.transaction = transaction;
+        runNanos = new long[command.statements().size()];
     }
 
     boolean hasNext() {
@@ -50,6 +52,15 @@ final class RequestStatements {
 
     List<StatementResult> results() {
         return results;
+    }
+
+    /** Adds to the time that the next statement has run. */
+    void ran(long nanos) {
+        runNanos[results.size()] += nanos;
+    }
+
+    long[] runNanos() {
+        return runNanos;
     }
 
     /** Asks the policy how the next statement runs. */

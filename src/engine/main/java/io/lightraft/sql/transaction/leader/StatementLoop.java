@@ -242,10 +242,10 @@ final class StatementLoop {
             BooleanSupplier isCurrent =
                     () -> !leader.stats().isLocked() && leader.machine().appliedIndex() == index;
             accept(transaction.onCommittedState(
-                    reader -> new KeyedLockingRead(record, nextRequest()).run(reader, isCurrent)));
+                    reader -> timed(() -> new KeyedLockingRead(record, nextRequest()).run(reader, isCurrent))));
         } else {
             writer.freshness().await(deadline);
-            accept(transaction.onCommittedState(read::run));
+            accept(transaction.onCommittedState(reader -> timed(() -> read.run(reader))));
         }
     }
 
@@ -253,7 +253,7 @@ final class StatementLoop {
         accept(transaction.onCommittedState(reader -> {
             ReadOnCopies read = new ReadOnCopies(record, nextRequest(), reader);
             writer.runShared(turn -> read.collectChanges(workspaceOf(turn)), until);
-            return read.run();
+            return timed(read::run);
         }));
     }
 
@@ -275,7 +275,21 @@ final class StatementLoop {
     }
 
     private Outcome attempt(Workspace workspace) throws SQLException, TransactionLost, TransactionEndedException {
-        return new Attempt(record, workspace, nextRequest()).run();
+        return timed(new Attempt(record, workspace, nextRequest())::run);
+    }
+
+    private interface Work {
+        Outcome run() throws SQLException, TransactionLost, TransactionEndedException;
+    }
+
+    /** Counts work as the next statement's own, except for the replays of earlier statements that it needs. */
+    private Outcome timed(Work work) throws SQLException, TransactionLost, TransactionEndedException {
+        long startNanos = System.nanoTime() - record.replayNanos();
+        try {
+            return work.run();
+        } finally {
+            statements.ran(System.nanoTime() - record.replayNanos() - startNanos);
+        }
     }
 
     private Attempt.Request nextRequest() {

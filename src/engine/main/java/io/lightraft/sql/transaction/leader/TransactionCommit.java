@@ -10,7 +10,9 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.LongCommand;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.table.IdempotencyStore;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.outcome.Conflict;
@@ -30,6 +32,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -55,6 +58,9 @@ public final class TransactionCommit {
 
     private final CompletableFuture<TransactionReply> reply;
 
+    /** The statements that have yet to be charged for being applied, by their positions in the entry. */
+    private Map<Integer, SqlText> uncharged = Map.of();
+
     public TransactionCommit(LeaderTransaction transaction, LeaderServices leader, TransactionRequest request) {
         this.transaction = transaction;
         this.leader = leader;
@@ -72,6 +78,7 @@ public final class TransactionCommit {
      */
     public void start(RequestDeadline deadline, Duration work, long ranNanos) {
         try {
+            uncharged = transaction.record().steps().texts();
             if (transaction.state() instanceof Exclusive exclusive) {
                 startWithLock(exclusive.held().lock(), work);
             } else {
@@ -97,7 +104,10 @@ public final class TransactionCommit {
     /** Waits for the outcome. A COMMIT that is still queued at the deadline is rolled back. */
     public TransactionReply await(RequestDeadline deadline) {
         try {
-            return leader.time().await(reply, deadline.remaining().toNanos());
+            TransactionReply answer =
+                    leader.time().await(reply, deadline.remaining().toNanos());
+            charge(TimedResults.nanosOf(answer.results()));
+            return answer;
         } catch (TimeoutException e) {
             if (!leader.groups().withdraw(transaction)) {
                 return unknown("it is still being committed").whileCommitting();
@@ -110,6 +120,15 @@ public final class TransactionCommit {
             Thread.currentThread().interrupt();
             return unknown("the leader is shutting down");
         }
+    }
+
+    private void charge(long[] applyNanos) {
+        uncharged.forEach((position, text) -> {
+            if (position < applyNanos.length) {
+                leader.stats().replays().addRun(text, applyNanos[position]);
+            }
+        });
+        uncharged = Map.of();
     }
 
     private void startWithLock(WriteLock<List<StatementResult>> lock, Duration work)

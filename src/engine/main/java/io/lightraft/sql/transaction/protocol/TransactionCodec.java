@@ -5,11 +5,14 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.ResultCodec;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,8 @@ public final class TransactionCodec {
             @Nullable Long index,
             @Nullable Boolean committing,
             @Nullable Boolean locked,
-            @Nullable Integer errorCode) {}
+            @Nullable Integer errorCode,
+            long @Nullable [] runNanos) {}
 
     public byte[] encode(TransactionRequest request) {
         return LargeJson.MAPPER.writeValueAsBytes(new Request(
@@ -84,7 +88,8 @@ public final class TransactionCodec {
                 reply.index(),
                 reply.committing(),
                 reply.locked(),
-                reply.errorCode()));
+                reply.errorCode(),
+                TimedResults.nanosOf(reply.results())));
     }
 
     /**
@@ -95,10 +100,11 @@ public final class TransactionCodec {
     public TransactionReply reply(byte[] bytes) throws IOException {
         try {
             Reply reply = LargeJson.MAPPER.readValue(bytes, Reply.class);
+            List<StatementResult> results = ResultCodec.decode(reply.results);
             return new TransactionReply(
                     reply.status,
                     reply.message,
-                    ResultCodec.decode(reply.results),
+                    reply.runNanos == null ? results : new TimedResults(results, reply.runNanos),
                     reply.term,
                     Objects.requireNonNullElse(reply.index, 0L),
                     Objects.requireNonNullElse(reply.committing, COMMITTING.equals(reply.message)),

@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.protocol;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import java.util.ArrayList;
@@ -69,6 +70,12 @@ public record TransactionReply(
 
     public TransactionReply withLock() {
         return new TransactionReply(status, message, results, term, index, committing, /* locked= */ true, errorCode);
+    }
+
+    /** Adds how long each statement of the request ran. */
+    public TransactionReply timed(long[] runNanos) {
+        List<StatementResult> timed = new TimedResults(results, runNanos);
+        return new TransactionReply(status, message, timed, term, index, committing, locked, errorCode);
     }
 
     private TransactionReply withErrorCode(int code) {

@@ -188,14 +188,17 @@ public final class Replayer {
         StatementResult run() throws SQLException, TransactionLost, TransactionEndedException;
     }
 
-    private static void expect(ExpectedResult expected, SqlText text, Run statement)
+    private void expect(ExpectedResult expected, SqlText text, Run statement)
             throws SQLException, TransactionEndedException {
+        long startNanos = System.nanoTime();
         try {
             if (!expected.matches(statement.run())) {
                 throw new ConflictException(Conflict.ofAnswer(text.sql()));
             }
         } catch (TransactionLost lost) {
             throw new ConflictException(Conflict.ofAnswer(text.sql()));
+        } finally {
+            record.replayed(text, System.nanoTime() - startNanos);
         }
     }
 

@@ -1,12 +1,15 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.rewrite.ColumnUse;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -45,6 +48,17 @@ public final class Steps {
                 end);
         parts.clear();
         steps.add(merged);
+    }
+
+    /** Returns the statements that are not merged, as their client sent them, by their positions in the log. */
+    public Map<Integer, SqlText> texts() {
+        Map<Integer, SqlText> texts = new HashMap<>();
+        for (Step step : steps) {
+            if (step instanceof Step.Single single) {
+                texts.put(single.start().statements(), single.text());
+            }
+        }
+        return texts;
     }
 
     public BitSet all() {

@@ -116,6 +116,7 @@ public final class TransactionRecord {
     private Counts sessionCounts = log.end().counts();
     private Replays replays = Replays.ANYWHERE;
     private boolean followsClock;
+    private long replayNanos;
     private @Nullable RollbackRecovery recovery;
 
     /** The generation of the schema at its first statement. */
@@ -200,6 +201,17 @@ public final class TransactionRecord {
 
     public RowHashes hashes() {
         return hashes;
+    }
+
+    /** Charges a statement with the time of one of its replays. */
+    void replayed(SqlText text, long nanos) {
+        replayNanos += nanos;
+        services.replays().addRun(text, nanos);
+    }
+
+    /** The time that its statements have been charged for replays. */
+    public long replayNanos() {
+        return replayNanos;
     }
 
     public Steps steps() {

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.report;
 
 import io.lightraft.common.DurationStats;
+import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.report.TransactionReport.Groups;
@@ -12,6 +13,7 @@ public final class TransactionStats {
     private final DurationStats lockWaits = new DurationStats();
     private final ConflictCounts conflicts = new ConflictCounts();
     private final LockCounts locks = new LockCounts();
+    private final StatementStats replays = new StatementStats();
     private final TransactionTime time;
     private volatile @Nullable HeldLock lastHolder;
     private Groups groups = new Groups(0, 0, 0);
@@ -27,6 +29,11 @@ public final class TransactionStats {
     /** How long statements of transactions have waited for the write lock, or for its holder to finish. */
     public DurationStats lockWaits() {
         return lockWaits;
+    }
+
+    /** The time that it took to run statements of transactions again: to replay them, and to apply them. */
+    public StatementStats replays() {
+        return replays;
     }
 
     public ConflictCounts conflicts() {

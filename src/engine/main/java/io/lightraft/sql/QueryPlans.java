@@ -1,0 +1,83 @@
+package io.lightraft.sql;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.command.Settings;
+import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Parameters;
+import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.stats.PlanLine;
+import io.lightraft.sql.text.SqlText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks SQLite how it would run statements in this node's schema. That needs no leader, and doesn't count as a client's
+ * statement. Thread-safe.
+ */
+public final class QueryPlans {
+
+    private static final Set<String> QUERIES = Set.of("SELECT", "VALUES");
+
+    private final Reads reads;
+    private final SchemaChecks checks;
+
+    QueryPlans(Reads reads, SchemaChecks checks) {
+        this.reads = reads;
+        this.checks = checks;
+    }
+
+    /**
+     * Returns the plan of a statement whose parameters have no values. Empty unless it is a query, INSERT, UPDATE or DELETE
+     * that SQLite can prepare now.
+     */
+    public Optional<List<PlanLine>> of(String sql, Duration timeout) {
+        SqlText text = SqlText.parse(sql);
+        if (!text.head().countsRows() && !QUERIES.contains(text.head().verb())) {
+            return Optional.empty();
+        }
+        SqlText explain = SqlText.parse("EXPLAIN QUERY PLAN " + text.shown());
+        List<@Nullable Object> nulls =
+                Collections.nCopies(Parameters.names(explain.sql()).size(), null);
+        StatementResult result;
+        try {
+            result = run(new ParsedStatement(new Statement(explain.sql(), nulls, Map.of()), explain), timeout);
+        } catch (ReplicaException e) {
+            return Optional.empty(); // no reader is free, or the file can't be read
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return result instanceof StatementResult.Rows rows
+                ? Optional.of(rows.rows().stream().map(QueryPlans::line).toList())
+                : Optional.empty();
+    }
+
+    private StatementResult run(ParsedStatement explain, Duration timeout) throws IOException {
+        // As in the driver's sessions. The plan then shows a foreign key that lacks an index.
+        Session session = new Session(Settings.NONE.with(Setting.FOREIGN_KEYS, true));
+        RequestContext call = reads.call(session, new ReadOptions(ReadLevel.NONE, null, timeout, /* endsWork= */ true));
+        Collector collector = new Collector(session);
+        reads.read(call, Step.of(checks.checked(call, explain)), new AnswerCounter(collector));
+        return collector.results().get(0);
+    }
+
+    /** The columns are id, parent, an unused one, and detail. */
+    private static PlanLine line(List<@Nullable Object> row) {
+        return new PlanLine(
+                (Long) Objects.requireNonNull(row.get(0)),
+                (Long) Objects.requireNonNull(row.get(1)),
+                String.valueOf(row.get(3)));
+    }
+}
