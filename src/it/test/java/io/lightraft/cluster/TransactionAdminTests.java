@@ -16,6 +16,7 @@ import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.List;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests {@code /admin/transactions}, always asked at a follower, and the leader's metrics of transactions. */
@@ -73,6 +76,22 @@ class TransactionAdminTests {
 
     private static TransactionReport awaitReport(Predicate<TransactionReport> condition) {
         return await().atMost(LocalCluster.TIMEOUT).until(TransactionAdminTests::report, condition);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auto", "http"})
+    void theApplicationsNameInTheUrlAppearsBesideItsTransactionOnOneLine(String protocol) throws Exception {
+        String url = "jdbc:lightraft://127.0.0.1:" + cluster.files.http(follower) + "/?protocol=" + protocol
+                + "&applicationName=caf%C3%A9+shop%0D%0A1";
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.executeUpdate("UPDATE account SET balance = 0 WHERE id = 1");
+
+            assertThat(report().open())
+                    .extracting(TransactionReport.Transaction::client)
+                    .containsExactly("anybody from 127.0.0.1 (café+shop??1)");
+        }
     }
 
     private static HttpSql.Reply end(Object id) throws IOException {

@@ -3,6 +3,7 @@ package io.lightraft.embedded;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.hrana.HranaStream;
 import io.lightraft.jdbc.hrana.LocalNode;
+import io.lightraft.server.access.ApplicationName;
 import io.lightraft.sql.SqlEngine;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -15,17 +16,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param engine supplies the node's SQL engine, or null while the node is not running
  * @param isChangingSchema whether the application is changing its schema right now
+ * @param usualName supplies the application's name for connections that have none of their own
  */
 record EmbeddedDriverNode(
         Supplier<@Nullable SqlEngine> engine,
         SqlThreads threads,
         NodeReadiness readiness,
-        BooleanSupplier isChangingSchema)
+        BooleanSupplier isChangingSchema,
+        Supplier<String> usualName)
         implements LocalNode {
 
     @Override
-    public HranaStream newStream(String level) {
-        return new LocalStream(this, level);
+    public HranaStream newStream(String level, String application) {
+        return new LocalStream(this, level, new ApplicationName(application.isEmpty() ? usualName.get() : application));
     }
 
     /**
@@ -48,8 +51,8 @@ record EmbeddedDriverNode(
 
     /** Opens a session, or returns null if the node is not running. */
     @Nullable
-    LocalSession open() {
+    LocalSession open(ApplicationName application) {
         SqlEngine now = engine.get();
-        return now == null ? null : new LocalSession(now, threads);
+        return now == null ? null : new LocalSession(now, threads, application);
     }
 }

@@ -67,6 +67,7 @@ public final class EmbeddedNode implements AutoCloseable {
     private final DataSource dataSource;
     private final AtomicInteger schemaChangers = new AtomicInteger();
     private volatile @Nullable ReplicaStatus last;
+    private volatile String applicationName = "";
     /** The lock for schema changes, or null if this is the only instance. */
     private final @Nullable ClusterLock schemaChanges;
 
@@ -97,7 +98,7 @@ public final class EmbeddedNode implements AutoCloseable {
                         EmbeddedCluster.HOW_TO,
                         onFailure,
                         questions()));
-        driverNode = new EmbeddedDriverNode(() -> engine, threads, readiness, this::changesSchema);
+        driverNode = new EmbeddedDriverNode(() -> engine, threads, readiness, this::changesSchema, () -> applicationName);
         dataSource = dataSource(properties.jdbc());
         schemaChanges = members.size() == 1
                 ? null
@@ -139,6 +140,11 @@ public final class EmbeddedNode implements AutoCloseable {
             schemaChanges.lock();
         }
         schemaChangers.incrementAndGet();
+    }
+
+    /** Sets the name that operators see beside transactions, unless a DataSource has the driver's property for that. */
+    void nameApplication(String name) {
+        applicationName = name;
     }
 
     boolean changesSchema() {

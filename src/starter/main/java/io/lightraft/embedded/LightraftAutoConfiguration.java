@@ -32,8 +32,10 @@ public class LightraftAutoConfiguration {
 
     @Bean(destroyMethod = "close")
     @ConditionalOnMissingBean
-    EmbeddedNode lightraftNode(LightraftProperties properties, ApplicationEventPublisher events) {
+    EmbeddedNode lightraftNode(
+            LightraftProperties properties, ApplicationEventPublisher events, Environment environment) {
         EmbeddedNode node = new EmbeddedNode(properties, failure -> events.publishEvent(new NodeFailedEvent(failure)));
+        node.nameApplication(environment.getProperty("spring.application.name", ""));
         node.start();
         return node;
     }

@@ -1,6 +1,7 @@
 package io.lightraft.embedded;
 
 import io.lightraft.jdbc.hrana.Step;
+import io.lightraft.server.access.ApplicationName;
 import io.lightraft.server.hrana.ClientStream;
 import io.lightraft.server.hrana.DriverStep;
 import io.lightraft.server.hrana.HranaError;
@@ -36,9 +37,9 @@ final class LocalSession {
         void run() throws IOException;
     }
 
-    LocalSession(SqlEngine engine, SqlThreads threads) {
+    LocalSession(SqlEngine engine, SqlThreads threads, ApplicationName application) {
         this.threads = threads;
-        stream = new ClientStream(engine, "this application");
+        stream = new ClientStream(engine, () -> application.after("this application"));
     }
 
     /** Runs the statements that are small, and starts the others without waiting for them. */

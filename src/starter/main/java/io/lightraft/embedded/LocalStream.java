@@ -11,6 +11,7 @@ import io.lightraft.jdbc.hrana.NodeException.Reason;
 import io.lightraft.jdbc.hrana.RefusedException;
 import io.lightraft.jdbc.hrana.ReplyReader;
 import io.lightraft.jdbc.hrana.Step;
+import io.lightraft.server.access.ApplicationName;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
@@ -30,13 +31,15 @@ final class LocalStream implements HranaStream {
 
     private final EmbeddedDriverNode node;
     private final ReadLevel level;
+    private final ApplicationName application;
     private volatile @Nullable LocalSession session;
     private volatile @Nullable LocalReply reply;
     private boolean ready;
     /** Whether the node has failed since it was last found ready. */
     private boolean failedOver;
 
-    LocalStream(EmbeddedDriverNode node, String level) {
+    LocalStream(EmbeddedDriverNode node, String level, ApplicationName application) {
+        this.application = application;
         this.node = node;
         this.level = ReadLevel.valueOf(level.toUpperCase(Locale.ROOT));
     }
@@ -79,7 +82,7 @@ final class LocalStream implements HranaStream {
     private LocalSession session() throws NodeException {
         LocalSession current = session;
         if (current == null) {
-            current = node.open();
+            current = node.open(application);
             session = current;
         }
         if (current == null) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.server.access.ApplicationName;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,8 @@ class LocalReplyTests {
 
     @Test
     void interruptedNodeThreadParksUntilTheProgramReadsAndKeepsItsInterrupt() throws Exception {
-        LocalReply reply = new LocalReply(new LocalStream(null, "none"), new Call(Deadline.NONE), false);
+        LocalReply reply =
+                new LocalReply(new LocalStream(null, "none", ApplicationName.NONE), new Call(Deadline.NONE), false);
         reply.handOverInBatches();
         reply.row(new Object[] {new byte[1 << 20]}); // fills a batch
         FutureTask<Boolean> isStillInterrupted = new FutureTask<>(() -> {

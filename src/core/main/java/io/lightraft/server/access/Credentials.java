@@ -1,5 +1,7 @@
 package io.lightraft.server.access;
 
+import io.lightraft.sql.Session;
+import io.lightraft.sql.api.UserLimits;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +18,12 @@ public final class Credentials {
 
     private final @Nullable String authorization;
     private final String address;
+    private final ApplicationName application;
 
     public Credentials(HttpServletRequest request) {
         authorization = authorization(request);
         address = request.getRemoteAddr();
+        application = ApplicationName.of(request);
     }
 
     /** Returns a request's login in the form of an {@code Authorization} header; null if it has none. */
@@ -31,8 +35,11 @@ public final class Credentials {
         return token == null ? header : "Bearer " + token;
     }
 
-    public String address() {
-        return address;
+    /** Lets a session run for this client, whose user is null if no login is required. */
+    public void applyTo(Session session, @Nullable User user) {
+        session.usedBy(() -> application.after(User.describe(user, address)));
+        session.forbidWrites(user != null && !user.mayWrite());
+        session.limitTo(user == null ? UserLimits.NONE : user.limits());
     }
 
     /**

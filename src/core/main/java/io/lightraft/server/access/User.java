@@ -21,14 +21,7 @@ public record User(String name, UserRole role, UserLimits limits) {
 
     /** Lets a session run for the user who sent a request, within that user's limits. */
     public static void applyTo(Session session, HttpServletRequest request) {
-        applyTo(session, of(request), request.getRemoteAddr());
-    }
-
-    /** Lets a session run for a user, who is null if no login was required. */
-    public static void applyTo(Session session, @Nullable User user, String address) {
-        session.usedBy(() -> describe(user, address));
-        session.forbidWrites(user != null && !user.mayWrite());
-        session.limitTo(user == null ? UserLimits.NONE : user.limits());
+        new Credentials(request).applyTo(session, of(request));
     }
 
     /** Describes who sent a request, and from where, for the log. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +51,11 @@ public final class ClientStream {
     /**
      * Creates a stream for direct use.
      *
-     * @param user the name under which the stream's user appears in the log
+     * @param user supplies the name under which the stream's user appears in the log
      */
-    public ClientStream(SqlEngine engine, String user) {
+    public ClientStream(SqlEngine engine, Supplier<String> user) {
         this(engine);
-        session.usedBy(() -> user);
+        session.usedBy(user);
     }
 
     /**

@@ -7,7 +7,6 @@ import io.lightraft.server.DriverFeatures;
 import io.lightraft.server.RequestMemory;
 import io.lightraft.server.access.Credentials;
 import io.lightraft.server.access.LoginRefusedException;
-import io.lightraft.server.access.User;
 import io.lightraft.server.access.UserRole;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
@@ -170,7 +169,7 @@ final class FrameSession implements UpgradedConnection.Handler {
 
     /** Checks the login, which may have changed since the last frame, and that the node can take new work. */
     private void admit(ClientStream opened) {
-        User.applyTo(opened.session, credentials.admit(endpoint.login, UserRole.READ), credentials.address());
+        credentials.applyTo(opened.session, credentials.admit(endpoint.login, UserRole.READ));
         if (!opened.isInTransaction()) {
             endpoint.clients.checkCapacity();
         }

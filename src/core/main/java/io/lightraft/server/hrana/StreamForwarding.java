@@ -5,6 +5,7 @@ import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.ClientWatch;
 import io.lightraft.server.NodeClient;
+import io.lightraft.server.access.ApplicationName;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -41,8 +42,11 @@ record StreamForwarding(Supplier<ReplicaStatus> status, NodeClient client, Clien
                 .add(FORWARDED, "1")
                 .add("X-Forwarded-Proto", seen.getScheme())
                 .addUnsafeNonAscii("X-Forwarded-Host", seen.getRawAuthority());
-        for (String name :
-                List.of(RequestOptions.KEY_HEADER, RequestOptions.CLIENT_HEADER, HttpHeartbeats.REQUEST_HEADER)) {
+        for (String name : List.of(
+                RequestOptions.KEY_HEADER,
+                RequestOptions.CLIENT_HEADER,
+                HttpHeartbeats.REQUEST_HEADER,
+                ApplicationName.HEADER)) {
             String value = request.getHeader(name);
             if (value != null) {
                 headers.addUnsafeNonAscii(name, value);

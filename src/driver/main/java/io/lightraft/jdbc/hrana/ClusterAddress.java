@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param connectMillis how long to wait for a node's first sign of life
  * @param local a node in this process, which is used without a network connection, or null
  * @param upgrades whether to try to switch each socket from HTTP to binary frames
+ * @param application the name by which operators know the client; empty for none
  */
 public record ClusterAddress(
         List<Host> hosts,
@@ -19,7 +20,8 @@ public record ClusterAddress(
         @Nullable String authorization,
         int connectMillis,
         @Nullable LocalNode local,
-        boolean upgrades) {
+        boolean upgrades,
+        String application) {
 
     public ClusterAddress {
         hosts = List.copyOf(hosts);
@@ -31,7 +33,7 @@ public record ClusterAddress(
             @Nullable String authorization,
             int connectMillis,
             @Nullable LocalNode local) {
-        this(hosts, tls, authorization, connectMillis, local, true);
+        this(hosts, tls, authorization, connectMillis, local, true, "");
     }
 
     /**

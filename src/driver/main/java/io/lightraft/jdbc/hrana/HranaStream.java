@@ -21,7 +21,7 @@ public interface HranaStream extends Closeable {
      */
     static HranaStream to(ClusterAddress cluster, String level) {
         LocalNode local = cluster.local();
-        return local == null ? new RemoteStream(cluster, level) : local.newStream(level);
+        return local == null ? new RemoteStream(cluster, level) : local.newStream(level, cluster.application());
     }
 
     /**

@@ -6,8 +6,12 @@ public interface LocalNode {
     /** The reason that is given for whatever fails because the node is stopped. */
     String NOT_RUNNING = "the embedded Lightraft node is not running";
 
-    /** See {@link HranaStream#to}. */
-    HranaStream newStream(String level);
+    /**
+     * See {@link HranaStream#to}.
+     *
+     * @param application see {@link ClusterAddress#application}
+     */
+    HranaStream newStream(String level, String application);
 
     /**
      * Whether the program is changing its schema right now. Migration tools begin by reading and never retry, so their

@@ -10,6 +10,8 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -66,7 +68,9 @@ final class NodeSocket implements Closeable {
         ClusterAddress.Host host = new ClusterAddress.Host(node.getHostString(), node.getPort());
         origin = route.proxyForwardsRequests() ? "http://" + host : "";
         String login = route.cluster.authorization();
+        String application = URLEncoder.encode(route.cluster.application(), StandardCharsets.UTF_8);
         commonHead = " HTTP/1.1\r\nHost: " + host + "\r\nLightraft-Client: jdbc\r\n"
+                + (application.isEmpty() ? "" : "Lightraft-Application: " + application + "\r\n")
                 + (login == null ? "" : "Authorization: " + login + "\r\n");
     }
 

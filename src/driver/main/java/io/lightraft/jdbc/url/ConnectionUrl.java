@@ -31,6 +31,7 @@ public final class ConnectionUrl {
     private static final String DEFAULT_HOST = "localhost";
     private static final int DEFAULT_PORT = 4001;
     private static final int MAX_PORT = 65_535;
+    private static final int MAX_APPLICATION_NAME = 64;
 
     /** A secret that follows a wrong separator, and so has become a part of something else. */
     private static final Pattern MISPLACED_SECRET = Pattern.compile("(?i).(password|pass|pwd|token)\\s*=");
@@ -78,7 +79,13 @@ public final class ConnectionUrl {
         List<Host> hosts = local == null ? hosts(address) : List.of(new Host(LOCAL, System.identityHashCode(local)));
         boolean upgrades = get(Property.PROTOCOL).equals("auto");
         this.cluster = new ClusterAddress(
-                hosts, tls(), authorization(), (int) number(Property.CONNECT_TIMEOUT), local, upgrades);
+                hosts,
+                tls(),
+                authorization(),
+                (int) number(Property.CONNECT_TIMEOUT),
+                local,
+                upgrades,
+                applicationName());
     }
 
     private void implyPostgresql() throws SQLException {
@@ -143,6 +150,12 @@ public final class ConnectionUrl {
                 values.put(property, value);
             }
         }
+    }
+
+    /** It is sent with each HTTP request, and a node shows no more of it. */
+    private String applicationName() {
+        String name = get(Property.APPLICATION_NAME).strip();
+        return name.substring(0, Math.min(name.length(), MAX_APPLICATION_NAME));
     }
 
     private @Nullable SSLSocketFactory tls() throws SQLException {
