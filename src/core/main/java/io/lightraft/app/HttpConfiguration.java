@@ -39,7 +39,7 @@ import org.springframework.context.annotation.Import;
 
 /** The beans of the http port: SQL for the clients of rqlite and libSQL, backups and loads. */
 @Configuration(proxyBeanMethods = false)
-@Import({AccessConfiguration.class, ConsoleConfiguration.class})
+@Import(AccessConfiguration.class)
 class HttpConfiguration {
 
     /** The routes of {@link HttpApi}. */

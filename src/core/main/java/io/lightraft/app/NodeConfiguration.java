@@ -21,6 +21,7 @@ import org.springframework.context.annotation.Import;
     ReplicaConfiguration.class,
     SqlConfiguration.class,
     BackupConfiguration.class,
+    ConsoleConfiguration.class,
     ClusterAdmin.class
 })
 class NodeConfiguration {}

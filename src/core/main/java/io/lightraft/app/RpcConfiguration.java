@@ -18,11 +18,9 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
 /** The beans of the rpc port, where the other nodes connect. */
 @Configuration(proxyBeanMethods = false)
-@Import(ConsoleConfiguration.class)
 class RpcConfiguration {
 
     @Bean

@@ -123,7 +123,7 @@ public final class Launcher {
     @Configuration(proxyBeanMethods = false)
     static class Settings {
 
-        /** The console's pages. Only a server has them: an embedded node has no {@code /admin} for them to call. */
+        /** The console's pages. An embedded node has them only if its application asks for them. */
         @Bean
         ConsolePages consolePages() {
             return new ConsolePages();

@@ -13,6 +13,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.server.admin.ClusterAdmin;
+import io.lightraft.server.admin.LeaderOperations;
 import io.lightraft.server.admin.LeaderRouting;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,10 +25,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the operations of {@link ClusterAdmin} that need the leader. A follower forwards them over the peer port rather
- * than as a server does, because an application has no {@code /admin}. Each returns the leader's result, as a record or
+ * than as a server does, because the leader may have no {@code /admin}. Each returns the leader's result, as a record or
  * a map (null if an older release leads), or throws a {@link ReplicaException}. Not part of the API. Thread-safe.
  */
-public final class EmbeddedAdmin {
+public final class EmbeddedAdmin implements LeaderOperations {
 
     /** The HTTP path on which the leader accepts these calls. */
     static final String PATH = "/raft/embedded";
@@ -106,19 +107,40 @@ public final class EmbeddedAdmin {
                         .anyMatch(known -> known.member().nodeId().equals(nodeId));
     }
 
-    public @Nullable Object lead(int nodeId, Duration timeout) {
-        return run(Kind.LEAD, NodeId.of(nodeId), null, timeout);
+    /** Only adds or removes a node, because the properties decide all addresses, and every listed node votes. */
+    @Override
+    public @Nullable Object changeMembers(MemberRequest change, Duration timeout) {
+        for (NodeAddresses added : change.add()) {
+            if (change.equals(MemberRequest.add(NodeAddresses.unsaid(added.nodeId())))) {
+                return add(added.nodeId().index(), timeout);
+            }
+        }
+        for (NodeId removed : change.remove()) {
+            if (change.equals(MemberRequest.remove(removed))) {
+                return remove(removed.index(), timeout);
+            }
+        }
+        throw new ReplicaException.Rejected(
+                "an application's nodes all vote, and have the addresses in lightraft.nodes."
+                        + " Add or remove one node at a time, by its nodeId alone.");
     }
 
+    @Override
+    public @Nullable Object lead(NodeId nodeId, Duration timeout) {
+        return run(Kind.LEAD, nodeId, null, timeout);
+    }
+
+    @Override
     public @Nullable Object transactions(Duration timeout) {
         return run(Kind.TRANSACTIONS, null, null, timeout);
     }
 
+    @Override
     public @Nullable Object rollBack(UUID id, Duration timeout) {
         return run(Kind.ROLLBACK, null, id, timeout);
     }
 
-    /** Has the continuous backup make and verify a database copy soon. */
+    @Override
     public void askForCopy(Duration timeout) {
         run(Kind.COPY, null, null, timeout);
     }

@@ -165,6 +165,9 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
         }
         if (properties.httpPort() != null) {
             ports.add(Port.HTTP);
+        } else if (properties.console()) {
+            throw new StartupException(
+                    "lightraft.console is true, but the console has no port. Set one, such as lightraft.http-port=4001");
         }
         if (properties.ncPort() != null) {
             ports.add(Port.NC);

@@ -4,6 +4,8 @@ import io.lightraft.app.InnerContexts;
 import io.lightraft.app.Node;
 import io.lightraft.app.NodeOptions;
 import io.lightraft.app.config.StartupException;
+import io.lightraft.backup.save.ContinuousBackup;
+import io.lightraft.common.HostPort;
 import io.lightraft.common.NodeId;
 import io.lightraft.jdbc.EmbeddedDataSource;
 import io.lightraft.jdbc.hrana.LocalNode;
@@ -14,7 +16,11 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.transport.PeerCallServlet.Question;
 import io.lightraft.server.RequestMemory;
+import io.lightraft.server.access.Users;
+import io.lightraft.server.admin.AdminApi;
 import io.lightraft.server.admin.ClusterAdmin;
+import io.lightraft.server.console.ClusterView;
+import io.lightraft.server.console.ConsolePages;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.SqlEngine;
@@ -53,6 +59,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private final EmbeddedCluster cluster;
     private final Duration startTimeout;
+    private final boolean hasConsole;
     private final NodeId id;
     private final List<Member> members;
     private volatile @Nullable ClusterGrowth growth;
@@ -80,6 +87,7 @@ public final class EmbeddedNode implements AutoCloseable {
      */
     public EmbeddedNode(LightraftProperties properties, Consumer<Throwable> onFailure) {
         startTimeout = properties.startTimeout();
+        hasConsole = properties.console();
         cluster = EmbeddedCluster.of(properties);
         id = cluster.own().id();
         members = cluster.config().members();
@@ -97,8 +105,9 @@ public final class EmbeddedNode implements AutoCloseable {
                         upgrades,
                         EmbeddedCluster.HOW_TO,
                         onFailure,
-                        questions()));
-        driverNode = new EmbeddedDriverNode(() -> engine, threads, readiness, this::changesSchema, () -> applicationName);
+                        parentContext()));
+        driverNode =
+                new EmbeddedDriverNode(() -> engine, threads, readiness, this::changesSchema, () -> applicationName);
         dataSource = dataSource(properties.jdbc());
         schemaChanges = members.size() == 1
                 ? null
@@ -106,13 +115,17 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Returns a context with {@link EmbeddedAdmin}, which also handles the calls that other instances forward.
+     * Returns a context with {@link EmbeddedAdmin}, which also handles the calls that other instances forward, and
+     * with the console's pages if they are wanted.
      */
-    private ApplicationContext questions() {
+    private ApplicationContext parentContext() {
         GenericApplicationContext context = new GenericApplicationContext();
         context.registerBean(
                 Question.class, () -> new Question(EmbeddedAdmin.PATH, (from, question) -> admin.answer(question)));
         context.registerBean(EmbeddedAdmin.class, () -> admin);
+        if (hasConsole) {
+            context.registerBean(ConsolePages.class, ConsolePages::new);
+        }
         InnerContexts.refresh(context);
         return context;
     }
@@ -184,7 +197,9 @@ public final class EmbeddedNode implements AutoCloseable {
                         this::registry);
             }
             HttpListener http = node.bean(HttpListener.class);
-            if (http != null) {
+            if (http != null && hasConsole) {
+                startConsole(http);
+            } else if (http != null) {
                 http.disableManagement();
             }
             awaitLeader();
@@ -201,6 +216,21 @@ public final class EmbeddedNode implements AutoCloseable {
             stop();
             throw e;
         }
+    }
+
+    /** Comes before the wait for a leader, so that the console can show why there is none. */
+    private void startConsole(HttpListener http) {
+        ApplicationContext beans = node.context();
+        AdminApi.Parts parts = new AdminApi.Parts(
+                beans.getBean(ClusterAdmin.class),
+                beans.getBean(Database.class),
+                beans.getBean(Users.class),
+                beans.getBean(ClusterView.class),
+                node.bean(ContinuousBackup.class));
+        http.serveOnlyAdmin(new AdminApi(parts, admin));
+        log.info(
+                "Lightraft's console: http://{}/",
+                new HostPort(cluster.own().advertisedHttp().host(), http.port()));
     }
 
     private void awaitLeader() {
@@ -267,7 +297,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws ReplicaException if the transfer failed or its outcome is unknown
      */
     public void lead(int nodeId, Duration timeout) {
-        admin.lead(nodeId, timeout);
+        admin.lead(NodeId.of(nodeId), timeout);
     }
 
     /** Returns what the node knows about itself and the cluster, or null if it is not running. */

@@ -30,6 +30,7 @@ import org.springframework.util.unit.DataSize;
  * @param jdbc properties of the driver, such as {@code level}
  * @param backup the continuous backup; null for none
  * @param limits how long transactions may take; null for the defaults
+ * @param console whether the http port also serves the web console and {@code /admin}
  */
 @ConfigurationProperties("lightraft")
 public record LightraftProperties(
@@ -45,7 +46,8 @@ public record LightraftProperties(
         @DefaultValue("7d") Duration upgradeAfter,
         @DefaultValue Map<String, String> jdbc,
         @Nullable Backup backup,
-        @Nullable Limits limits) {
+        @Nullable Limits limits,
+        boolean console) {
 
     /**
      * The {@code lightraft.limits.*} properties, in milliseconds. They match keys of {@code [limits]} in {@code
@@ -104,6 +106,38 @@ public record LightraftProperties(
     public LightraftProperties {
         nodes = List.copyOf(nodes);
         jdbc = Map.copyOf(jdbc);
+    }
+
+    /** Creates properties without the console. */
+    public LightraftProperties(
+            Path directory,
+            List<String> nodes,
+            @Nullable String node,
+            @Nullable Path secretFile,
+            @Nullable Integer httpPort,
+            @Nullable Integer ncPort,
+            @Nullable Path adminPasswordFile,
+            Duration startTimeout,
+            @Nullable DataSize memory,
+            Duration upgradeAfter,
+            Map<String, String> jdbc,
+            @Nullable Backup backup,
+            @Nullable Limits limits) {
+        this(
+                directory,
+                nodes,
+                node,
+                secretFile,
+                httpPort,
+                ncPort,
+                adminPasswordFile,
+                startTimeout,
+                memory,
+                upgradeAfter,
+                jdbc,
+                backup,
+                limits,
+                /* console= */ false);
     }
 
     /** Creates properties with the default limits. */
@@ -195,7 +229,8 @@ public record LightraftProperties(
                 upgradeAfter,
                 jdbc,
                 newBackup,
-                limits);
+                limits,
+                console);
     }
 
     long memoryBytes() {

@@ -36,6 +36,7 @@ class TransactionsEndpointTests {
                         .properties(
                                 "spring.config.name=none",
                                 "server.port=0",
+                                "spring.application.name=shop",
                                 "spring.jackson.property-naming-strategy=SNAKE_CASE",
                                 "server.address=127.0.0.1",
                                 "management.endpoints.web.exposure.include=lightraft",
@@ -54,6 +55,7 @@ class TransactionsEndpointTests {
                     .readTree(http.send(list, BodyHandlers.ofString()).body())
                     .get("holder");
             assertThat(holder.get("firstStatement").asString()).isEqualTo("CREATE TABLE t(n DEFAULT ?)");
+            assertThat(holder.get("client").asString()).isEqualTo("this application (shop)");
             MeterRegistry meters = application.getBean(MeterRegistry.class);
             assertThat(meters.get("lightraft.sql.transactions").gauge().value()).isEqualTo(1);
 
@@ -76,7 +78,21 @@ class TransactionsEndpointTests {
             connection.setAutoCommit(true);
             assertConsumersAreShownAndRemoved(endpoint, statement, meters);
             assertReadLeasesAreShownAndChanged(endpoint, meters);
+            assertTheOperatorsToolsAnswer(endpoint);
         }
+    }
+
+    private void assertTheOperatorsToolsAnswer(URI endpoint) throws Exception {
+        await().untilAsserted(() -> assertThat(get(endpoint, "statements"))
+                .contains("\"sql\":\"INSERT INTO orders VALUES(?)\"", "\"runningMillis\":", "\"scans\":false"));
+        assertThat(get(endpoint, "cluster")).contains("\"summary\":");
+        assertThat(get(endpoint, "slow")).contains("\"unanswered\":");
+        assertThat(post(endpoint, "vacuum", "{}").body()).contains("\"done\":\"vacuum\"");
+    }
+
+    private String get(URI endpoint, String report) throws Exception {
+        return http.send(HttpRequest.newBuilder(endpoint.resolve(report)).build(), BodyHandlers.ofString())
+                .body();
     }
 
     private void assertReadLeasesAreShownAndChanged(URI endpoint, MeterRegistry meters) throws Exception {

@@ -3,12 +3,14 @@ package io.lightraft.server.admin;
 import io.lightraft.common.DurationText;
 import io.lightraft.common.NodeId;
 import io.lightraft.server.JsonErrors;
+import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
-import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.util.UriComponentsBuilder;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -20,8 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
  * A request to {@code /admin}, with access to its parameters and its JSON body. The body is read as JSON whatever its
  * content type, as curl labels it a form. The servlet's parameters are not used, as they would consume the body as a
  * form.
+ *
+ * @param variables the variable parts of its path, by name
  */
-record AdminRequest(ServerRequest request) {
+record AdminRequest(HttpServletRequest request, Map<String, String> variables) {
 
     private static final int MAX_NODE_ID = 9999;
     private static final int MAX_BODY_BYTES = 64 << 10;
@@ -35,7 +39,8 @@ record AdminRequest(ServerRequest request) {
 
     Duration timeoutOr(Duration otherwise) {
         @Nullable
-        String given = UriComponentsBuilder.fromUri(request.uri())
+        String given = UriComponentsBuilder.newInstance()
+                .query(request.getQueryString())
                 .build()
                 .getQueryParams()
                 .getFirst("timeout");
@@ -51,12 +56,12 @@ record AdminRequest(ServerRequest request) {
 
     /** Returns the path variable with this name. */
     String path(String name) {
-        return request.pathVariable(name);
+        return Objects.requireNonNull(variables.get(name));
     }
 
     /** Returns the node id in the path. */
     NodeId pathNodeId() {
-        String text = request.pathVariable("id");
+        String text = path("id");
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > MAX_NODE_ID) {
             throw Problem.badRequest(
                     "'" + text + "' is not a valid node id. Use a number from 0 to " + MAX_NODE_ID + ".");
@@ -65,7 +70,7 @@ record AdminRequest(ServerRequest request) {
     }
 
     byte[] body() throws IOException {
-        byte[] body = request.servletRequest().getInputStream().readNBytes(MAX_BODY_BYTES + 1);
+        byte[] body = request.getInputStream().readNBytes(MAX_BODY_BYTES + 1);
         if (body.length > MAX_BODY_BYTES) {
             throw new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE, "the body is longer than 64 KB.");
         }

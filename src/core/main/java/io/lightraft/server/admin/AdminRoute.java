@@ -1,6 +1,7 @@
 package io.lightraft.server.admin;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 
 /**
@@ -13,6 +14,7 @@ record AdminRoute(HttpMethod method, String path, boolean onLeader, Action actio
 
     /** Runs the call, and returns what is written as JSON. */
     interface Action {
+        @Nullable
         Object answer(AdminRequest request) throws IOException;
     }
 

@@ -18,14 +18,15 @@ import org.springframework.web.server.ResponseStatusException;
  *
  * @param backup null if lightraft.toml configures no backup
  */
-record BackupRoutes(@Nullable ContinuousBackup backup) {
+record BackupRoutes(@Nullable ContinuousBackup backup, LeaderOperations leader) {
 
     List<AdminRoute> all() {
         return List.of(
                 new AdminRoute(HttpMethod.GET, "backup", false, request -> status(configured())),
                 new AdminRoute(HttpMethod.POST, "backup", true, request -> {
-                    configured().askForCopy();
-                    return status(configured());
+                    ContinuousBackup configured = configured();
+                    leader.askForCopy(request.timeout());
+                    return status(configured);
                 }));
     }
 
@@ -33,7 +34,8 @@ record BackupRoutes(@Nullable ContinuousBackup backup) {
         if (backup == null) {
             throw new ResponseStatusException(
                     HttpStatus.NOT_FOUND,
-                    "continuous backup is not configured on this node. Add a [backup] section to" + " lightraft.toml.");
+                    "continuous backup is not configured on this node. Add a [backup] section to lightraft.toml, or set"
+                            + " lightraft.backup.to in an application.");
         }
         return backup;
     }

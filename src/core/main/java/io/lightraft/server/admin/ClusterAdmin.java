@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The administrative operations of a node, with their JSON results. The server offers them below {@code /admin}, the
- * starter as an actuator endpoint. A method that needs the leader must be called on it; the caller forwards the
+ * The administrative operations of a node, with their JSON results. They are offered below {@code /admin}, and in
+ * the starter's actuator endpoint. A method that needs the leader must be called on it; the caller forwards the
  * request. Methods block, and fail with a {@link ReplicaException}. Thread-safe.
  */
 public final class ClusterAdmin {
@@ -157,7 +157,8 @@ public final class ClusterAdmin {
         return new Snapshot(await(replica.maintenance().takeSnapshot(timeout)));
     }
 
-    FileSizes vacuum(Duration timeout) {
+    /** Rewrites this node's file without its free pages. */
+    public FileSizes vacuum(Duration timeout) {
         return await(replica.maintenance().rewriteFile(timeout));
     }
 

@@ -35,8 +35,8 @@ record ClusterRoutes(ClusterView view, SessionTokens sessions) {
 
     /** Issues a token for the user of the request. If the cluster has no users, the answer has no token. */
     private Object login(AdminRequest request) {
-        refuseToken(request.request().headers().firstHeader(HttpHeaders.AUTHORIZATION));
-        User user = User.of(request.request().servletRequest());
+        refuseToken(request.request().getHeader(HttpHeaders.AUTHORIZATION));
+        User user = User.of(request.request());
         if (user == null) {
             return new LoginResult(UserRole.ADMIN.toString(), null, null, null);
         }

@@ -3,6 +3,7 @@ package io.lightraft.server.admin;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import io.lightraft.server.NodeClient;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -13,36 +14,35 @@ import okhttp3.Headers;
 import okhttp3.Response;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.server.ResponseStatusException;
-import org.springframework.web.servlet.function.HandlerFunction;
-import org.springframework.web.servlet.function.ServerRequest;
-import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * Forwards a request to the leader's http port, and returns its answer. It can't share the starter's way over the peer
  * port, because servers of older releases accept admin calls only here.
  */
-record LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) {
+record LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) implements AdminApi.Forwarding {
 
     /** The header that counts how often a request was forwarded. */
     private static final String HOPS_HEADER = "Lightraft-Forwarded";
 
-    /** @param here answers the request when this node is the leader */
-    ServerResponse filter(ServerRequest request, HandlerFunction<ServerResponse> here) throws Exception {
+    @Override
+    public boolean forwards(AdminRequest request, HttpServletResponse response) throws IOException {
         ReplicaStatus now = status.get();
         int hops = hops(request);
         if (LeaderRouting.next(now, hops) == null) {
-            return here.handle(request);
+            return false;
         }
-        Duration timeout = LeaderRouting.waitFor(new AdminRequest(request).timeout());
+        Duration timeout = LeaderRouting.waitFor(request.timeout());
         String leader = leaderAddress(now);
-        byte[] body = new AdminRequest(request).body();
+        byte[] body = request.body();
         Headers.Builder headers = new Headers.Builder().add(HOPS_HEADER, String.valueOf(hops + 1));
-        Call call = client.forward(leader, request.servletRequest(), headers, body);
+        Call call = client.forward(leader, request.request(), headers, body);
         call.timeout().timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try (Response answer = call.execute()) {
-            return ServerResponse.status(answer.code())
-                    .header("Content-Type", answer.header("Content-Type", "application/json"))
-                    .body(answer.body().bytes());
+            byte[] json = answer.body().bytes();
+            response.setStatus(answer.code());
+            response.setContentType(answer.header("Content-Type", "application/json"));
+            response.getOutputStream().write(json);
+            return true;
         } catch (SSLHandshakeException e) {
             throw new ResponseStatusException(
                     HttpStatus.BAD_GATEWAY,
@@ -54,9 +54,9 @@ record LeaderForwarding(Supplier<ReplicaStatus> status, NodeClient client) {
         }
     }
 
-    private static int hops(ServerRequest request) {
+    private static int hops(AdminRequest request) {
         try {
-            return Math.max(0, request.servletRequest().getIntHeader(HOPS_HEADER));
+            return Math.max(0, request.request().getIntHeader(HOPS_HEADER));
         } catch (NumberFormatException e) {
             throw Problem.badRequest("the header " + HOPS_HEADER + " must be a number. Only nodes need to set it.");
         }

@@ -6,7 +6,6 @@ import static org.springframework.http.HttpMethod.POST;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.MemberRequest;
-import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,9 +32,11 @@ final class OperationRoutes {
     }
 
     private final ClusterAdmin admin;
+    private final LeaderOperations leader;
 
-    OperationRoutes(ClusterAdmin admin) {
+    OperationRoutes(ClusterAdmin admin, LeaderOperations leader) {
         this.admin = admin;
+        this.leader = leader;
     }
 
     List<AdminRoute> all() {
@@ -46,7 +47,7 @@ final class OperationRoutes {
                 change(DELETE, "members/{id}", call -> MemberRequest.remove(call.pathNodeId())),
                 change(POST, "members/{id}/promote", call -> MemberRequest.promote(call.pathNodeId())),
                 change(POST, "members/{id}/demote", call -> MemberRequest.demote(call.pathNodeId())),
-                onLeader(POST, "leader", call -> admin.transferLeadership(call.nodeId(), call.timeout())),
+                onLeader(POST, "leader", call -> leader.lead(call.nodeId(), call.timeout())),
                 onThisNode(POST, "snapshot", call -> admin.takeSnapshot(call.timeout())),
                 onThisNode(POST, "vacuum", call -> admin.vacuum(call.timeout())),
                 onThisNode(GET, "skip", call -> admin.skipped()),
@@ -56,7 +57,7 @@ final class OperationRoutes {
                 onThisNode(POST, "trust", call -> admin.trust(call.nodeId(), call.timeoutOr(VERIFY_TIMEOUT))),
                 onThisNode(GET, "changes", call -> admin.changes(call.timeout())),
                 onThisNode(DELETE, "changes/{consumer}", this::removeConsumer),
-                onLeader(GET, "transactions", call -> admin.transactions()),
+                onLeader(GET, "transactions", call -> leader.transactions(call.timeout())),
                 onLeader(DELETE, "transactions/{id}", this::rollBack));
     }
 
@@ -69,7 +70,7 @@ final class OperationRoutes {
     }
 
     private AdminRoute change(HttpMethod method, String path, Change change) {
-        return onLeader(method, path, call -> admin.changeMembers(change.of(call), call.timeout()));
+        return onLeader(method, path, call -> leader.changeMembers(change.of(call), call.timeout()));
     }
 
     private Object skip(AdminRequest request) throws IOException {
@@ -106,12 +107,12 @@ final class OperationRoutes {
         return removed;
     }
 
-    private Transaction rollBack(AdminRequest request) {
+    private Object rollBack(AdminRequest request) {
         String id = request.path("id");
         if (!id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
             throw Problem.badRequest("invalid transaction id. Use an id from GET /admin/transactions.");
         }
-        Transaction ended = admin.rollBack(UUID.fromString(id));
+        Object ended = leader.rollBack(UUID.fromString(id), request.timeout());
         if (ended == null) {
             throw new ResponseStatusException(
                     HttpStatus.NOT_FOUND, "transaction " + id + " is not open. It may have ended already.");

@@ -1,7 +1,12 @@
 package io.lightraft.server.admin;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lightraft.node.api.ReplicaException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import org.apache.coyote.BadRequestException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
@@ -9,13 +14,19 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.server.ResponseStatusException;
-import org.springframework.web.servlet.function.ServerRequest;
-import org.springframework.web.servlet.function.ServerResponse;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Answers failures with problem details (RFC 9457). The first sentence of the detail says what happened. */
 final class Problem {
 
     private static final Logger log = LoggerFactory.getLogger(Problem.class);
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Body(
+            @Nullable String detail,
+            String instance,
+            int status,
+            @Nullable String title) {}
 
     private Problem() {}
 
@@ -23,14 +34,15 @@ final class Problem {
         return new ResponseStatusException(HttpStatus.BAD_REQUEST, detail);
     }
 
-    static ServerResponse reply(Throwable failure, ServerRequest request) {
+    static void reply(Throwable failure, HttpServletRequest request, HttpServletResponse response) throws IOException {
         ProblemDetail problem = of(failure);
         if (problem.getStatus() == 500) {
             log.error("an admin request failed unexpectedly", failure);
         }
-        return ServerResponse.status(problem.getStatus())
-                .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-                .body(problem);
+        Body body = new Body(problem.getDetail(), request.getRequestURI(), problem.getStatus(), problem.getTitle());
+        response.setStatus(problem.getStatus());
+        response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
+        response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(body));
     }
 
     private static ProblemDetail of(Throwable failure) {

@@ -123,7 +123,7 @@ public final class ConsolePages {
         if (library == null && !OWN.contains(name)) {
             return null;
         }
-        StaticFile read = StaticFile.read(name, library == null ? "console/" + name : library.resource());
+        StaticFile read = StaticFile.read(name, library == null ? "lightraft/console/" + name : library.resource());
         files.put(name, read);
         return read;
     }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.HttpRequestHandler;
 import org.springframework.web.context.WebApplicationContext;
 
 /**
@@ -119,6 +120,11 @@ public final class HttpListener implements AutoCloseable {
     /** Makes Spring MVC's paths answer 404. For an embedded node, whose application has an actuator of its own. */
     public void disableManagement() {
         management.disable();
+    }
+
+    /** Like {@link #disableManagement}, but serves {@code /admin} with this handler. */
+    public void serveOnlyAdmin(HttpRequestHandler admin) {
+        management.serveOnlyAdmin(admin);
     }
 
     /**

@@ -3,11 +3,10 @@ package io.lightraft.server.admin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.web.MockHttpServletRequest;
-import org.springframework.web.servlet.function.ServerRequest;
 
 class OperationRoutesTests {
 
@@ -16,8 +15,8 @@ class OperationRoutesTests {
     void skipRefusesAnIndexThatNoEntryCanHave(String index) {
         MockHttpServletRequest http = new MockHttpServletRequest("POST", "/admin/skip");
         http.setContent(("{\"index\":" + index + "}").getBytes(UTF_8));
-        AdminRequest request = new AdminRequest(ServerRequest.create(http, List.of()));
-        OperationRoutes withoutCluster = new OperationRoutes(null);
+        AdminRequest request = new AdminRequest(http, Map.of());
+        OperationRoutes withoutCluster = new OperationRoutes(null, null);
         AdminRoute skip = withoutCluster.all().stream()
                 .filter(route -> route.toString().equals("POST /admin/skip"))
                 .findAny()

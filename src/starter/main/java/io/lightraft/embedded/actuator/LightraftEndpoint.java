@@ -11,6 +11,7 @@ import io.lightraft.jdbc.hrana.LocalNode;
 import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.admin.ClusterAdmin;
+import io.lightraft.server.console.ClusterView;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
@@ -35,6 +36,10 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code /actuator/lightraft}: the operations for managing the cluster.
  *
  * <pre>
+ * GET  /actuator/lightraft/cluster                the state of all nodes, with a summary
+ * GET  /actuator/lightraft/statements             what each statement has cost the cluster
+ * GET  /actuator/lightraft/slow                   the slow statements of all nodes
+ * POST /actuator/lightraft/vacuum                 shrinks this instance's file
  * GET  /actuator/lightraft/backup                 the database, as a SQLite file
  * GET  /actuator/lightraft/backups                the status of the continuous backup
  * POST /actuator/lightraft/backups                makes and verifies a database copy for it
@@ -60,6 +65,9 @@ public final class LightraftEndpoint {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    private static final List<String> REPORTS =
+            List.of("cluster", "statements", "slow", "transactions", "changes", "backups", "leases");
+
     @JsonInclude(JsonInclude.Include.NON_NULL)
     private record Done(
             String done, @Nullable Integer nodeId, @Nullable Long index) {}
@@ -73,14 +81,17 @@ public final class LightraftEndpoint {
     }
 
     /**
-     * Downloads a backup of the database, or reports on the transactions, the change feed, the continuous backup or read leases.
+     * Downloads a backup of the database, or returns one of the reports.
      *
      * @return null (a 404) for any other path, and for a backup if the node is not running
      */
     @ReadOperation(produces = {"application/octet-stream", "application/json"})
     public @Nullable Object read(@Selector String what) throws IOException {
-        if (List.of("transactions", "changes", "backups", "leases").contains(what)) {
+        if (REPORTS.contains(what)) {
             WebEndpointResponse<?> reply = attempt(() -> switch (what) {
+                case "cluster" -> reply(200, part(ClusterView.class).state());
+                case "statements" -> reply(200, part(ClusterView.class).statements());
+                case "slow" -> reply(200, part(ClusterView.class).slowStatements());
                 case "backups" -> backups(false);
                 case "leases" -> reply(200, leases());
                 case "changes" -> reply(200, part(ClusterAdmin.class).changes(TIMEOUT));
@@ -116,6 +127,7 @@ public final class LightraftEndpoint {
             @Nullable String readLeases) {
         return attempt(() -> switch (operation) {
             case "verify" -> reply(200, part(ClusterAdmin.class).verify(TIMEOUT));
+            case "vacuum" -> reply(200, part(ClusterAdmin.class).vacuum(TIMEOUT), new Done("vacuum", null, null));
             case "backups" -> backups(true);
             case "leader", "remove", "add", "trust" ->
                 nodeId == null
@@ -138,7 +150,7 @@ public final class LightraftEndpoint {
             default ->
                 refusal(
                         404,
-                        "unknown operation. Use verify, trust, backups, leader, add, remove, skip, allow, rollback, forget or leases.");
+                        "unknown operation. Use verify, trust, vacuum, backups, leader, add, remove, skip, allow, rollback, forget or leases.");
         });
     }
 
@@ -164,7 +176,7 @@ public final class LightraftEndpoint {
             case "add" -> admin.add(nodeId, TIMEOUT);
             case "trust" -> part(ClusterAdmin.class).trust(NodeId.of(nodeId), TIMEOUT);
             case "remove" -> admin.remove(nodeId, TIMEOUT);
-            default -> admin.lead(nodeId, TIMEOUT);
+            default -> admin.lead(NodeId.of(nodeId), TIMEOUT);
         };
     }
 

@@ -20,6 +20,9 @@ const ROLES = {
   BLANK: 'No data yet', REMOVED: 'Removed', STOPPED: 'Stopped'
 }
 
+/** An instance of an application need not open one. */
+const hasHttpPort = node => !node.httpAddress.endsWith(':0')
+
 export default function cluster(root) {
   const headline = h('h1', { role: 'status' }, 'Loading…')
   const further = h('p', { hidden: true })
@@ -117,7 +120,7 @@ export default function cluster(root) {
         node.fault ? 'Connected, but it does not report its status.'
           : node.connected ? 'Connected, but it runs an older release that does not report its status.' : lastSeen(node.nodeId)),
       h('div.foot', null,
-        h('a', { href: address(node.httpAddress), title: 'Open the console on this node' }, node.httpAddress),
+        hasHttpPort(node) && h('a', { href: address(node.httpAddress), title: 'Open the console on this node' }, node.httpAddress),
         may('admin') && choices(node, state).length > 0
           && h('button.quiet', { click: () => manage(node), 'aria-label': `Manage node ${node.nodeId}` }, 'Manage')))
   }
@@ -269,7 +272,7 @@ function note(history, state) {
     }
     history.lost = false
     history.asked = state.nodeId
-    history.addresses = state.nodes.map(node => ({ id: node.nodeId, http: node.httpAddress }))
+    history.addresses = state.nodes.filter(hasHttpPort).map(node => ({ id: node.nodeId, http: node.httpAddress }))
     const reports = state.nodes.flatMap(node => node.report ?? [])
     reports.forEach(report => { sample.applied[report.nodeId] = report.lastApplied })
     const known = reports.filter(report => report.writesPerSecond != null)

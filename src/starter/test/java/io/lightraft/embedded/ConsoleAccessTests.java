@@ -1,0 +1,99 @@
+package io.lightraft.embedded;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.lightraft.app.config.StartupException;
+import io.lightraft.server.console.ConsolePages;
+import io.lightraft.server.http.HttpListener;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.core.io.ClassPathResource;
+
+/** Who can reach the console and {@code /admin} of an application. */
+class ConsoleAccessTests {
+
+    private static final int ANY_PORT = 0;
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @TempDir
+    Path directory;
+
+    private EmbeddedNode node(Integer port, Path password, boolean console) {
+        Duration minute = Duration.ofMinutes(1);
+        return new EmbeddedNode(
+                new LightraftProperties(
+                        directory, List.of(), null, null, port, null, password, minute, null, minute, Map.of(), null,
+                        null, console),
+                failure -> {});
+    }
+
+    private int status(EmbeddedNode node, String path, String... headers) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                URI.create("http://127.0.0.1:" + node.part(HttpListener.class).port() + path));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return http.send(request.build(), BodyHandlers.discarding()).statusCode();
+    }
+
+    @Test
+    void anHttpPortAloneServesNeither() throws Exception {
+        try (EmbeddedNode node = node(ANY_PORT, null, /* console= */ false)) {
+            node.start();
+
+            for (String path : List.of("/console/", "/admin/cluster", "/admin/statements")) {
+                assertThat(status(node, path)).as(path).isEqualTo(404);
+            }
+        }
+    }
+
+    @Test
+    void withAPasswordTheyNeedTheNodesLoginAlsoAfterARestart() throws Exception {
+        Path password = Files.writeString(directory.resolve("password"), "correct horse");
+        String login = "Basic " + Base64.getEncoder().encodeToString("admin:correct horse".getBytes(UTF_8));
+        try (EmbeddedNode node = node(ANY_PORT, password, /* console= */ true)) {
+            node.start();
+            node.stop();
+            node.start();
+
+            for (String path : List.of("/admin/cluster", "/admin/statements", "/admin/transactions")) {
+                assertThat(status(node, path)).as(path).isEqualTo(401);
+                assertThat(status(node, path, "Authorization", login)).as(path).isEqualTo(200);
+            }
+            assertThat(status(node, "/actuator/health", "Authorization", login)).isEqualTo(404);
+        }
+    }
+
+    @Test
+    void theStarterHasAllFilesOfTheConsoleWhereSpringBootDoesNotServeThem() throws Exception {
+        try (EmbeddedNode node = node(ANY_PORT, null, /* console= */ true)) {
+            node.start();
+
+            for (String file : ConsolePages.all()) {
+                assertThat(status(node, "/console/" + file)).as(file).isEqualTo(200);
+            }
+            assertThat(new ClassPathResource("META-INF/resources/webjars").exists())
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void theConsoleNeedsAPort() {
+        assertThatExceptionOfType(StartupException.class)
+                .isThrownBy(() -> node(null, null, /* console= */ true))
+                .withMessageContaining("lightraft.http-port");
+    }
+}
