@@ -148,8 +148,25 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         if (isSavepoint(exchange)) {
             return with(exchange.session, savepoint(transaction, exchange));
         } else if (!transaction.isProtected && !isIntact(own)) {
-            return with(exchange.session, transaction.with(own.unknown(), transaction.savepoints));
+            return runOnOverwrittenRows(exchange);
         }
+        return runOnOwnRows(exchange);
+    }
+
+    /** Any answer is allowed. But the others may change the rows back, and after the right answer it can then commit. */
+    private Model runOnOverwrittenRows(Exchange exchange) {
+        Open transaction = open.get(exchange.session);
+        Model lost = with(exchange.session, transaction.with(transaction.own.unknown(), transaction.savepoints));
+        try {
+            return setting.reference.canHold(transaction.own.over(committed)) ? runOnOwnRows(exchange) : lost;
+        } catch (AssertionError otherAnswer) {
+            return lost;
+        }
+    }
+
+    private Model runOnOwnRows(Exchange exchange) {
+        Open transaction = open.get(exchange.session);
+        OwnWrites own = transaction.own;
         boolean defers = transaction.start == Start.BEGIN_AND_DEFER_FOREIGN_KEYS;
         Effect effect = setting.reference.run(exchange.sql, own.over(committed), defers);
         GeneratedKeys known = keys.match(exchange.answer, effect.answer(), exchange.sql);

@@ -44,7 +44,8 @@ record OwnWrites(Map<RowId, Held> rows, boolean isKnown) {
         for (RowId id : all) {
             String own = effect.rows().get(id);
             if (effect.locked().contains(id) || !Objects.equals(before.get(id), own)) {
-                held.put(id, new Held(committed.get(id), own));
+                String taken = rows.containsKey(id) ? rows.get(id).committed : committed.get(id);
+                held.put(id, new Held(taken, own));
             }
         }
         return new OwnWrites(held, isKnown);
