@@ -184,7 +184,7 @@ public final class GroupCommit {
 
     private synchronized boolean canFollow() {
         return !inFlight.isEmpty()
-                && pacing.isQuiet(inFlight.size())
+                && !pacing.isCongested()
                 && noneNeedsCheck(inFlight.getLast().term());
     }
 

@@ -12,8 +12,14 @@ import java.util.concurrent.TimeUnit;
 public final class Pacing {
 
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
-    /** With fewer transactions under way, the node waits for disk and network, and has time for a round for each. */
-    private static final int BUSY_TRANSACTIONS = 16;
+
+    /** Rounds that take this much longer than the fastest are queueing for a processor or a disk. */
+    private static final double CONGESTED_SLOWDOWN = 1.5;
+
+    private static final double NEWEST_WEIGHT = 0.125;
+
+    /** The fastest round is forgotten by this factor with each later one, as the network may have become slower. */
+    private static final double FORGETTING = 1.0002;
 
     /** The open transactions that may join a round soon. */
     public interface Active {
@@ -32,21 +38,25 @@ public final class Pacing {
 
     private int lastSize;
     private long lastNanos;
+    private double usualNanos;
+    private double fastestNanos = Double.POSITIVE_INFINITY;
 
     public Pacing(Active active, ScheduledExecutorService timer) {
         this.active = active;
         this.timer = timer;
     }
 
-    /** Whether so few transactions are under way, with those that are being committed, that none should wait for others. */
-    boolean isQuiet(int committing) {
-        return active.count(lastNanos) + committing < BUSY_TRANSACTIONS;
+    /** Whether rounds slow each other down. Otherwise they mostly wait for the network, and each COMMIT can have its own. */
+    boolean isCongested() {
+        return usualNanos > CONGESTED_SLOWDOWN * fastestNanos;
     }
 
     /** Notes how many transactions a round has served, and how long it took. */
     public void completed(int size, long nanos) {
         lastSize = size;
         lastNanos = nanos;
+        usualNanos += NEWEST_WEIGHT * (nanos - usualNanos);
+        fastestNanos = Math.min((double) nanos, FORGETTING * fastestNanos);
     }
 
     /**
@@ -85,7 +95,7 @@ public final class Pacing {
      * served one transaction, nobody waits.
      */
     long delayNanos(int waiting, long waitedNanos, long ranNanos) {
-        if (waiting >= 2 * lastSize - 1 || isQuiet(lastSize) || waiting >= enough()) {
+        if (waiting >= 2 * lastSize - 1 || !isCongested() || waiting >= enough()) {
             return 0;
         }
         long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);

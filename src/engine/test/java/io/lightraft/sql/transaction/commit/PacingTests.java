@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PacingTests {
@@ -10,6 +11,11 @@ class PacingTests {
 
     private int open = 30;
     private final Pacing pacing = new Pacing(maxIdle -> open, null);
+
+    @BeforeEach
+    void beginCongested() {
+        pacing.completed(1, MILLISECOND / 100);
+    }
 
     @Test
     void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
@@ -21,18 +27,18 @@ class PacingTests {
 
     @Test
     void aGroupAlsoWaitsForTheClientsOfTheLastOne() {
-        Pacing commits = new Pacing(maxIdle -> open, null);
         open = 16;
-        commits.completed(20, 2 * MILLISECOND);
+        pacing.completed(20, 2 * MILLISECOND);
 
-        assertThat(commits.delayNanos(13, 0, 0)).isPositive();
-        assertThat(commits.delayNanos(14, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(13, 0, 0)).isPositive();
+        assertThat(pacing.delayNanos(14, 0, 0)).isZero();
     }
 
     @Test
     void aGroupDoesNotWaitForTransactionsThatHaveBeenIdleForLongerThanACommitTakes() {
         long idleNanos = 10 * MILLISECOND;
         Pacing commits = new Pacing(maxIdle -> maxIdle < idleNanos ? 4 : 30, null);
+        commits.completed(1, MILLISECOND / 100);
 
         commits.completed(8, 2 * MILLISECOND);
         assertThat(commits.delayNanos(4, 0, 0)).isZero();
@@ -42,12 +48,40 @@ class PacingTests {
     }
 
     @Test
-    void aFewClientsNeverWaitForEachOther() {
-        Pacing commits = new Pacing(maxIdle -> open, null);
-        open = 10;
-        commits.completed(5, 2 * MILLISECOND);
+    void twoClientsNeverWaitForEachOther() {
+        open = 2;
+        pacing.completed(2, 2 * MILLISECOND);
 
-        assertThat(commits.delayNanos(1, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
+    }
+
+    @Test
+    void nobodyWaitsUntilRoundsSlowEachOtherDown() {
+        Pacing distant = new Pacing(maxIdle -> open, null);
+
+        complete(distant, 20, 2 * MILLISECOND);
+        assertThat(distant.delayNanos(1, 0, 0)).isZero();
+
+        complete(distant, 20, 5 * MILLISECOND);
+        assertThat(distant.delayNanos(1, 0, 0)).isPositive();
+
+        complete(distant, 20, 2 * MILLISECOND);
+        assertThat(distant.delayNanos(1, 0, 0)).isZero();
+    }
+
+    @Test
+    void aNetworkThatStaysSlowerStopsCountingAsCongestion() {
+        complete(pacing, 20, 5 * MILLISECOND);
+        assertThat(pacing.isCongested()).isTrue();
+
+        complete(pacing, 50_000, 5 * MILLISECOND);
+        assertThat(pacing.isCongested()).isFalse();
+    }
+
+    private static void complete(Pacing pacing, int rounds, long nanos) {
+        for (int i = 0; i < rounds; i++) {
+            pacing.completed(5, nanos);
+        }
     }
 
     @Test
