@@ -136,6 +136,11 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     }
 
     @Override
+    public void executeTyped(String sql) throws SQLException {
+        sqlite.runOne(new BoundStatement(sql), Rows.ALL);
+    }
+
+    @Override
     public List<@Nullable Object[]> run(String sql, Object... values) throws SQLException {
         return connection.queries(call).run(sql, values);
     }

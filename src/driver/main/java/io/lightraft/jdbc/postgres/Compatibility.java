@@ -18,6 +18,9 @@ public final class Compatibility {
     /** Runs SQLite's SQL as it is, in the connection's transaction. */
     public interface Session extends TableKeys.Query {
         void execute(String sql) throws SQLException;
+
+        /** Runs a statement that has a program's query in it, and so needs what {@code types=declared} does. */
+        void executeTyped(String sql) throws SQLException;
     }
 
     /** What a statement needs. */

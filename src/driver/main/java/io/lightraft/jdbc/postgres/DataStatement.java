@@ -10,7 +10,9 @@ import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -25,6 +27,7 @@ final class DataStatement implements Expressions.Context {
     /** What the result depends on, besides the text and the schema. */
     record Settings(DateTimes dateTimes, ZoneOffset offset, boolean likeRespectsCase) {}
 
+    private final String sql;
     private final Tokens tokens;
     private final OperandTypes operands;
     private final Expressions expressions;
@@ -36,8 +39,22 @@ final class DataStatement implements Expressions.Context {
     /** The FROM of a query that has been run for the arguments of {@code setval}. */
     private OptionalInt consumedFrom = OptionalInt.empty();
 
+    /** By their expressions, the types of the columns that subqueries compute. Shared with the copies that find them. */
+    private final Map<Range, DataType> computedColumns;
+
     DataStatement(String sql, TableColumn.Catalog catalog, Settings settings, SequenceCalls sequences) {
-        tokens = new Tokens(Clauses.respell(sql));
+        this(Clauses.respell(sql), catalog, settings, sequences, new HashMap<>());
+    }
+
+    private DataStatement(
+            String sql,
+            TableColumn.Catalog catalog,
+            Settings settings,
+            SequenceCalls sequences,
+            Map<Range, DataType> computedColumns) {
+        this.sql = sql;
+        this.computedColumns = computedColumns;
+        tokens = new Tokens(sql);
         operands = new OperandTypes(tokens, catalog);
         casts = new Casts(settings.dateTimes);
         expressions = new Expressions(tokens, this, casts);
@@ -63,6 +80,8 @@ final class DataStatement implements Expressions.Context {
         for (Range item : set < 0 ? List.<Range>of() : operands.listAfter(set)) {
             if (tokens.is(item.first() + 1, "=")) {
                 assign(new Range(item.first() + 2, item.last()), find(columns, item.first()));
+            } else if (tokens.is(item.first(), "(") && !tokens.is(tokens.partner(item.last()) + 1, "SELECT")) {
+                assignRow(tokens.split(tokens.partner(item.last()), ","), listed(columns, item.first()));
             }
         }
         int rows = tokens.find(table, tokens.size(), "VALUES", "SELECT");
@@ -79,9 +98,7 @@ final class DataStatement implements Expressions.Context {
                         .filter(column -> !column.isGenerated())
                         .map(Optional::of)
                         .toList()
-                : tokens.split(list, ",").stream()
-                        .map(name -> find(columns, name.first()))
-                        .toList();
+                : listed(columns, list);
         if (tokens.is(rows, "SELECT")) {
             assignRow(OperandTypes.selected(tokens, rows), targets);
         } else {
@@ -89,6 +106,12 @@ final class DataStatement implements Expressions.Context {
                 assignRow(tokens.split(row.first(), ","), targets);
             }
         }
+    }
+
+    private List<Optional<TableColumn>> listed(List<TableColumn> columns, int open) {
+        return tokens.split(open, ",").stream()
+                .map(name -> find(columns, name.first()))
+                .toList();
     }
 
     private Optional<TableColumn> find(List<TableColumn> columns, int name) {
@@ -108,9 +131,13 @@ final class DataStatement implements Expressions.Context {
             return;
         }
         Value value = expressions.value(range);
-        String stored = tokens.is(range.first(), "DEFAULT")
-                ? defaultOf(column.get(), range)
-                : casts.assign(value, typeOf(column.get().type()));
+        DataType type = typeOf(column.get().type());
+        boolean isSum = tokens.find(range.first() + 1, range.last(), "+", "-") >= 0;
+        if (type.isTemporal() && isSum && value.type().is(Kind.UNKNOWN)) { // SQLite would add to the year
+            throw new Refusal(tokens.source(range), "The type of its date is unknown. Cast it, as in x::date + 1.");
+        }
+        String stored =
+                tokens.is(range.first(), "DEFAULT") ? defaultOf(column.get(), range) : casts.assign(value, type);
         if (!stored.equals(value.sql())) {
             tokens.replace(range.first(), range.last(), stored);
         }
@@ -132,7 +159,22 @@ final class DataStatement implements Expressions.Context {
 
     @Override
     public DataType typeOf(Range operand) throws SQLException {
-        return operands.of(operand).map(DataStatement::typeOf).orElse(DataType.UNKNOWN);
+        Optional<DeclaredType> column = operands.of(operand);
+        if (column.isPresent()) {
+            return typeOf(column.get());
+        }
+        Optional<Range> computed = operands.computing(operand);
+        return computed.isPresent() ? typeOfComputed(computed.get()) : DataType.UNKNOWN;
+    }
+
+    /** The subquery may come later in the text, so a copy of the statement reads it. */
+    private DataType typeOfComputed(Range expression) throws SQLException {
+        if (computedColumns.putIfAbsent(expression, DataType.UNKNOWN) == null) {
+            DataStatement copy =
+                    new DataStatement(sql, catalog, settings, (function, name, values) -> "0", computedColumns);
+            computedColumns.put(expression, copy.expressions.typeOf(expression));
+        }
+        return computedColumns.getOrDefault(expression, DataType.UNKNOWN);
     }
 
     @Override

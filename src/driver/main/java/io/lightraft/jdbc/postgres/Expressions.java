@@ -4,6 +4,7 @@ import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.Times.Interval;
+import io.lightraft.jdbc.text.OperandTypes;
 import io.lightraft.jdbc.text.Tokens;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
@@ -70,6 +71,9 @@ final class Expressions {
     /** The types of the operands found so far, by their tokens. */
     private final Map<Range, DataType> types = new HashMap<>();
 
+    /** The intervals that are alone in parentheses, by the opening one. */
+    private final Map<Integer, Interval> enclosedIntervals = new HashMap<>();
+
     Expressions(Tokens tokens, Context context, Casts casts) {
         this.tokens = tokens;
         this.context = context;
@@ -81,6 +85,12 @@ final class Expressions {
         Range all = new Range(0, tokens.size() - 1);
         scan(all);
         return value(all);
+    }
+
+    /** Edits only some tokens, and returns their type. */
+    DataType typeOf(Range expression) throws SQLException {
+        scan(expression);
+        return value(expression).type();
     }
 
     /** Returns some tokens after {@link #rewrite}. They have a type if they are one operand. */
@@ -242,8 +252,12 @@ final class Expressions {
 
     /** PostgreSQL joins texts after it has computed, and SQLite before. */
     private Operand concatenation(int at) throws SQLException {
-        Operand first = withoutInterval(sum(at));
-        Operand last = first;
+        Operand first = sum(at);
+        if (first.interval.isPresent() && tokens.is(at - 1, "(") && tokens.partner(at - 1) == first.next()) {
+            enclosedIntervals.put(at - 1, first.interval.get());
+            return first;
+        }
+        Operand last = withoutInterval(first);
         while (continues(last, "||")) {
             if (last.equals(first)) {
                 asPart(first);
@@ -417,11 +431,14 @@ final class Expressions {
                     .filter(part -> tokens.is(part.first() - 1, "THEN", "ELSE"))
                     .toList());
         } else if (tokens.is(open + 1, "SELECT")) {
-            type = context.typeOf(new Range(open, close));
+            type = value(OperandTypes.selectedValue(tokens, open + 1)).type();
+            if (type.is(Kind.UNKNOWN)) {
+                type = context.typeOf(new Range(open, close));
+            }
         } else {
             type = types.getOrDefault(new Range(open + 1, close - 1), DataType.UNKNOWN);
         }
-        return new Operand(open, close, type);
+        return new Operand(new Range(open, close), type, Optional.ofNullable(enclosedIntervals.get(open)));
     }
 
     /** Returns the type of an expression that chooses among others, and gives that type to those that differ. */
@@ -543,6 +560,8 @@ final class Expressions {
             case "COALESCE", "NULLIF", "MIN", "MAX", "ABS" -> new Operand(first, close, oneOf(arguments));
             case "ROUND", "FLOOR", "CEIL", "SUM" ->
                 new Operand(first, close, common(oneOf(arguments), DataType.BIGINT));
+            case "AVG" -> new Operand(first, close, common(oneOf(arguments), DataType.NUMERIC));
+            case "SQRT", "POWER", "EXP", "LN" -> new Operand(first, close, DataType.DOUBLE);
             case "COUNT" -> new Operand(first, close, DataType.BIGINT);
             case "DATE" -> new Operand(first, close, arguments.size() == 1 ? DataType.DATE : DataType.UNKNOWN);
             case "SUBSTR", "SUBSTRING", "REPLACE", "TRIM" -> new Operand(first, close, DataType.TEXT);

@@ -25,6 +25,11 @@ final class Schema {
         session.execute(sql);
     }
 
+    /** See {@link Compatibility.Session#executeTyped}. */
+    void runTyped(String sql) throws SQLException {
+        session.executeTyped(sql);
+    }
+
     List<@Nullable Object[]> rows(String query, Object... values) throws SQLException {
         return session.run(query, values);
     }

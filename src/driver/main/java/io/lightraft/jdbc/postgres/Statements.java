@@ -118,7 +118,7 @@ final class Statements {
             words.expect("AS ENUM");
             tables.enums.create(name, words.group().words());
         } else if (words.sees("VIRTUAL TABLE") || (words.sees("TRIGGER") && !CreateTable.mentions(sql, "EXECUTE"))) {
-            schema.run(sql); // SQLite's own
+            schema.runTyped(sql); // SQLite's own
         } else {
             throw unknown(words);
         }
@@ -130,11 +130,23 @@ final class Statements {
         if (ifMissing && tables.exists(name)) {
             return;
         }
-        if (words.accept("AS")) {
-            schema.run("CREATE " + kind + " " + quote(name.name()) + " AS " + query(words));
-        } else {
+        if (!words.accept("AS")) {
             tables.create(kind, name, words);
+        } else if (kind.equals("TABLE")) {
+            createTableAs(quote(name.name()), query(words));
+        } else { // a temporary table may hide one that its query reads
+            schema.runTyped("CREATE " + kind + " " + quote(name.name()) + " AS " + query(words));
         }
+    }
+
+    /** SQLite would erase the columns' types. A view shows them, with BLOB for a column of mixed values. */
+    private void createTableAs(String table, String query) throws SQLException {
+        schema.run("CREATE TEMP VIEW copied_rows AS " + query);
+        List<String> columns = schema.names(
+                "SELECT format('\"%w\" %s', name, nullif(type, 'BLOB')) FROM pragma_table_info('copied_rows')");
+        schema.run("DROP VIEW temp.copied_rows");
+        schema.run("CREATE TABLE " + table + " (" + String.join(", ", columns) + ")");
+        schema.runTyped("INSERT INTO " + table + " " + query);
     }
 
     private void createView(Cursor words, String kind, boolean replaces) throws SQLException {
@@ -145,7 +157,7 @@ final class Statements {
         if (replaces) {
             schema.run("DROP VIEW IF EXISTS " + name);
         }
-        schema.run("CREATE " + kind + ifMissing + name + columns + " AS " + query(words));
+        schema.runTyped("CREATE " + kind + ifMissing + name + columns + " AS " + query(words));
         schema.rows("SELECT * FROM " + name + " LIMIT 0"); // SQLite would accept a query that can't run
     }
 

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.text;
 import io.lightraft.jdbc.text.Tokens.Range;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -30,6 +31,22 @@ public final class OperandTypes {
                 .findFirst();
     }
 
+    /** Returns the expression behind a name, if exactly one SELECT in the statement gives that name as an alias. */
+    public Optional<Range> computing(Range name) {
+        List<Range> found = new ArrayList<>();
+        for (int at = 0; operands.isQualifiedName(name) && at < tokens.size(); at++) {
+            for (Range item : tokens.is(at, "SELECT") ? scopes.at(at).selected : List.<Range>of()) {
+                boolean isOwn = item.first() <= name.first() && name.last() <= item.last();
+                if (!isOwn
+                        && operands.hasAlias(item)
+                        && SqlNames.same(tokens.name(item.last()), tokens.name(name.last()))) {
+                    found.add(operands.withoutAlias(item));
+                }
+            }
+        }
+        return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+    }
+
     /** Returns the token that names the table of an INSERT or UPDATE. */
     public OptionalInt written() {
         return scopes.written().stream().mapToInt(Integer::intValue).findFirst();
@@ -45,14 +62,19 @@ public final class OperandTypes {
         return new Operands(tokens).selected(select);
     }
 
+    /** Returns the first item of a SELECT, without its alias. */
+    public static Range selectedValue(Tokens tokens, int select) {
+        Operands operands = new Operands(tokens);
+        return operands.withoutAlias(operands.selected(select).get(0));
+    }
+
     /** Returns the first expression of any SELECT that has this alias, or this text. */
     public Optional<Range> selectedAs(String label) {
         for (int at = 0; at < tokens.size(); at++) {
             for (Range item : tokens.is(at, "SELECT") ? operands.selected(at) : List.<Range>of()) {
                 int last = item.last();
-                boolean hasAlias = last > item.first() && operands.isName(last) && !tokens.is(last - 1, ".");
-                if (hasAlias && SqlNames.same(tokens.name(last), label)) {
-                    return Optional.of(new Range(item.first(), tokens.is(last - 1, "AS") ? last - 2 : last - 1));
+                if (operands.hasAlias(item) && SqlNames.same(tokens.name(last), label)) {
+                    return Optional.of(operands.withoutAlias(item));
                 } else if (tokens.source(item).equals(label) && (last > item.first() || !operands.isName(last))) {
                     return Optional.of(item);
                 }

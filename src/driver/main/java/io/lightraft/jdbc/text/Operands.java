@@ -111,6 +111,13 @@ final class Operands {
                 && !tokens.is(last, "ISNULL", "NOTNULL");
     }
 
+    Range withoutAlias(Range item) {
+        if (!hasAlias(item)) {
+            return item;
+        }
+        return new Range(item.first(), item.last() - (tokens.is(item.last() - 1, "AS") ? 2 : 1));
+    }
+
     /** Whether the tokens are a name, with or without qualifiers. */
     boolean isQualifiedName(Range range) {
         return isName(range.first()) && lastName(range.first()) == range.last();

@@ -271,7 +271,7 @@ final class ValueSources {
             for (Range item : scope.selected) {
                 boolean mayBeMeant = item.last() < at && !tokens.is(at - 1, ".") && operands.hasAlias(item);
                 if (mayBeMeant && SqlNames.same(tokens.name(item.last()), name)) {
-                    return Optional.of(new Output(name, of(withoutAlias(item)), true));
+                    return Optional.of(new Output(name, of(operands.withoutAlias(item)), true));
                 }
             }
         }
@@ -373,15 +373,11 @@ final class ValueSources {
             if (tokens.is(item.last(), "*")) {
                 row.addAll(visibleColumns(select, item.last()));
             } else if (operands.hasAlias(item)) {
-                row.add(new Output(tokens.name(item.last()), of(withoutAlias(item))));
+                row.add(new Output(tokens.name(item.last()), of(operands.withoutAlias(item))));
             } else {
                 row.add(new Output(tokens.name(operands.lastName(item.first())), of(item)));
             }
         }
         return row;
-    }
-
-    private Range withoutAlias(Range item) {
-        return new Range(item.first(), item.last() - (tokens.is(item.last() - 1, "AS") ? 2 : 1));
     }
 }
