@@ -554,6 +554,7 @@ paths:
       tags: [Cluster]
       operationId: transferLeadership
       summary: Transfers leadership to another voter.
+      description: Open transactions get a few seconds to finish first, and new ones wait for the new leader.
       parameters:
         - $ref: "#/components/parameters/adminTimeout"
       requestBody:

@@ -2,12 +2,15 @@ package io.lightraft.app;
 
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.node.Replica;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.ReaderPool;
+import io.lightraft.sql.UnfinishedWork;
 import io.lightraft.sql.feed.read.ChangeFeed;
+import io.lightraft.sql.transaction.TransactionDrain;
 import io.lightraft.sql.transaction.TransactionServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,6 +37,7 @@ final class NodeLifecycle implements SmartLifecycle {
     private final @Nullable HttpListener httpListener;
     private final @Nullable QueryListener queryListener;
     private final TransactionServer transactions;
+    private final UnfinishedWork unfinished;
     private final ReaderPool readers;
     private final ChangeFeed feed;
     private final @Nullable ContinuousBackup backup;
@@ -47,11 +51,13 @@ final class NodeLifecycle implements SmartLifecycle {
             @Nullable HttpListener httpListener,
             @Nullable QueryListener queryListener,
             TransactionServer transactions,
+            UnfinishedWork unfinished,
             ReaderPool readers,
             ChangeFeed feed,
             @Nullable ContinuousBackup backup) {
         this.backup = backup;
         this.transactions = transactions;
+        this.unfinished = unfinished;
         this.readers = readers;
         this.feed = feed;
         this.transport = transport;
@@ -87,8 +93,6 @@ final class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        // The http port waits for its requests at the end of the stop. A long query would hold it up for minutes.
-        CompletableFuture.delayedExecutor(READ_GRACE_SECONDS, TimeUnit.SECONDS).execute(readers::close);
         if (httpListener != null) {
             httpListener.stopAccepting();
         }
@@ -96,8 +100,9 @@ final class NodeLifecycle implements SmartLifecycle {
         if (backup != null) {
             backup.prepareStop();
         }
-        // Transfer leadership while this node still answers, so that its clients' writes finish under the next leader.
-        replica.handOver();
+        handOver();
+        // The http port waits for its requests at the end of the stop. A long query would hold it up for minutes.
+        CompletableFuture.delayedExecutor(READ_GRACE_SECONDS, TimeUnit.SECONDS).execute(readers::close);
         try {
             if (queryListener != null) {
                 queryListener.stop();
@@ -115,6 +120,22 @@ final class NodeLifecycle implements SmartLifecycle {
             if (httpListener != null) {
                 httpListener.stop(ANSWER_TIMEOUT);
             }
+        }
+    }
+
+    /**
+     * Transfers leadership while this node still answers, so that its clients' work finishes under the next leader. A node
+     * that is not ready waits for no transaction, as it could hardly finish any.
+     */
+    private void handOver() {
+        boolean isReady = replica.status().ready();
+        Deadline ofOpenWork = Deadline.in(TransactionDrain.GRACE);
+        Duration drainTime = isReady ? TransactionDrain.LIMIT : Duration.ZERO;
+        try (TransactionDrain drain = transactions.newDrain(drainTime)) {
+            replica.handOver(drain, drainTime);
+        }
+        if (isReady) {
+            unfinished.await(ofOpenWork, TransactionDrain.GRACE);
         }
     }
 

@@ -19,6 +19,7 @@ import io.lightraft.node.transport.HttpTransport;
 import io.lightraft.node.transport.RpcListener;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
+import io.lightraft.sql.Database;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
@@ -108,10 +109,20 @@ class ReplicaConfiguration {
             @Nullable HttpListener httpListener,
             @Nullable QueryListener queryListener,
             TransactionServer transactions,
+            Database database,
             ReaderPool readers,
             ChangeFeed feed,
             @Nullable ContinuousBackup backup) {
         return new NodeLifecycle(
-                transport, replica, rpcListener, httpListener, queryListener, transactions, readers, feed, backup);
+                transport,
+                replica,
+                rpcListener,
+                httpListener,
+                queryListener,
+                transactions,
+                database.unfinishedWork(),
+                readers,
+                feed,
+                backup);
     }
 }

@@ -13,6 +13,7 @@ import io.lightraft.jdbc.transaction.AutoBeginPolicy;
 import io.lightraft.jdbc.transaction.AutoBeginPolicy.Choice;
 import io.lightraft.jdbc.transaction.BeginMode;
 import io.lightraft.jdbc.transaction.DeadlockResolver;
+import io.lightraft.jdbc.transaction.ThreadTransactions;
 import io.lightraft.jdbc.transaction.Transaction;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class TransactionStarter {
 
     private static final long ROLLBACK_TIMEOUT_MILLIS = 1_000;
+
+    /** A leader that is handing over holds new transactions back, except those that an open one may be waiting for. */
+    private static final String NESTED = " /* nested */";
 
     /** The mode that {@link Property#BEGIN} prescribes, or null if {@link AutoBeginPolicy} chooses it. */
     private final @Nullable BeginMode fixed;
@@ -73,7 +77,7 @@ final class TransactionStarter {
     private ReplyReader begin(BeginMode mode, @Nullable Choice choice, List<Step> steps, ParsedSql firstSql, Call call)
             throws SQLException {
         List<Step> all = new ArrayList<>(steps.size() + 1);
-        all.add(new Step(When.ALWAYS, mode.sql));
+        all.add(new Step(When.ALWAYS, ThreadTransactions.isAnyOpen() ? mode.sql + NESTED : mode.sql));
         all.addAll(steps);
         if (mode == BeginMode.IMMEDIATE) {
             deadlocks.mayWait();

@@ -46,6 +46,7 @@ public final class Database implements SqlEngine {
     private final StatementRouter router;
     private final PlanRunner runner;
     private final SessionTransactions transactions;
+    private final UnfinishedWork unfinished = new UnfinishedWork();
     private final Descriptions descriptions;
     private final RequestLog requests;
     private final FeedReads feed;
@@ -86,7 +87,8 @@ public final class Database implements SqlEngine {
                 drops,
                 new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())),
                 new LocalTransactions(reads, limits),
-                clusterSettings);
+                clusterSettings,
+                unfinished);
 
         Writes writes = new Writes(
                 commands,
@@ -95,13 +97,18 @@ public final class Database implements SqlEngine {
                 new SchemaWrites(client, commands),
                 readers,
                 drops,
-                checks);
+                checks,
+                unfinished);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         router = new StatementRouter(reads, writes, transactions, feed, new Statistics(this));
         runner = new PlanRunner(router, reads, checks, drops, log.statementStats());
         descriptions = new Descriptions(this, reads);
         quick = new QuickStatements(reads, readers, transactions, requests);
+    }
+
+    public UnfinishedWork unfinishedWork() {
+        return unfinished;
     }
 
     /** Returns the operations that concern the whole database rather than a session. */

@@ -15,6 +15,9 @@ final class OpenTransaction {
 
     final ClientTransaction client;
 
+    /** See {@link UnfinishedWork#begin}. */
+    final Runnable onEnd;
+
     final boolean readOnly;
     final Savepoints<@Nullable Void> savepoints = new Savepoints<>();
 
@@ -52,7 +55,8 @@ final class OpenTransaction {
     /**
      * @param opening the statement that opened the transaction
      */
-    OpenTransaction(ClientTransaction client, TransactionControl opening) {
+    OpenTransaction(ClientTransaction client, TransactionControl opening, Runnable onEnd) {
+        this.onEnd = onEnd;
         this.client = client;
         readOnly = opening.kind() == TransactionControl.Kind.BEGIN_READONLY;
     }

@@ -37,6 +37,10 @@ final class SessionTransactions {
     private static final String ROLLED_BACK = "the transaction was rolled back: ";
     private static final String AGAIN = ". Retry it from BEGIN.";
     private static final String ROLLBACK_NOTE = " (the transaction was rolled back)";
+
+    /** The comment by which a client marks the BEGIN of a nested transaction. Older releases ignore it. */
+    private static final String NESTED = "/* nested */";
+
     private static final String TOO_MANY_SAVEPOINTS =
             "too many savepoints for a user who may only read. RELEASE those that you no longer need";
 
@@ -46,6 +50,7 @@ final class SessionTransactions {
     private final ReadOnlyTransactions readOnly;
     private final LocalTransactions local;
     private final Supplier<Settings> clusterSettings;
+    private final UnfinishedWork unfinished;
 
     SessionTransactions(
             TransactionClient client,
@@ -53,7 +58,9 @@ final class SessionTransactions {
             TableDrops drops,
             ReadOnlyTransactions readOnly,
             LocalTransactions local,
-            Supplier<Settings> clusterSettings) {
+            Supplier<Settings> clusterSettings,
+            UnfinishedWork unfinished) {
+        this.unfinished = unfinished;
         this.client = client;
         this.commands = commands;
         this.drops = drops;
@@ -153,8 +160,12 @@ final class SessionTransactions {
     private void begin(RequestContext call, Step step, TransactionControl control, AnswerCounter answers)
             throws IOException {
         Session session = call.session();
-        OpenTransaction open = new OpenTransaction(client.open(session.values(), session::user), control);
+        OpenTransaction open =
+                new OpenTransaction(client.open(session.values(), session::user), control, unfinished.begin());
         session.enterTransaction(open);
+        if (step.statements().get(0).text().sql().contains(NESTED)) {
+            open.client.markNested();
+        }
         if (control.isolation(session.isolation()) == Isolation.READ_COMMITTED) {
             if (!commands.rules().hasRowLocks()) {
                 open.failure = LockingWrites.NEEDS_UPGRADE.message(); // so that its statements don't run by themselves
@@ -390,7 +401,11 @@ final class SessionTransactions {
         }
         session.leaveTransaction();
         readOnly.end(open);
-        answer(open.client.commit(key, call.deadline(), call.work()), answers);
+        try {
+            answer(open.client.commit(key, call.deadline(), call.work()), answers);
+        } finally {
+            open.onEnd.run();
+        }
     }
 
     private static void answer(TransactionReply reply, AnswerCounter answers) throws IOException {
@@ -430,6 +445,7 @@ final class SessionTransactions {
         if (open != null) {
             session.leaveTransaction();
             readOnly.end(open);
+            open.onEnd.run();
             open.client.rollback();
         }
     }

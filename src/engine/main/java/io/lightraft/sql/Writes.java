@@ -30,6 +30,7 @@ final class Writes {
     private final ReaderPool readers;
     private final TableDrops drops;
     private final SchemaChecks checks;
+    private final UnfinishedWork unfinished;
     private final RecentlyHeavy recentlyHeavy = new RecentlyHeavy();
 
     Writes(
@@ -39,7 +40,8 @@ final class Writes {
             SchemaWrites schema,
             ReaderPool readers,
             TableDrops drops,
-            SchemaChecks checks) {
+            SchemaChecks checks,
+            UnfinishedWork unfinished) {
         this.commands = commands;
         this.heavy = heavy;
         this.locking = locking;
@@ -47,6 +49,7 @@ final class Writes {
         this.readers = readers;
         this.drops = drops;
         this.checks = checks;
+        this.unfinished = unfinished;
     }
 
     /**
@@ -69,9 +72,14 @@ final class Writes {
     }
 
     private WriteOutcome run(RequestContext call, Step step, Command.Write write) throws IOException {
-        return locking.isNeededFor(call.session(), step)
-                ? locking.run(call, step, write)
-                : schema.withTablesLocked(call, step, write, () -> runWithoutRowLocks(call, step, write));
+        Runnable onEnd = unfinished.begin();
+        try {
+            return locking.isNeededFor(call.session(), step)
+                    ? locking.run(call, step, write)
+                    : schema.withTablesLocked(call, step, write, () -> runWithoutRowLocks(call, step, write));
+        } finally {
+            onEnd.run();
+        }
     }
 
     private WriteOutcome runWithoutRowLocks(RequestContext call, Step step, Command.Write write) throws IOException {

@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Drain;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a leadership transfer (thesis §3.10), and tells the caller how it ended. It first lets all read leases run out,
- * while writes go on, or the successor would have to wait for them. Owned by the raft loop.
+ * while writes go on, or the successor would have to wait for them. Meanwhile a {@link Drain} finishes its work. Owned by the raft loop.
  */
 final class LeadershipTransfer {
 
@@ -24,7 +25,10 @@ final class LeadershipTransfer {
 
     private long target;
     private boolean takesAnyVoter;
-    private boolean waitsForLeases;
+
+    /** Null once the transfer has started. */
+    private @Nullable Drain drain;
+
     private @Nullable CompletableFuture<Void> future;
     private LoopDeadline deadline = LoopDeadline.NEVER;
 
@@ -42,7 +46,7 @@ final class LeadershipTransfer {
      * @param to the successor's raft id, or 0 for the most up-to-date voter
      * @param answer completes when this node knows {@code to} as its leader, or at once if {@code to} leads already
      */
-    void begin(long to, CompletableFuture<Void> answer, LoopDeadline newDeadline) {
+    void begin(long to, Drain work, CompletableFuture<Void> answer, LoopDeadline newDeadline) {
         if (raft.role() != Role.LEADER) {
             answer.completeExceptionally(
                     new ReplicaException.NoLeader("this node is not the leader. Send the request to the leader."));
@@ -65,19 +69,23 @@ final class LeadershipTransfer {
             future = answer;
             deadline = newDeadline;
             takesAnyVoter = to == 0;
-            waitsForLeases = true;
-            startIfLeasesRanOut();
+            drain = work;
+            startIfReady();
         }
     }
 
-    private void startIfLeasesRanOut() {
-        if (!waitsForLeases || !letLeasesRunOut.getAsBoolean()) {
-            return;
-        }
-        waitsForLeases = false;
+    private void startIfReady() {
         if (raft.role() != Role.LEADER) {
+            drain = null;
+        }
+        if (drain == null) {
             return;
         }
+        boolean leasesRanOut = letLeasesRunOut.getAsBoolean();
+        if (!drain.proceed(leasesRanOut) || !leasesRanOut) {
+            return;
+        }
+        drain = null;
         // The best successor may have stopped meanwhile, as when all nodes are stopped together.
         long successor = takesAnyVoter ? bestSuccessor() : target;
         if (successor != 0) {
@@ -98,14 +106,14 @@ final class LeadershipTransfer {
         if (waiting == null) {
             return;
         }
-        startIfLeasesRanOut();
+        startIfReady();
         long leader = raft.leaderId();
         if (leader == target) {
             waiting.complete(null);
         } else if (leader != 0 && leader != raft.id()) {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(leader)
                     + " was elected instead of node " + NodeId.ofRaftId(target) + ". Retry the transfer."));
-        } else if (raft.role() == Role.LEADER && !waitsForLeases && !raft.leadTransferPending()) {
+        } else if (raft.role() == Role.LEADER && drain == null && !raft.leadTransferPending()) {
             waiting.completeExceptionally(new ReplicaException.Busy("node " + NodeId.ofRaftId(target)
                     + " did not take over within an election timeout; check the field impediment in its GET"
                     + " /actuator/raft. Node " + NodeId.ofRaftId(raft.id()) + " is still the leader."));

@@ -3,6 +3,7 @@ package io.lightraft.node;
 import io.lightraft.common.DurationStats;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
+import io.lightraft.node.api.Drain;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.LeaseReport;
 import io.lightraft.node.api.MemberRequest;
@@ -239,29 +240,33 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
      *
      * @return completes when this node knows the new leader
      */
-    public CompletableFuture<Void> transferLeadership(NodeId nodeId, Duration timeout) {
-        return transfer(nodeId.raftId(), timeout);
+    public CompletableFuture<Void> transferLeadership(NodeId nodeId, Drain drain, Duration timeout) {
+        return transfer(nodeId.raftId(), drain, timeout);
     }
 
     /**
      * Prepares a stop that delays no write. A leader transfers the leadership to the most up-to-date voter, and a
-     * follower lets its read lease run out. Waits for one election timeout and one lease at most.
+     * follower lets its read lease run out. Waits for the drain, one election timeout and one lease at most.
+     *
+     * @param drainTime how long the drain may take
      */
-    public void handOver() {
+    public void handOver(Drain drain, Duration drainTime) {
         long timeoutMillis = (long) config.electionTimeoutTicks() * config.tickMillis()
-                + stateMachine.readLeases().waitMillis();
+                + stateMachine.readLeases().waitMillis()
+                + drainTime.toMillis();
         long leaseMillis = loop.answer("retire", core.leases::retire, 0L);
         CompletableFuture<Boolean> leaseRanOut =
                 new CompletableFuture<Boolean>().completeOnTimeout(true, leaseMillis, TimeUnit.MILLISECONDS);
-        transfer(BEST_VOTER, Duration.ofMillis(timeoutMillis))
+        transfer(BEST_VOTER, drain, Duration.ofMillis(timeoutMillis))
                 .handle((done, refusal) -> null)
                 .completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS)
                 .join();
         leaseRanOut.join();
     }
 
-    private CompletableFuture<Void> transfer(long to, Duration timeout) {
-        return loop.ask("transfer leadership", future -> core.transfer.begin(to, future, core.deadline(timeout)));
+    private CompletableFuture<Void> transfer(long to, Drain drain, Duration timeout) {
+        return loop.ask(
+                "transfer leadership", future -> core.transfer.begin(to, drain, future, core.deadline(timeout)));
     }
 
     @Override

@@ -174,7 +174,9 @@ class GrayFailureTests {
 
             if (world.random.nextBoolean()) {
                 CompletableFuture<Void> done = new CompletableFuture<>();
-                leader.core().transfer.begin(0, done, leader.core().deadline(Duration.ofSeconds(1)));
+                leader.core()
+                        .transfer
+                        .begin(0, isLastObstacle -> true, done, leader.core().deadline(Duration.ofSeconds(1)));
                 world.runFor(SECOND);
                 assertThat(done).isCompleted();
             } else {

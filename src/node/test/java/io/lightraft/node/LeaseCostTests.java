@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -116,10 +117,29 @@ class LeaseCostTests {
     void aPlannedHandoverDelaysNoWrite() {
         CompletableFuture<Void> handedOver = new CompletableFuture<>();
 
-        leader.core.transfer.begin(near.member.raftId(), handedOver, leader.core.deadline(Duration.ofSeconds(2)));
+        leader.core.transfer.begin(
+                near.member.raftId(), isLastObstacle -> true, handedOver, leader.core.deadline(Duration.ofSeconds(2)));
 
         assertThat(longestWriteUntil(handedOver, near)).isLessThan(2 * USUAL_WRITE_MILLIS);
         cluster.runUntil("all hold leases again", () -> cluster.holdsLease(leader) && cluster.holdsLease(near));
+    }
+
+    @Test
+    void theLeasesRunOutWhileAHandoverWaitsForItsDrain() {
+        CompletableFuture<Void> handedOver = new CompletableFuture<>();
+        AtomicBoolean isDrained = new AtomicBoolean();
+        leader.core.transfer.begin(
+                near.member.raftId(),
+                isLastObstacle -> isDrained.get(),
+                handedOver,
+                leader.core.deadline(Duration.ofSeconds(5)));
+        cluster.run(2_000);
+        assertThat(handedOver).isNotDone();
+        assertThat(List.of(leader, near, other)).noneMatch(cluster::holdsLease);
+
+        isDrained.set(true);
+
+        assertThat(longestWriteUntil(handedOver, near)).isLessThan(2 * USUAL_WRITE_MILLIS);
     }
 
     @Test

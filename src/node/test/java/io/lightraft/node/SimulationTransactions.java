@@ -262,7 +262,11 @@ final class SimulationTransactions {
         if (from.isUp()) {
             from.post(() -> from.core()
                     .transfer
-                    .begin(to.id, new CompletableFuture<>(), from.core().deadline(Duration.ofMillis(50))));
+                    .begin(
+                            to.id,
+                            isLastObstacle -> true,
+                            new CompletableFuture<>(),
+                            from.core().deadline(Duration.ofMillis(50))));
         }
     }
 

@@ -17,6 +17,7 @@ import io.lightraft.sql.api.SqlFailure;
 import io.lightraft.sql.apply.RefusedStatements;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.feed.read.FeedReport;
+import io.lightraft.sql.transaction.TransactionDrain;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import java.time.Duration;
@@ -94,9 +95,12 @@ public final class ClusterAdmin {
         return members();
     }
 
-    /** Transfers leadership. Needs the leader. */
+    /** Transfers leadership, after open transactions have had up to three quarters of the time. Needs the leader. */
     public Leader transferLeadership(NodeId to, Duration timeout) {
-        await(replica.transferLeadership(to, timeout));
+        try (TransactionDrain drain =
+                transactions.newDrain(timeout.multipliedBy(3).dividedBy(4))) {
+            await(replica.transferLeadership(to, drain, timeout));
+        }
         return new Leader(to);
     }
 

@@ -36,6 +36,10 @@ public final class Transaction {
     private boolean keepsLock;
 
     private @Nullable Runnable endTurn;
+
+    /** Null unless it is counted in {@link ThreadTransactions}. */
+    private @Nullable Runnable leaveThread;
+
     private boolean isSavepoint;
     private String loss = "";
 
@@ -109,6 +113,9 @@ public final class Transaction {
      * @param newChoice null if the program has chosen the mode
      */
     public void begin(SqlKind first, BeginMode newMode, @Nullable Choice newChoice) {
+        if (leaveThread == null) {
+            leaveThread = ThreadTransactions.begin();
+        }
         state = State.OPEN;
         mode = newMode;
         choice = newChoice;
@@ -160,6 +167,10 @@ public final class Transaction {
             endTurn.run();
         }
         endTurn = null;
+        if (leaveThread != null) {
+            leaveThread.run();
+        }
+        leaveThread = null;
     }
 
     /** Reports that a statement or the COMMIT failed with SQLITE_BUSY. */

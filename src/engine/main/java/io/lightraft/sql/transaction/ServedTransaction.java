@@ -13,6 +13,7 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
 import io.lightraft.sql.transaction.report.HeldLock;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
@@ -37,6 +38,11 @@ final class ServedTransaction {
 
     final LeaderTransaction transaction;
     final long startNanos;
+    final Purpose purpose;
+
+    /** Whether it only holds tables for a write that runs outside of it, and so has nothing to lose. */
+    final boolean onlyLocksTables;
+
     private final LeaderServices leader;
     private final RequestRunner runner;
     private final RowLocking rowLocking;
@@ -56,8 +62,11 @@ final class ServedTransaction {
     /** Like {@link #usedNanos}, but without the renewals of a lease, which the client's program knows nothing of. */
     private volatile long workedNanos;
 
-    ServedTransaction(NodeId origin, LeaderTransaction transaction, RowLocking rowLocking, LeaderServices leader) {
-        this.rowLocking = rowLocking;
+    ServedTransaction(
+            NodeId origin, LeaderTransaction transaction, TransactionRequest.Options first, LeaderServices leader) {
+        rowLocking = first.rowLocking();
+        purpose = first.purpose();
+        onlyLocksTables = first.locking() == TransactionRequest.Locking.TABLES;
         this.origin = origin;
         this.transaction = transaction;
         this.leader = leader;

@@ -48,12 +48,14 @@ import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -96,6 +98,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final TransactionCodec codec = new TransactionCodec();
     /** The transactions that are open, and those that are over but whose sessions don't know it yet. */
     private final Map<UUID, ServedTransaction> open = new ConcurrentHashMap<>();
+    /** Its monitor makes the admission of a transaction atomic for a {@link TransactionDrain}. */
+    private final Collection<ServedTransaction> admitted = open.values();
     /** The transactions whose COMMIT was answered, oldest first. */
     private final Map<UUID, ServedTransaction> answered = Collections.synchronizedMap(new LinkedHashMap<>() {
         @Override
@@ -123,6 +127,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final OverdueTransactions overdue;
     private final AtomicInteger replacedFiles = new AtomicInteger();
     private volatile boolean isReplacingFile;
+
+    /** The last drain that has held transactions back. */
+    private volatile Optional<TransactionDrain> drain = Optional.empty();
 
     /**
      * Creates the server, and starts checking for overdue transactions.
@@ -288,13 +295,26 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private TransactionReply openAndAnswer(NodeId origin, TransactionRequest request) {
         RequestDeadline deadline = RequestDeadline.in(request.timeout(), time);
-        ServedTransaction served;
+        Optional<ServedTransaction> served;
         try {
             served = open(origin, request, slots.take(request.options().purpose(), request.timeout()));
         } catch (ReplicaException.Busy e) {
             return TransactionReply.of(Status.GONE, String.valueOf(e.getMessage()));
         }
-        return answer(served, request.within(deadline.remaining()));
+        if (served.isPresent()) {
+            return answer(served.get(), request.within(deadline.remaining()));
+        }
+        drain.ifPresent(handover -> handover.awaitRelease(deadline.remaining()));
+        return TransactionReply.of(Status.NOT_LEADER, "the leader was handing over until the deadline");
+    }
+
+    /**
+     * Prepares a planned handover. The caller must close the drain.
+     *
+     * @param limit ends the drain early if it is less than {@link TransactionDrain#LIMIT}
+     */
+    public TransactionDrain newDrain(Duration limit) {
+        return new TransactionDrain(admitted, time, limit, holding -> drain = Optional.of(holding));
     }
 
     /** Answers a session of this node. That reply can't get lost, so the transaction is forgotten once it is committed. */
@@ -406,11 +426,12 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         return machine.appliedIndex();
     }
 
-    private synchronized ServedTransaction open(NodeId origin, TransactionRequest request, Slot slot) {
+    /** Empty if the transaction is left to the next leader. */
+    private synchronized Optional<ServedTransaction> open(NodeId origin, TransactionRequest request, Slot slot) {
         ServedTransaction known = find(request.transaction());
         if (known != null) {
             slot.free();
-            return known;
+            return Optional.of(known);
         }
         Ending closedFor = connections.closedFor();
         if (closedFor != null || machine.rules().inForce().getAsInt() < CommandCodec.TRANSACTION_FORMAT) {
@@ -420,11 +441,21 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                             ? closedFor.message()
                             : "a node of the cluster runs an older release; upgrade all nodes");
         }
+        synchronized (admitted) {
+            if (drain.filter(handover -> handover.holds(request.options())).isPresent()
+                    || !replicator.leadership().isLeader()) {
+                slot.free();
+                return Optional.empty();
+            }
+            return Optional.of(admit(origin, request, slot));
+        }
+    }
+
+    private ServedTransaction admit(NodeId origin, TransactionRequest request, Slot slot) {
         RowLocks.Locker locker = rowLocks.newLocker(newShownId());
         LeaderTransaction transaction =
                 new LeaderTransaction(locker, request.options().client(), newRecord(request, locker), services, slot);
-        ServedTransaction served =
-                new ServedTransaction(origin, transaction, request.options().rowLocking(), services);
+        ServedTransaction served = new ServedTransaction(origin, transaction, request.options(), services);
         open.put(request.transaction(), served);
         return served;
     }

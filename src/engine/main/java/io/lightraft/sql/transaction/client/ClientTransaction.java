@@ -16,6 +16,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Nesting;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Options;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
@@ -74,6 +75,7 @@ public final class ClientTransaction {
     private final Supplier<String> client;
     private boolean concurrent;
     private RowLocking rowLocking = RowLocking.OFF;
+    private Nesting nesting = Nesting.NONE;
     /** The term of the transaction's first write; 0 while it only reads. */
     private long term;
 
@@ -119,6 +121,11 @@ public final class ClientTransaction {
     /** Makes the transaction READ COMMITTED. It must have sent nothing yet. */
     public void lockRows(RowLocking how) {
         rowLocking = how;
+    }
+
+    /** Tells the leader that another transaction may be waiting for this one, so that a handover doesn't hold it back. */
+    public void markNested() {
+        nesting = Nesting.NESTED;
     }
 
     public boolean isLeased() {
@@ -311,7 +318,14 @@ public final class ClientTransaction {
 
     private Options options(Locking locking, String user, Purpose purpose) {
         return new Options(
-                concurrent, locking, user, purpose, timeoutScope, TransactionRequest.Delivery.WHOLE, rowLocking);
+                concurrent,
+                locking,
+                user,
+                purpose,
+                timeoutScope,
+                TransactionRequest.Delivery.WHOLE,
+                rowLocking,
+                nesting);
     }
 
     /** Sends a later request, which only the node that has the transaction can run. */

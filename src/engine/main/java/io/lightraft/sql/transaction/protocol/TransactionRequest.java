@@ -67,6 +67,12 @@ public record TransactionRequest(
         LEASED
     }
 
+    /** Whether a client has begun a transaction while it has another one open. */
+    public enum Nesting {
+        NONE,
+        NESTED
+    }
+
     /** What a request's timeout limits. */
     public enum TimeoutScope {
         WAITS,
@@ -85,6 +91,7 @@ public record TransactionRequest(
      * What a leader of an older release ignores, in part or entirely.
      *
      * @param client who uses the session, for operators; empty after the first request
+     * @param nesting whether another transaction of its client may be waiting for it
      */
     public record Options(
             boolean concurrent,
@@ -93,19 +100,28 @@ public record TransactionRequest(
             Purpose purpose,
             TimeoutScope timeoutScope,
             Delivery delivery,
-            RowLocking rowLocking) {
+            RowLocking rowLocking,
+            Nesting nesting) {
         static final Options NONE = new Options(
-                false, Locking.AS_NEEDED, "", Purpose.INTERACTIVE, TimeoutScope.WAITS, Delivery.WHOLE, RowLocking.OFF);
+                false,
+                Locking.AS_NEEDED,
+                "",
+                Purpose.INTERACTIVE,
+                TimeoutScope.WAITS,
+                Delivery.WHOLE,
+                RowLocking.OFF,
+                Nesting.NONE);
 
         public Options {
             purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
             timeoutScope = Objects.requireNonNullElse(timeoutScope, TimeoutScope.WAITS);
             delivery = Objects.requireNonNullElse(delivery, Delivery.WHOLE);
             rowLocking = Objects.requireNonNullElse(rowLocking, RowLocking.OFF);
+            nesting = Objects.requireNonNullElse(nesting, Nesting.NONE);
         }
 
         public Options inPages() {
-            return new Options(concurrent, locking, client, purpose, timeoutScope, Delivery.PAGES, rowLocking);
+            return new Options(concurrent, locking, client, purpose, timeoutScope, Delivery.PAGES, rowLocking, nesting);
         }
     }
 

@@ -1,0 +1,173 @@
+package io.lightraft.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * JDBC clients that retry nothing get no error while the leadership moves and nodes are restarted. Use {@code
+ * -Drestart.rounds=10} to get figures.
+ */
+@Tag("thorough")
+class RollingRestartIT {
+
+    private static final int ROUNDS = Integer.getInteger("restart.rounds", 1);
+    private static final int ROWS_PER_STEP = 10;
+    private static final String READ_COMMITTED = "isolation=read-committed";
+    private static final String INSERT = "INSERT INTO work VALUES(1)";
+
+    /** One request, which adds one row. */
+    private interface Request {
+        void run(Connection first, Connection second) throws SQLException;
+    }
+
+    private record Client(AtomicLong rows, CompletableFuture<Void> end) {}
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<Client> clients = new ArrayList<>();
+    private final LongAccumulator longestNanos = new LongAccumulator(Math::max, 0);
+    private ProcessCluster cluster;
+    private volatile boolean isOver;
+
+    @BeforeEach
+    void startCluster(@TempDir Path directory) throws Exception {
+        cluster = new ProcessCluster(directory);
+        cluster.startAll();
+        cluster.http(0).run("CREATE TABLE work(a)");
+        cluster.http(0).run("CREATE TABLE counter(id INTEGER PRIMARY KEY, n)");
+        cluster.http(0).run("INSERT INTO counter VALUES(1, 0), (2, 0), (3, 0)");
+        await().atMost(LocalCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
+            try (Connection connection =
+                    connect(READ_COMMITTED)) { // needs the rules that a new cluster raises by itself
+                run(connection, count(1));
+            }
+        });
+    }
+
+    @AfterEach
+    void destroy() throws InterruptedException {
+        isOver = true;
+        threads.shutdownNow();
+        cluster.destroy();
+    }
+
+    @Test
+    void noRequestFails() throws Exception {
+        start(READ_COMMITTED, (first, second) -> run(first, INSERT));
+        start(READ_COMMITTED, (first, second) -> transaction(first, "SELECT n FROM counter", count(1), INSERT));
+        start(READ_COMMITTED, (first, second) -> transaction(first, count(1), INSERT));
+        start("begin=immediate", (first, second) -> transaction(first, count(2), count(2)));
+        start(READ_COMMITTED, (outer, nested) -> {
+            outer.setAutoCommit(false);
+            run(outer, INSERT);
+            transaction(nested, count(3));
+            outer.commit();
+        });
+
+        for (int round = 0; round < ROUNDS; round++) {
+            int successor = cluster.others(cluster.leader())[0];
+            step("a handover", () -> {
+                HttpSql.Reply reply = cluster.http(successor).post("/admin/leader", "{\"nodeId\":" + successor + "}");
+                assertThat(reply.status()).as(reply.text()).isEqualTo(200);
+            });
+            step("a restart of the leader", () -> restart(cluster.leader()));
+            step("a restart of a follower", () -> restart(cluster.others(cluster.leader())[0]));
+        }
+
+        isOver = true;
+        clients.forEach(client -> client.end.join());
+        long requests = clients.stream().mapToLong(client -> client.rows.get()).sum();
+        assertThat(cluster.http(0).rows("SELECT count(*) + (SELECT n / 2 FROM counter WHERE id = 2) FROM work"))
+                .containsExactly(Long.toString(requests));
+    }
+
+    private interface Event {
+        void happen() throws Exception;
+    }
+
+    private void step(String name, Event event) throws Exception {
+        awaitProgress();
+        longestNanos.reset();
+        event.happen();
+        awaitProgress();
+        System.out.println(name + ", longest request: " + TimeUnit.NANOSECONDS.toMillis(longestNanos.get()) + " ms");
+    }
+
+    private void restart(int node) throws Exception {
+        cluster.terminate(node);
+        cluster.startAll();
+    }
+
+    /** Throws the error of a client that has had one. */
+    private void awaitProgress() {
+        for (Client client : clients) {
+            long target = client.rows.get() + ROWS_PER_STEP;
+            await().atMost(LocalCluster.TIMEOUT).until(() -> client.rows.get() >= target || client.end.isDone());
+            client.end.getNow(null);
+        }
+    }
+
+    private void start(String options, Request request) {
+        AtomicLong rows = new AtomicLong();
+        clients.add(new Client(rows, CompletableFuture.runAsync(() -> repeat(options, request, rows), threads)));
+    }
+
+    private void repeat(String options, Request request, AtomicLong rows) {
+        try (Connection first = connect(options);
+                Connection second = connect(options)) {
+            while (!isOver) {
+                long startNanos = System.nanoTime();
+                request.run(first, second);
+                longestNanos.accumulate(System.nanoTime() - startNanos);
+                rows.incrementAndGet();
+            }
+        } catch (SQLException e) {
+            throw new AssertionError("a request failed", e);
+        }
+    }
+
+    private Connection connect(String options) throws SQLException {
+        String hosts = IntStream.range(0, ClusterFiles.NODES)
+                .mapToObj(node -> "127.0.0.1:" + cluster.files.http(node))
+                .collect(Collectors.joining(","));
+        return DriverManager.getConnection("jdbc:lightraft://" + hosts + "/?" + options);
+    }
+
+    private static String count(int counter) {
+        return "UPDATE counter SET n = n + 1 WHERE id = " + counter;
+    }
+
+    private static void transaction(Connection connection, String... statements) throws SQLException {
+        connection.setAutoCommit(false);
+        run(connection, statements);
+        connection.commit();
+    }
+
+    private static void run(Connection connection, String... statements) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
+    }
+}
