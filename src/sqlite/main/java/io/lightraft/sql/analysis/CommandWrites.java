@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * Collects the tables that some commands may write, judging by the schema before them. A command that changes the
- * schema therefore writes every table, except for the slow ones that only add to it: a new index or a new table. Not
- * thread-safe.
+ * schema therefore writes every table, except for the slow ones that affect no other: a new index, a new table or a
+ * dropped column. Not thread-safe.
  */
 public final class CommandWrites {
 
@@ -83,10 +83,23 @@ public final class CommandWrites {
             addIfIsolated(text.head());
             return;
         }
+        Optional<String> narrowed = tableThatLosesColumn(text);
+        if (narrowed.isPresent()) {
+            written = written.union(TableSet.of(narrowed.get()));
+            return;
+        }
         if (creates("UNIQUE", sql)) {
             addUniqueIndex(sql);
         }
         written = written.union(writes(text));
+    }
+
+    /** Returns the table of an ALTER TABLE … DROP. That word is reserved, so no other form of ALTER TABLE has it. */
+    private static Optional<String> tableThatLosesColumn(SqlText text) {
+        boolean dropsColumn = text.kind() == SqlText.Kind.WRITE
+                && text.head().verb().equals("ALTER")
+                && SqlLexer.tokens(text.sql()).stream().anyMatch(token -> token.isWord("DROP"));
+        return dropsColumn ? Optional.ofNullable(text.head().table()) : Optional.empty();
     }
 
     /** Whether a statement begins with CREATE and the given keyword. */

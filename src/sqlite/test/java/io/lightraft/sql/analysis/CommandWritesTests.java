@@ -87,6 +87,9 @@ class CommandWritesTests {
             true  | CREATE INDEX i ON parent(a)                     | SELECT * FROM tables
             true  | CREATE TABLE IF NOT EXISTS fresh AS SELECT 1    | SELECT * FROM fresh
             false | CREATE TABLE fresh AS SELECT * FROM parent      | SELECT * FROM parent
+            false | ALTER TABLE Ärger DROP COLUMN a                 | SELECT * FROM parent, other
+            true  | ALTER TABLE Ärger DROP a                        | SELECT * FROM v
+            true  | ALTER TABLE main.other DROP a                   | SELECT a FROM other LIMIT 0
             true  | ALTER TABLE other RENAME TO fresh               | SELECT * FROM fresh
             true  | INSERT INTO other(a) VALUES(1)                  | SELECT * FROM sqlite_sequence
             true  | ANALYZE                                         | SELECT * FROM sqlite_stat1

@@ -62,6 +62,7 @@ class GeneratedAnalysisTests {
             "CREATE TABLE copied AS SELECT * FROM %1$s",
             "CREATE TRIGGER added AFTER INSERT ON %1$s BEGIN DELETE FROM %2$s; END",
             "ALTER TABLE %1$s RENAME TO copied",
+            "ALTER TABLE %1$s DROP COLUMN v",
             "DROP TABLE %1$s",
             "ANALYZE",
             "PRAGMA user_version = %3$d");
