@@ -12,7 +12,7 @@ import java.util.zip.CRC32;
 
 /**
  * Remembers the tables that the rewriting of a statement has looked up, and names them in a comment, each with a
- * checksum of its definitions. A node refuses the statement if one differs; see docs/driver-protocol.md.
+ * checksum of its definition. A node refuses the statement if one differs; see docs/driver-protocol.md.
  */
 final class AssumedSchema implements TableColumn.Catalog {
 
@@ -60,13 +60,14 @@ final class AssumedSchema implements TableColumn.Catalog {
         return sql.substring(0, scanner.end()) + comment + sql.substring(scanner.end());
     }
 
+    /** Leaves out the indexes. They change while one is built, and open transactions must still be replayed then. */
     private static String checksum(List<String> definitions) {
-        long sum = 0;
+        CRC32 crc = new CRC32();
         for (String definition : definitions) {
-            CRC32 crc = new CRC32();
-            crc.update(definition.getBytes(StandardCharsets.UTF_8));
-            sum += crc.getValue();
+            if (!IndexedExpressions.isIndex(definition)) {
+                crc.update(definition.getBytes(StandardCharsets.UTF_8));
+            }
         }
-        return Long.toHexString(sum);
+        return Long.toHexString(crc.getValue());
     }
 }

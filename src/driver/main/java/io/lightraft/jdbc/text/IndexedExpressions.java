@@ -28,7 +28,7 @@ final class IndexedExpressions {
         if (known == null) {
             StringBuilder all = new StringBuilder();
             for (String definition : catalog.definitions(column.table())) {
-                if (definition.startsWith("CREATE INDEX") || definition.startsWith("CREATE UNIQUE INDEX")) {
+                if (isIndex(definition)) {
                     all.append(words(definition));
                 }
             }
@@ -36,6 +36,10 @@ final class IndexedExpressions {
             indexes.put(column.table(), known);
         }
         return !known.isEmpty() && known.contains(words(expression));
+    }
+
+    static boolean isIndex(String definition) {
+        return definition.startsWith("CREATE INDEX") || definition.startsWith("CREATE UNIQUE INDEX");
     }
 
     /** Leaves out what doesn't matter to SQLite: spaces, parentheses, qualifiers, and the quotes and case of names. */

@@ -1,6 +1,5 @@
 package io.lightraft.sql.schema;
 
-import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.net.URLDecoder;
@@ -23,7 +22,7 @@ public final class AssumedSchema {
 
     private static final String START = " /*schema ";
 
-    /** A table's name as in a URL, and the checksum of its definitions. */
+    /** A table's name as in a URL, and the checksum of its definition. */
     private static final Pattern TABLE = Pattern.compile("((?:[\\w.*+-]|%\\p{XDigit}{2})*+)=([0-9a-f]+) ");
 
     private AssumedSchema() {}
@@ -48,16 +47,11 @@ public final class AssumedSchema {
     }
 
     private static String checksum(SchemaCatalog catalog, String table) {
-        String name = AsciiCase.lower(table);
-        long sum = 0;
-        for (SchemaObject object : catalog.objects()) {
-            if (object.type() != SchemaObject.Type.TRIGGER
-                    && AsciiCase.lower(object.table()).equals(name)) {
-                CRC32 crc = new CRC32();
-                crc.update(object.sql().getBytes(StandardCharsets.UTF_8));
-                sum += crc.getValue();
-            }
+        SchemaObject object = catalog.find(table);
+        CRC32 crc = new CRC32();
+        if (object != null && object.isTableOrView()) {
+            crc.update(object.sql().getBytes(StandardCharsets.UTF_8));
         }
-        return Long.toHexString(sum);
+        return Long.toHexString(crc.getValue());
     }
 }
