@@ -9,6 +9,7 @@ import io.lightraft.server.http.HttpListener;
 import io.lightraft.server.tcp.QueryListener;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.UnfinishedWork;
+import io.lightraft.sql.Upkeep;
 import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.transaction.TransactionDrain;
 import io.lightraft.sql.transaction.TransactionServer;
@@ -40,6 +41,7 @@ final class NodeLifecycle implements SmartLifecycle {
     private final UnfinishedWork unfinished;
     private final ReaderPool readers;
     private final ChangeFeed feed;
+    private final Upkeep upkeep;
     private final @Nullable ContinuousBackup backup;
     private volatile boolean running;
 
@@ -54,12 +56,14 @@ final class NodeLifecycle implements SmartLifecycle {
             UnfinishedWork unfinished,
             ReaderPool readers,
             ChangeFeed feed,
+            Upkeep upkeep,
             @Nullable ContinuousBackup backup) {
         this.backup = backup;
         this.transactions = transactions;
         this.unfinished = unfinished;
         this.readers = readers;
         this.feed = feed;
+        this.upkeep = upkeep;
         this.transport = transport;
         this.replica = replica;
         this.rpcListener = rpcListener;
@@ -85,6 +89,7 @@ final class NodeLifecycle implements SmartLifecycle {
             if (backup != null) {
                 backup.start();
             }
+            upkeep.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -93,6 +98,7 @@ final class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
+        upkeep.stop();
         if (httpListener != null) {
             httpListener.stopAccepting();
         }

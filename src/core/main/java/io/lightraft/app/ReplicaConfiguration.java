@@ -123,6 +123,7 @@ class ReplicaConfiguration {
                 database.unfinishedWork(),
                 readers,
                 feed,
+                database.upkeep(),
                 backup);
     }
 }

@@ -140,7 +140,7 @@ public final class ClusterCommands {
         // A command sent in parts can't be proposed again: it refers to its parts, which are gone once it is applied.
         boolean isOneEntry = bytes.length <= Command.PART_BYTES;
         boolean hasKey = command instanceof Command.Write write && write.key() != null;
-        boolean repeatable = isOneEntry && hasKey;
+        boolean repeatable = isOneEntry && (hasKey || command.onlyChangesPlans());
         LongCommand.Log<List<StatementResult>> log = (entry, last) -> last && !repeatable
                 ? replicator.propose(entry, deadline.remaining())
                 : replicator.proposeRepeatable(entry, deadline.remaining());

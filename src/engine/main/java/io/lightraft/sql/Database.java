@@ -51,6 +51,7 @@ public final class Database implements SqlEngine {
     private final RequestLog requests;
     private final FeedReads feed;
     private final QuickStatements quick;
+    private final Upkeep upkeep;
 
     /**
      * How the engine reaches the rest of the cluster.
@@ -101,7 +102,10 @@ public final class Database implements SqlEngine {
                 unfinished);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
-        router = new StatementRouter(reads, writes, transactions, feed, new Statistics(this));
+        Statistics statistics = new Statistics(this, reads, readers, commands);
+        IndexBuilds builds = new IndexBuilds(commands);
+        upkeep = new Upkeep(replicator, readers, commands, builds, statistics);
+        router = new StatementRouter(reads, writes, transactions, feed, statistics, builds);
         runner = new PlanRunner(router, reads, checks, drops, log.statementStats());
         descriptions = new Descriptions(this, reads);
         quick = new QuickStatements(reads, readers, transactions, requests);
@@ -118,6 +122,10 @@ public final class Database implements SqlEngine {
 
     public QueryPlans plans() {
         return new QueryPlans(reads, checks);
+    }
+
+    public Upkeep upkeep() {
+        return upkeep;
     }
 
     public ChangeFeed changes() {

@@ -23,6 +23,7 @@ record Descriptions(SqlEngine engine, Reads reads) {
             case REFUSED ->
                 throw new SqlFailure(statement.text().code(), statement.text().refusal());
             case CONTROL, SETTING, NOTHING -> new Description(parameters, List.of(), true);
+            case INDEX_BUILD -> new Description(parameters, List.of(), false);
             case CHANGES -> new Description(parameters, FeedEvent.COLUMNS, true);
             default ->
                 new Description(

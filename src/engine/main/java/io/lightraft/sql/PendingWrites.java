@@ -109,7 +109,7 @@ final class PendingWrites {
     private static boolean readsTheFile(ParsedStatement statement) {
         return switch (statement.kind()) {
             case READ, LOCAL_READ -> true;
-            case NOTHING, SETTING, REFUSED, WRITE, TEMPORARY, CONTROL, CHANGES -> false;
+            case NOTHING, SETTING, REFUSED, WRITE, TEMPORARY, INDEX_BUILD, CONTROL, CHANGES -> false;
         };
     }
 

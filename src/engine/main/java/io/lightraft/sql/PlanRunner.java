@@ -145,7 +145,8 @@ final class PlanRunner {
 
             @Override
             public boolean needsOwnStep(ParsedStatement statement) {
-                return drops.ignoresForeignKeys(session, statement);
+                boolean mayBeMeasured = statement.analyzes() && !session.isInTransaction();
+                return mayBeMeasured || drops.ignoresForeignKeys(session, statement);
             }
         };
     }

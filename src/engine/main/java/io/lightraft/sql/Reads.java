@@ -113,7 +113,8 @@ final class Reads {
             case SETTING -> reader.use(settings(session), sink);
             case READ, LOCAL_READ -> runTimed(session, reader, statement.forSqlite(settings(session)), sink);
             case CHANGES -> sink.failed(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
-            case WRITE, TEMPORARY, CONTROL -> sink.failed(SqlErrors.READONLY, ReadConnection.WRITE_REFUSED);
+            case WRITE, TEMPORARY, INDEX_BUILD, CONTROL ->
+                sink.failed(SqlErrors.READONLY, ReadConnection.WRITE_REFUSED);
         }
     }
 

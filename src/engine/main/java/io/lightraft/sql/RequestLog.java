@@ -57,6 +57,7 @@ public final class RequestLog {
         private static boolean writes(ParsedStatement statement) {
             return statement.kind() == Kind.WRITE
                     || statement.kind() == Kind.TEMPORARY
+                    || statement.kind() == Kind.INDEX_BUILD
                     || statement.control().kind() == TransactionControl.Kind.COMMIT;
         }
 

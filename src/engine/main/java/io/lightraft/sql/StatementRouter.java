@@ -1,8 +1,10 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.Isolation;
@@ -11,6 +13,7 @@ import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +31,21 @@ final class StatementRouter {
     private final SessionTransactions transactions;
     private final FeedReads feed;
     private final Statistics statistics;
+    private final IndexBuilds builds;
 
     StatementRouter(
-            Reads reads, Writes writes, SessionTransactions transactions, FeedReads feed, Statistics statistics) {
+            Reads reads,
+            Writes writes,
+            SessionTransactions transactions,
+            FeedReads feed,
+            Statistics statistics,
+            IndexBuilds builds) {
         this.reads = reads;
         this.writes = writes;
         this.transactions = transactions;
         this.feed = feed;
         this.statistics = statistics;
+        this.builds = builds;
     }
 
     /** Runs one statement that has passed {@link SchemaChecks}. */
@@ -45,6 +55,7 @@ final class StatementRouter {
         switch (statement.kind()) {
             case READ, LOCAL_READ -> read(call, statement, answers);
             case WRITE, TEMPORARY -> write(call, statement, answers);
+            case INDEX_BUILD -> buildIndex(call, statement, answers);
             case CONTROL -> control(call, statement, answers);
             case SETTING -> setting(call, statement, answers);
             case CHANGES -> changes(call, statement, answers);
@@ -57,7 +68,7 @@ final class StatementRouter {
     /** Runs statements that {@link io.lightraft.sql.plan.StepPlanner} has put together. */
     void run(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         switch (step.kind()) {
-            case ENTRY -> writes.write(call, step, answers);
+            case ENTRY -> autoCommit(call, step, answers);
             case SNAPSHOT -> reads.read(call, step, answers);
             case TRANSACTION -> transactions.within(call, step, answers);
             case ALONE -> run(call, step.statements().get(0), answers);
@@ -93,7 +104,30 @@ final class StatementRouter {
         } else if (statement.kind() == Kind.TEMPORARY) {
             answers.failed(SqlErrors.REFUSED, TEMPORARY_OUTSIDE_TRANSACTION);
         } else {
-            writes.write(call, Step.of(statement), answers);
+            autoCommit(call, Step.of(statement), answers);
+        }
+    }
+
+    private void autoCommit(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+        ParsedStatement first = step.statements().get(0);
+        boolean onlyAnalyzes = step.statements().size() == 1 && step.mode() != Mode.ATOMIC && first.analyzes();
+        Optional<StatementResult> analyzed = onlyAnalyzes ? statistics.tryAnalyze(call, first) : Optional.empty();
+        if (analyzed.isPresent()) {
+            call.session().deliver(first, analyzed.get(), answers);
+        } else {
+            writes.write(call, step, answers);
+        }
+    }
+
+    private void buildIndex(RequestContext call, ParsedStatement statement, AnswerCounter answers) throws IOException {
+        Session session = call.session();
+        String readOnly = whyReadOnly(session);
+        if (readOnly != null) {
+            answers.failed(readOnlyCode(session), READ_ONLY + readOnly);
+        } else if (session.isInTransaction() || session.hasKey()) {
+            answers.failed(SqlErrors.REFUSED, ParsedStatement.INDEX_BUILD_NOT_ALONE);
+        } else {
+            session.deliver(statement, builds.run(call, statement), answers);
         }
     }
 

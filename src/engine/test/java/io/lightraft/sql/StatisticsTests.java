@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,74 @@ class StatisticsTests {
 
         run("DELETE FROM \"a t\" WHERE rowid > 5; PRAGMA optimize");
         assertThat(statistics()).contains("of_a: 5 1");
+    }
+
+    private void makeDatabaseLarge() throws IOException {
+        run("CREATE TABLE large(a)");
+        for (int i = 0; i < 5; i++) {
+            run("INSERT INTO large VALUES(zeroblob(7000000))");
+        }
+    }
+
+    @Test
+    void analyzeInALargeDatabaseStoresWhatSqliteWouldAndEndsNoTransaction() throws IOException {
+        makeDatabaseLarge();
+        run(
+                "CREATE TABLE w(a TEXT COLLATE NOCASE, b, c, PRIMARY KEY(b, a)) WITHOUT ROWID; CREATE INDEX of_c ON w(c, a)");
+        run(
+                "CREATE TABLE p(a TEXT COLLATE NOCASE, b, c, UNIQUE(c, b)); CREATE INDEX e ON p(b % 3 DESC, a, a COLLATE BINARY)");
+        run("CREATE TABLE q(a, b); CREATE INDEX some ON q(b, a) WHERE b > 2");
+        run("INSERT INTO w SELECT iif(a % 3, 'x', 'X') || (a % 4), a, a % 19 FROM \"a t\"");
+        run("INSERT INTO p SELECT a, b / 2, NULL FROM w; INSERT INTO q SELECT a, b / 4 FROM w");
+        String all = "SELECT * FROM sqlite_stat1 ORDER BY 1, 2";
+        Session other = new Session();
+        RecordingSink answers = new RecordingSink();
+        node.database.run(other, Statement.of("BEGIN CONCURRENT; DELETE FROM q"), ReadOptions.DEFAULT, answers);
+        node.othersWrite = new CompletableFuture<>(); // nobody gets the write lock
+
+        assertThat(run("ANALYZE")).startsWith("changed 0");
+        String measured = run(all);
+
+        node.othersWrite = CompletableFuture.completedFuture(null);
+        node.database.run(other, Statement.of("DELETE FROM p; ROLLBACK"), ReadOptions.DEFAULT, answers);
+        assertThat(answers.lines).noneMatch(line -> line.startsWith("failed"));
+        run("BEGIN; DELETE FROM sqlite_stat1; ANALYZE; COMMIT");
+        assertThat(measured).contains("of_a, 20 1").isEqualTo(run(all));
+    }
+
+    @Test
+    void analyzeInALargeDatabaseTakesTheSameNamesAndReachesOpenReaders() throws IOException {
+        makeDatabaseLarge();
+        run("CREATE INDEX of_b ON \"a t\"(b); ANALYZE large");
+        String plan = "EXPLAIN QUERY PLAN SELECT * FROM \"a t\" WHERE b = 0 AND a BETWEEN 1 AND 2";
+        assertThat(run(plan)).contains("of_b");
+
+        assertThat(run("ANALYZE missing")).contains("no such table");
+        assertThat(run("ANALYZE other.large")).contains("unknown database");
+        assertThat(run("ANALYZE large garbage")).contains("syntax error");
+        assertThat(run("ANALYZE sqlite_schema")).startsWith("changed");
+        assertThat(statistics()).doesNotContain("of_a");
+
+        run("ANALYZE main.OF_A");
+        assertThat(run(plan)).contains("of_a");
+    }
+
+    @Test
+    void theLeaderUpdatesStatisticsOnceATableIsLarge() throws IOException {
+        node.database.upkeep().updateStatistics();
+        assertThat(statistics()).contains("no such table");
+
+        run(FILL.formatted(100_000));
+        node.database.upkeep().updateStatistics();
+        assertThat(statistics()).contains("of_a: 100020 1");
+
+        int proposals = node.proposals;
+        node.database.upkeep().updateStatistics();
+        assertThat(node.proposals).isEqualTo(proposals);
+
+        run("INSERT INTO empty VALUES(1), (2)");
+        node.database.upkeep().updateStatistics();
+        assertThat(statistics()).contains("sqlite_autoindex_empty_1: 2 1");
     }
 
     @Test

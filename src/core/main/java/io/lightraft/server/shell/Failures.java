@@ -257,7 +257,7 @@ final class Failures {
     private static boolean isWrite(TypedStatement typed) {
         SqlText text = typed.parsed().text();
         return switch (text.kind()) {
-            case WRITE, TEMPORARY, CONTROL -> true;
+            case WRITE, TEMPORARY, INDEX_BUILD, CONTROL -> true;
             case REFUSED ->
                 SqlErrors.isOfLightraft(text.code())
                         && !ONLY_READ.contains(text.head().verb());

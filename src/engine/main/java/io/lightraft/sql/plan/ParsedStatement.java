@@ -26,6 +26,10 @@ public record ParsedStatement(Statement statement, SqlText text) {
     public static final String CHANGES_NOT_ALONE =
             "PRAGMA changes can't run inside a transaction, or share a snapshot with other statements. Send it by itself";
 
+    public static final String INDEX_BUILD_NOT_ALONE =
+            "CREATE INDEX CONCURRENTLY can't run inside a transaction or with an idempotency key, because it takes many"
+                    + " writes. Send it by itself, or leave out CONCURRENTLY";
+
     private static final String PRAGMA = "PRAGMA ";
     private static final int MAX_BYTES_PER_CHAR = 3;
 
@@ -148,6 +152,10 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return new Statement(text.withLocks(), statement.positional(), statement.named());
     }
 
+    public boolean analyzes() {
+        return kind() == Kind.WRITE && text.head().verb().equals("ANALYZE");
+    }
+
     public boolean dropsTable() {
         return text.head().verb().equals("DROP") && text.head().word().equals("TABLE");
     }
@@ -156,7 +164,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
     public boolean fitsEntry() {
         return switch (kind()) {
             case WRITE, TEMPORARY, READ, NOTHING -> true;
-            case LOCAL_READ, CHANGES, SETTING, CONTROL, REFUSED -> false;
+            case INDEX_BUILD, LOCAL_READ, CHANGES, SETTING, CONTROL, REFUSED -> false;
         };
     }
 
@@ -164,7 +172,7 @@ public record ParsedStatement(Statement statement, SqlText text) {
     public boolean onlyReads() {
         return switch (kind()) {
             case READ, LOCAL_READ, NOTHING -> true;
-            case WRITE, TEMPORARY, CHANGES, SETTING, CONTROL, REFUSED -> false;
+            case WRITE, TEMPORARY, INDEX_BUILD, CHANGES, SETTING, CONTROL, REFUSED -> false;
         };
     }
 

@@ -159,6 +159,8 @@ public final class StatementPlan {
                 return statement;
             } else if (kind == Kind.CHANGES) {
                 return statement.refused(SqlErrors.ERROR, ParsedStatement.CHANGES_NOT_ALONE);
+            } else if (kind == Kind.INDEX_BUILD) {
+                return statement.refused(ParsedStatement.INDEX_BUILD_NOT_ALONE);
             } else if (atomic && queryOnly && (kind == Kind.WRITE || kind == Kind.TEMPORARY)) {
                 return statement.refused(
                         SqlErrors.READONLY, "attempt to write a readonly database: PRAGMA query_only is on");

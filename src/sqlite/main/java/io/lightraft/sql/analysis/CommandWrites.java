@@ -5,6 +5,7 @@ import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
@@ -59,6 +60,8 @@ public final class CommandWrites {
             command.forEachStatement(statement -> addStatement(statement.sql()));
         } else if (command instanceof Command.Import rows) {
             rows.steps().forEach(this::addImportStep);
+        } else if (command instanceof Command.BuildIndex build) {
+            addStatement(build.sql()); // a step changes no more than the whole CREATE INDEX would
         } else if (!(command instanceof Command.Part || command instanceof Command.HashContent)) {
             addEverything();
         }
@@ -134,18 +137,9 @@ public final class CommandWrites {
     }
 
     private void addUniqueIndex(String sql) {
-        indexedTable(sql)
+        SchemaText.indexedTable(sql)
                 .filter(catalog()::mayPassOnWrites)
                 .ifPresent(table -> newlyUnique = newlyUnique.union(TableSet.of(table)));
-    }
-
-    /** Returns the name that follows ON in a CREATE INDEX. */
-    private static Optional<String> indexedTable(String sql) {
-        return SqlLexer.tokens(sql).stream()
-                .dropWhile(token -> !token.isWord("ON"))
-                .skip(1)
-                .findFirst()
-                .map(Token::text);
     }
 
     private SchemaCatalog catalog() {

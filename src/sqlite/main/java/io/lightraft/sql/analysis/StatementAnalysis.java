@@ -23,7 +23,7 @@ public record StatementAnalysis(TableSet reads, TableSet writes, QueryCost cost)
             case NOTHING, SETTING, CONTROL -> new StatementAnalysis(TableSet.NONE, TableSet.NONE, cost);
             case READ, LOCAL_READ, CHANGES -> new StatementAnalysis(TableSet.ALL, TableSet.NONE, cost);
             case WRITE -> new StatementAnalysis(TableSet.ALL, writesOf(text.head()), cost);
-            case TEMPORARY, REFUSED -> new StatementAnalysis(TableSet.ALL, TableSet.ALL, cost);
+            case TEMPORARY, INDEX_BUILD, REFUSED -> new StatementAnalysis(TableSet.ALL, TableSet.ALL, cost);
         };
     }
 

@@ -247,6 +247,11 @@ final class BatchApplier {
             database.readRegistry(); // users, tokens and locks mean nothing to a statement
             return;
         }
+        if (command != null && command.onlyChangesPlans()) {
+            database.reopen();
+            gate.nextCompatibleGeneration();
+            return;
+        }
         boolean changedCluster = command instanceof Command.ChangeSettings
                 || command instanceof Command.Register
                 || command instanceof Command.RaiseRules;

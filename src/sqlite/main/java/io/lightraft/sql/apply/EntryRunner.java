@@ -11,6 +11,7 @@ import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.IndexState;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
@@ -23,6 +24,7 @@ import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.table.RunningHash;
+import io.lightraft.sql.table.StatisticsTables;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -222,6 +224,12 @@ final class EntryRunner {
             return CommandOutcome.answered(failed.results(), from);
         } else if (command instanceof Command.Import rows) {
             return new ImportRunner(database, work, header).run(rows, from);
+        } else if (command instanceof Command.BuildIndex build) {
+            IndexState state = new IndexBuildRunner(database, work, header).run(build);
+            return CommandOutcome.answered(List.of(state.asResult()), from);
+        } else if (command instanceof Command.SetStatistics statistics) {
+            StatisticsTables.replace(writer, statistics);
+            return CommandOutcome.answered(List.of(StatementResult.NOTHING), from);
         } else if (command instanceof Command.HashContent) {
             return CommandOutcome.answered(List.of(indexAsRow(work, from)), from);
         } else if (command instanceof Command.Assembled incomplete) { // it would have been assembled otherwise

@@ -44,7 +44,9 @@ final class RunningEntry {
         ApplyActivity last = activity;
         long index = work.entry().index();
         if (last == null || last.index() != index) {
-            boolean untried = work.command() instanceof Command.Write || work.command() instanceof Command.Import;
+            boolean untried = work.command() instanceof Command.Write
+                    || work.command() instanceof Command.Import
+                    || work.command() instanceof Command.BuildIndex;
             long limit = untried ? limitMillis : ApplyActivity.NO_LIMIT;
             activity = new ApplyActivity(index, work.command() != null, limit, Obstacle.NONE);
         }

@@ -27,6 +27,11 @@ public sealed interface Command {
     /** Passes the command's statements to the action, in order. Does nothing for a command without statements. */
     default void forEachStatement(Consumer<Statement> action) {}
 
+    /** Whether it changes only how statements are planned, or which rows a new unique index refuses. */
+    default boolean onlyChangesPlans() {
+        return this instanceof BuildIndex || this instanceof SetStatistics;
+    }
+
     /** Statements that run for the first time when the entry is applied, unlike those of a {@link Transaction}. */
     record Write(
             List<Statement> statements,
@@ -149,6 +154,35 @@ public sealed interface Command {
         public RaiseRules(int version) {
             this(version, "");
         }
+    }
+
+    /**
+     * A step of CREATE INDEX CONCURRENTLY, which may be sent any number of times. Its result is an {@link IndexState}, or
+     * a failure that has changed nothing.
+     *
+     * @param sql the statement without CONCURRENTLY
+     * @param rows how many rows {@link Step#EXTEND} adds
+     */
+    record BuildIndex(Step step, String sql, int rows) implements Command {
+
+        /** The log stores their names. */
+        public enum Step {
+            BEGIN,
+            EXTEND,
+            /** Drops the index, unless it is finished. */
+            ABANDON
+        }
+    }
+
+    /** Replaces the planner's statistics of a table by those that one node has measured. */
+    record SetStatistics(String table, List<Row> rows) implements Command {
+
+        /**
+         * A row of {@code sqlite_stat1}.
+         *
+         * @param index null for the size of the table itself
+         */
+        public record Row(@Nullable String index, String stat) {}
     }
 
     /** Changes nothing: every node hashes its content as of this entry. */

@@ -54,6 +54,8 @@ public final class CommandCodec {
     private static final byte REGISTER = 7;
     private static final byte RAISE_RULES_WITH_ENGINES = 8;
     private static final byte FAILED_WRITE = 9;
+    private static final byte BUILD_INDEX = 10;
+    private static final byte SET_STATISTICS = 11;
     private static final byte IMPORT = 20;
 
     /** The first format version. It has only writes, and no byte for the kind. */
@@ -70,6 +72,9 @@ public final class CommandCodec {
 
     /** The format version that added {@link #FAILED_WRITE}. */
     private static final int FORMAT_6 = 6;
+
+    /** The format version that added {@link #BUILD_INDEX} and {@link #SET_STATISTICS}. */
+    private static final int FORMAT_8 = 8;
 
     private static final int SHA256_BYTES = 32;
 
@@ -146,6 +151,13 @@ public final class CommandCodec {
             }
         } else if (command instanceof Command.RaiseRules raise) {
             writeRules(out, raise);
+        } else if (command instanceof Command.BuildIndex build) {
+            writeKind(out, FORMAT_8, BUILD_INDEX);
+            ValueCodec.writeText(out, build.step().name());
+            ValueCodec.writeText(out, build.sql());
+            ValueCodec.writeVarint(out, build.rows());
+        } else if (command instanceof Command.SetStatistics statistics) {
+            writeStatistics(out, statistics);
         } else {
             throw new IllegalStateException("can't encode a command of " + command.getClass());
         }
@@ -179,6 +191,16 @@ public final class CommandCodec {
             writeKind(out, FORMAT_5, RAISE_RULES_WITH_ENGINES);
             ValueCodec.writeVarint(out, raise.version());
             ValueCodec.writeText(out, raise.engines());
+        }
+    }
+
+    private static void writeStatistics(DataOutputStream out, Command.SetStatistics statistics) throws IOException {
+        writeKind(out, FORMAT_8, SET_STATISTICS);
+        ValueCodec.writeText(out, statistics.table());
+        ValueCodec.writeVarint(out, statistics.rows().size());
+        for (Command.SetStatistics.Row row : statistics.rows()) {
+            ValueCodec.writeValue(out, row.index());
+            ValueCodec.writeText(out, row.stat());
         }
     }
 
@@ -313,6 +335,13 @@ public final class CommandCodec {
             case REGISTER -> new Command.Register(ValueCodec.readText(in), (String) ValueCodec.readValue(in));
             case RAISE_RULES -> new Command.RaiseRules(ValueCodec.readCount(in));
             case RAISE_RULES_WITH_ENGINES -> new Command.RaiseRules(ValueCodec.readCount(in), ValueCodec.readText(in));
+            case BUILD_INDEX ->
+                new Command.BuildIndex(
+                        Command.BuildIndex.Step.valueOf(ValueCodec.readText(in)),
+                        ValueCodec.readText(in),
+                        ValueCodec.readCount(in));
+            case SET_STATISTICS ->
+                new Command.SetStatistics(ValueCodec.readText(in), ValueCodec.readList(in, () -> readStatistic(in)));
             case LOAD ->
                 new Command.Load(in.readBoolean(), in.readLong(), in.readNBytes(SHA256_BYTES), () -> file(source));
             default ->
@@ -402,6 +431,10 @@ public final class CommandCodec {
     private static RecordedStatement readRecorded(DataInputStream in) throws IOException {
         Moment moment = readMoment(in);
         return new RecordedStatement(readStatement(in), moment);
+    }
+
+    private static Command.SetStatistics.Row readStatistic(DataInputStream in) throws IOException {
+        return new Command.SetStatistics.Row((String) ValueCodec.readValue(in), ValueCodec.readText(in));
     }
 
     private static IdempotencyKey readKey(DataInputStream in) throws IOException {

@@ -239,6 +239,11 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
+    /** Whether there are {@link Command.BuildIndex} and {@link Command.SetStatistics}. */
+    public boolean allowsUpkeepBesideWrites() {
+        return areAtLeast(8);
+    }
+
     /** Whether every node knows read leases, and the cluster has a setting for them. */
     public boolean hasReadLeases() {
         return areAtLeast(8);

@@ -18,6 +18,7 @@ public final class WriteGate implements FileUser {
     private final Semaphore permit = new Semaphore(1, true);
     private final AtomicInteger generation = new AtomicInteger();
     private final AtomicInteger waiting = new AtomicInteger();
+    private volatile int oldestCompatible;
     private volatile boolean applierWaits;
     private volatile boolean isApplying;
     private volatile @Nullable WriteBlocker blocker;
@@ -38,7 +39,18 @@ public final class WriteGate implements FileUser {
     }
 
     public void nextGeneration() {
+        oldestCompatible = generation.get() + 1;
+        nextCompatibleGeneration();
+    }
+
+    /** Begins a generation that differs only in indexes and statistics, so that open transactions can go on in it. */
+    public void nextCompatibleGeneration() {
         onGeneration.accept(generation.incrementAndGet());
+    }
+
+    /** Whether statements mean the same in two generations. It may say no for two that are both past. */
+    public boolean areCompatible(int one, int other) {
+        return one == other || Math.min(one, other) >= oldestCompatible;
     }
 
     @Override

@@ -88,6 +88,20 @@ public final class SchemaEditor {
         return "CREATE TABLE " + name + renamed.substring(tokens.get(columns).start());
     }
 
+    /** Gives an index another name, table and definition. Its b-tree stays as it is, and must fit them. */
+    public void redefineIndex(String index, String name, String table, String sql) throws SQLException {
+        edit(() ->
+                update("name = ?, tbl_name = ?, sql = ? WHERE type = 'index' AND name = ?", name, table, sql, index));
+    }
+
+    /** Gives each of two indexes the b-tree of the other. */
+    public void swapTrees(SchemaObject one, SchemaObject other) throws SQLException {
+        edit(() -> {
+            update("rootpage = ? WHERE type = 'index' AND name = ?", other.rootPage(), one.name());
+            update("rootpage = ? WHERE type = 'index' AND name = ?", one.rootPage(), other.name());
+        });
+    }
+
     /** Gives the schema's rows the rowids that they have in the file of which this one is a copy. */
     public void copyOrderFrom(Connection original) throws SQLException {
         edit(() -> {

@@ -245,7 +245,8 @@ public final class SchemaReader {
         List<UniqueIndex> indexes = new ArrayList<>();
         for (Row row : pragma(Pragma.INDEX_LIST, table.name())) {
             if (row.flag("unique")) {
-                indexes.add(uniqueIndex(row.text("name"), row.text("origin").equals("pk"), columns));
+                IndexDefinition index = index(row, columns);
+                indexes.add(new UniqueIndex(index.name(), index.primary(), index.terms(), index.where()));
             }
         }
         // Only a table without a rowid is its own primary index.
@@ -268,7 +269,18 @@ public final class SchemaReader {
         return List.copyOf(columns);
     }
 
-    private UniqueIndex uniqueIndex(String name, boolean primary, List<TableColumn> columns) throws SQLException {
+    /** Returns a table's indexes, in an order that may differ between connections. */
+    public List<IndexDefinition> indexes(String table) throws SQLException {
+        List<TableColumn> columns = columns(table);
+        List<IndexDefinition> indexes = new ArrayList<>();
+        for (Row row : pragma(Pragma.INDEX_LIST, table)) {
+            indexes.add(index(row, columns));
+        }
+        return indexes;
+    }
+
+    private IndexDefinition index(Row listed, List<TableColumn> columns) throws SQLException {
+        String name = listed.text("name");
         SchemaObject index = find(name);
         String definition = index == null ? "" : index.sql();
         SchemaText.Index written = definition.isEmpty() ? SchemaText.Index.NONE : SchemaText.index(definition);
@@ -280,7 +292,8 @@ public final class SchemaReader {
                 terms.add(new UniqueIndex.Term(column, sql, indexed.collation()));
             }
         }
-        return new UniqueIndex(name, primary, List.copyOf(terms), written.condition());
+        boolean primary = listed.text("origin").equals("pk");
+        return new IndexDefinition(name, primary, listed.flag("unique"), List.copyOf(terms), written.condition());
     }
 
     /** Returns what an index or a WITHOUT ROWID table stores; an empty list for any other name. */

@@ -56,6 +56,14 @@ final class Pragmas {
     private static final String DATA_VERSION =
             "SELECT last_sql_index AS data_version FROM main." + SqlText.RESERVED_PREFIX + "_state";
 
+    /** The query that replaces PRAGMA index_builds. The definition of an unfinished index has its progress. */
+    private static final String INDEX_BUILDS = """
+            SELECT name, tbl_name AS "table", CAST(progress AS INTEGER) AS "rows",
+              CAST(substr(progress, instr(progress, ',') + 1) AS INTEGER) AS percent
+            FROM (SELECT name, tbl_name, substr(sql, instr(sql, '%1$s') + length('%1$s')) AS progress
+              FROM main.sqlite_schema WHERE type = 'index' AND instr(sql, '%1$s'))
+            ORDER BY name""".formatted(SchemaText.UNFINISHED);
+
     private static final Set<String> IN_THE_FILE = Set.of("user_version", "application_id");
     private static final Set<String> ON = Set.of("on", "yes", "true");
 
@@ -136,6 +144,9 @@ final class Pragmas {
         }
         if (name.equals("changes")) {
             return SqlText.of(sql, Kind.CHANGES);
+        }
+        if (name.equals("index_builds")) {
+            return SqlText.of(INDEX_BUILDS, Kind.READ);
         }
         if (name.equals("data_version")) {
             return SqlText.of(DATA_VERSION, Kind.LOCAL_READ);

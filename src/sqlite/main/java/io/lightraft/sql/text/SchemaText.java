@@ -2,6 +2,7 @@ package io.lightraft.sql.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ public final class SchemaText {
         /** For the index of a constraint, which has no definition of its own. */
         public static final Index NONE = new Index(List.of(), null);
     }
+
+    /** How the condition of an index begins while CREATE INDEX CONCURRENTLY builds it. */
+    public static final String UNFINISHED = " /* unfinished: ";
 
     private static final Set<String> CONSTANTS =
             Set.of("null", "true", "false", "current_time", "current_date", "current_timestamp");
@@ -58,6 +62,45 @@ public final class SchemaText {
         Token last = tokens.get(tokens.size() - 1);
         int end = last.kind() == Token.Kind.SEMICOLON ? last.start() : last.end();
         return new Index(terms, sql.substring(tokens.get(next).end(), end));
+    }
+
+    /** Returns the name that follows ON in a CREATE INDEX. */
+    public static Optional<String> indexedTable(String sql) {
+        return SqlLexer.tokens(sql).stream()
+                .dropWhile(token -> !token.isWord("ON"))
+                .skip(1)
+                .findFirst()
+                .map(Token::text);
+    }
+
+    /** Returns a CREATE INDEX as SQLite stores it, without IF NOT EXISTS and the database. Empty if it has no ON. */
+    public static Optional<String> storedIndex(String sql) {
+        List<Token> tokens = SqlLexer.tokens(sql).stream()
+                .filter(token -> token.kind() != Token.Kind.SEMICOLON)
+                .toList();
+        for (int i = 1; i < tokens.size(); i++) {
+            if (tokens.get(i).isWord("ON")) {
+                String kind = tokens.get(1).isWord("UNIQUE") ? "CREATE UNIQUE INDEX " : "CREATE INDEX ";
+                int end = tokens.get(tokens.size() - 1).end();
+                return Optional.of(kind + sql.substring(tokens.get(i - 1).start(), end));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a CREATE INDEX CONCURRENTLY without that word. Empty for any other text, also if an index has that name. */
+    public static Optional<String> withoutConcurrently(String sql) {
+        List<Token> tokens = SqlLexer.tokens(sql);
+        int at = tokens.size() > 1 && tokens.get(1).isWord("UNIQUE") ? 3 : 2;
+        boolean hasWord = tokens.size() > at + 1
+                && tokens.get(0).isWord("CREATE")
+                && tokens.get(at - 1).isWord("INDEX")
+                && tokens.get(at).isWord("CONCURRENTLY");
+        if (!hasWord || tokens.get(at + 1).isWord("ON") || tokens.get(at + 1).isOther('.')) {
+            return Optional.empty();
+        }
+        return Optional.of(sql.substring(0, tokens.get(at).start())
+                + sql.substring(tokens.get(at + 1).start()));
     }
 
     private static boolean endsTerm(Token token) {

@@ -45,6 +45,8 @@ public record SqlText(
         WRITE,
         /** A write that creates a temporary object, which is gone when its transaction or request ends. */
         TEMPORARY,
+        /** CREATE INDEX CONCURRENTLY, which takes many entries. Its text never reaches SQLite. */
+        INDEX_BUILD,
         /** Only reads. */
         READ,
         /** Only reads, but its answer may differ from node to node, so it can't be part of an entry. */
@@ -190,6 +192,17 @@ public record SqlText(
             return of(given, Kind.LOCAL_READ); // a transaction's leader parses the replaced text again
         }
         SqlHead head = SqlHead.of(given);
+        Optional<String> plainIndex =
+                head.word().equals("INDEX") ? SchemaText.withoutConcurrently(given) : Optional.empty();
+        if (plainIndex.isEmpty()) {
+            return parse(given, head);
+        }
+        SqlText plain = parse(plainIndex.get(), SqlHead.of(plainIndex.get()));
+        boolean runs = plain.kind == Kind.WRITE || plain.kind == Kind.TEMPORARY;
+        return runs ? of(given, Kind.INDEX_BUILD, plain.head) : plain;
+    }
+
+    private static SqlText parse(String given, SqlHead head) {
         String table = head.table();
         // Nearly all statements have no special name, which one pass over the text shows.
         boolean special = TableNames.find(given, RESERVED.or(NODE_DEPENDENT)) != null;

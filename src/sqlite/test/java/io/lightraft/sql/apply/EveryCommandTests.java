@@ -8,6 +8,7 @@ import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.ImportStep;
+import io.lightraft.sql.command.IndexState;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
@@ -60,6 +61,12 @@ class EveryCommandTests {
                         new StatementResult.Rows(List.of(new Column("index", null)), List.of(List.of(8L)), 0, 1)),
                 new AppliedCommand(importRow(), new StatementResult.Changed(1, 2)),
                 new AppliedCommand(new Command.FailedWrite(new IdempotencyKey("k", "h"), List.of(FAILURE)), FAILURE),
+                new AppliedCommand(
+                        new Command.BuildIndex(Command.BuildIndex.Step.BEGIN, "CREATE INDEX i ON t(a)", 0),
+                        IndexState.UNFINISHED.asResult()),
+                new AppliedCommand(
+                        new Command.SetStatistics("t", List.of(new Command.SetStatistics.Row(null, "2"))),
+                        StatementResult.NOTHING),
                 new AppliedCommand(load(), StatementResult.NOTHING));
     }
 

@@ -94,6 +94,7 @@ class StateFormatTests {
     private final Golden fourth = Golden.of("state-4.txt");
     private final Golden fifth = Golden.of("state-5.txt");
     private final Golden sixth = Golden.of("state-6.txt");
+    private final Golden eighth = Golden.of("state-8.txt");
 
     @Test
     void theFormatIsWhatItWas() throws Exception {
@@ -182,6 +183,23 @@ class StateFormatTests {
         }
         assertThat(CommandCodec.decode(ByteBuffer.wrap(sixth.bytes("failed-write"))))
                 .isEqualTo(failed);
+    }
+
+    @Test
+    void format8IsWhatItWas() {
+        Map<String, Command> commands = Map.of(
+                "build-index",
+                new Command.BuildIndex(Command.BuildIndex.Step.EXTEND, "i", 300),
+                "set-statistics",
+                new Command.SetStatistics(
+                        "t",
+                        List.of(new Command.SetStatistics.Row("i", "9 3"), new Command.SetStatistics.Row(null, "9"))));
+        Map<String, String> now = new TreeMap<>();
+        commands.forEach((name, command) -> now.put(name, Golden.hex(CommandCodec.encode(command))));
+
+        eighth.assertEqual(now);
+        commands.forEach((name, command) -> assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes(name))))
+                .isEqualTo(command));
     }
 
     private static Map<String, String> tables(SqliteStateMachine machine) throws SQLException {

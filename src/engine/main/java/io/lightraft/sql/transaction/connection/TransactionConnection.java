@@ -260,6 +260,11 @@ public final class TransactionConnection {
         return generation;
     }
 
+    /** Whether statements mean the same here as in that generation of the schema. */
+    public boolean isCompatibleWith(int otherGeneration) {
+        return gate.areCompatible(generation, otherGeneration);
+    }
+
     /** Returns SQLite's connection, for reading the schema. */
     public Connection sqlite() {
         return writer.connection();

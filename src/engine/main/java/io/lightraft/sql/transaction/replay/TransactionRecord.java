@@ -441,14 +441,14 @@ public final class TransactionRecord {
         }
     }
 
-    /** Whether its answers hold in that generation of the schema. New statistics can change the order of rows. */
-    public boolean fitsGeneration(int schemaGeneration) {
-        return !recordsReads() || hasRunNothing() || generation == schemaGeneration;
+    /** Whether its answers can be checked in the connection's generation of the schema. */
+    public boolean fitsGeneration(TransactionConnection connection) {
+        return !recordsReads() || hasRunNothing() || connection.isCompatibleWith(generation);
     }
 
     /** Whether its writes mean the same in the connection's schema. */
     boolean fitsSchema(TransactionConnection connection) throws SQLException {
-        return fitsGeneration(connection.generation())
+        return fitsGeneration(connection)
                 && (definitions.isEmpty()
                         || definitions.areUnchangedIn(planner(connection), connection.settings(session)));
     }

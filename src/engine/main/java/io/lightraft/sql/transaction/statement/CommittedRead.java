@@ -46,7 +46,7 @@ public record CommittedRead(TransactionRecord record, Statement query, SqlText t
         TableSet inputs = record.analysis(text).reads();
         reader.limitWork(ReplayBudget.STEPS);
         Execution run = record.read(reader, Execution.now(query));
-        boolean isSameSchema = record.fitsGeneration(reader.generation()) && !reader.isOutdated();
+        boolean isSameSchema = record.fitsGeneration(reader) && !reader.isOutdated();
         // Checked again, as an entry may have been applied before the read took its snapshot.
         if (run.hasFailed() || !isSameSchema || !record.areUnchanged(inputs)) {
             return NEEDS_WRITER;

@@ -1,0 +1,252 @@
+package io.lightraft.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.api.ReadOptions;
+import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.command.Statement;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IndexBuildsTests {
+
+    private static final String BUILD = "CREATE INDEX CONCURRENTLY i ON t(a)";
+    private static final String INDEXES = "SELECT sql FROM sqlite_schema WHERE type = 'index'";
+
+    @TempDir
+    Path directory;
+
+    private SingleNode node;
+    private final Session session = new Session();
+
+    @BeforeEach
+    void open() {
+        node = new SingleNode(directory, 4, Log.ROOMY);
+        run(session, "CREATE TABLE t(id INTEGER PRIMARY KEY, a, b)");
+        run(
+                session,
+                "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1024) INSERT INTO t SELECT i, i, 0 FROM n");
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    private String run(Session client, String sql) {
+        RecordingSink sink = new RecordingSink();
+        try {
+            node.database.run(client, Statement.of(sql), ReadOptions.DEFAULT, sink);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return String.join("\n", sink.lines);
+    }
+
+    private List<String> rows(String query) {
+        return run(new Session(), query)
+                .lines()
+                .filter(line -> line.startsWith("row ") || line.startsWith("failed "))
+                .map(line -> line.replaceFirst("^row \\[(.*)]$", "$1"))
+                .toList();
+    }
+
+    /** Runs an action once, when the build has its first rows and is about to add more. */
+    private void midway(Runnable action) {
+        int third = node.proposals + 3;
+        node.onProposal = () -> {
+            if (node.proposals == third) {
+                action.run();
+            }
+        };
+    }
+
+    @Test
+    void showsItsProgressAndEndsAsAnOrdinaryIndex() {
+        List<String> progress = new ArrayList<>();
+        midway(() -> progress.addAll(rows("PRAGMA index_builds")));
+
+        assertThat(run(session, BUILD)).isEqualTo("changed 0 1024");
+
+        assertThat(progress).containsExactly("i, t, 256, 25");
+        assertThat(rows("PRAGMA index_builds")).isEmpty();
+        assertThat(rows(INDEXES)).containsExactly("CREATE INDEX i ON t(a)");
+        assertThat(run(session, "EXPLAIN QUERY PLAN SELECT id FROM t WHERE a = 5"))
+                .contains("INDEX i");
+        assertThat(rows("PRAGMA integrity_check")).containsExactly("ok");
+    }
+
+    @Test
+    void stepsMayBeAppliedTwice() {
+        node.repeats = true;
+
+        assertThat(run(session, BUILD)).startsWith("changed");
+        assertThat(rows("PRAGMA integrity_check")).containsExactly("ok");
+    }
+
+    @Test
+    void anIndexMayBeNamedConcurrently() {
+        assertThat(run(session, "BEGIN; CREATE INDEX concurrently ON t(a); COMMIT"))
+                .doesNotContain("failed");
+        assertThat(rows(INDEXES)).containsExactly("CREATE INDEX concurrently ON t(a)");
+
+        run(session, "DROP INDEX concurrently; CREATE INDEX CONCURRENTLY concurrently ON t(b)");
+        assertThat(rows(INDEXES)).containsExactly("CREATE INDEX concurrently ON t(b)");
+    }
+
+    @Test
+    void aDuplicateLeavesNothingBehind() {
+        midway(() -> run(new Session(), "INSERT INTO t(a) VALUES(1)"));
+
+        assertThat(run(session, "CREATE UNIQUE INDEX CONCURRENTLY i ON t(a)"))
+                .endsWith("UNIQUE constraint failed: t.a");
+        assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @Test
+    void aCancelledBuildLeavesNothingBehind() {
+        midway(() -> {
+            session.cancel();
+            run(new Session(), "INSERT INTO t(a) SELECT a FROM t"); // so that the next step is not the last
+        });
+
+        assertThat(run(session, BUILD)).contains("failed", "cancelled");
+        assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @Test
+    void dropIndexCancelsTheBuildOfAnotherClient() {
+        midway(() -> run(new Session(), "DROP INDEX i"));
+
+        assertThat(run(session, BUILD)).contains("failed", "dropped before it was finished");
+        assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @Test
+    void theNextLeaderFinishesWhatAStoppedNodeHasBegun() {
+        midway(() -> {
+            node.database.upkeep().stop();
+            session.cancel();
+        });
+        assertThatThrownBy(() -> run(session, BUILD)).isInstanceOf(ReplicaException.OutcomeUnknown.class);
+        node.close();
+        node = new SingleNode(directory, 4, Log.ROOMY);
+
+        node.database.upkeep().finishStalledBuilds();
+        assertThat(rows("PRAGMA index_builds"))
+                .as("its client may still be at work")
+                .hasSize(1);
+        node.database.upkeep().finishStalledBuilds();
+
+        assertThat(rows(INDEXES)).containsExactly("CREATE INDEX i ON t(a)");
+        assertThat(rows("PRAGMA integrity_check")).containsExactly("ok");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BEGIN ISOLATION LEVEL READ COMMITTED, INDEX",
+        "BEGIN ISOLATION LEVEL READ COMMITTED, UNIQUE INDEX",
+        "BEGIN CONCURRENT, INDEX",
+        "BEGIN CONCURRENT, UNIQUE INDEX"
+    })
+    void noStepEndsATransactionThatWritesTheTable(String begin, String kind) {
+        List<Session> clients = new ArrayList<>();
+        List<String> answers = new ArrayList<>();
+        List<Integer> writes = new ArrayList<>();
+        node.onProposal = () -> { // before each step one more transaction begins, and all of them write
+            clients.add(new Session());
+            answers.add(run(clients.get(clients.size() - 1), begin));
+            for (Session client : clients) {
+                writes.add(1 + writes.size() * 67 % 1024);
+                int id = writes.get(writes.size() - 1);
+                answers.add(run(client, "SELECT b FROM t WHERE id = " + id));
+                answers.add(run(client, "UPDATE t SET a = -a, b = 1 WHERE id = " + id));
+                answers.add(run(client, "INSERT INTO t(a, b) VALUES(%d.5, 1)".formatted(id)));
+            }
+        };
+
+        answers.add(run(session, "CREATE " + kind + " CONCURRENTLY i ON t(a)"));
+        node.onProposal = () -> {};
+        clients.forEach(client -> answers.add(run(client, "COMMIT")));
+
+        assertThat(clients).hasSizeGreaterThan(3);
+        assertThat(answers).noneMatch(answer -> answer.contains("failed"));
+        assertThat(rows("SELECT sum(b) FROM t")).containsExactly(String.valueOf(2 * writes.size()));
+        assertThat(rows("PRAGMA integrity_check")).containsExactly("ok");
+    }
+
+    @Test
+    void aTransactionThatHasOnlyReadCanWriteAfterwards() {
+        Session client = new Session();
+        run(client, "BEGIN; SELECT b FROM t WHERE a = 7");
+        run(session, BUILD);
+
+        assertThat(run(client, "UPDATE t SET b = 1 WHERE a = 7; COMMIT")).doesNotContain("failed");
+    }
+
+    @Test
+    void aDuplicateFromBeforeTheIndexCannotCommit() {
+        Session client = new Session();
+        run(client, "BEGIN ISOLATION LEVEL READ COMMITTED; INSERT INTO t(a) VALUES(1)");
+        run(session, "CREATE UNIQUE INDEX CONCURRENTLY i ON t(a)");
+
+        assertThat(run(client, "COMMIT")).contains("failed");
+        assertThat(rows("SELECT count(*) FROM t")).containsExactly("1024");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            BEGIN; CREATE INDEX CONCURRENTLY i ON t(a); COMMIT | inside a transaction
+            PRAGMA query_only = 1; CREATE INDEX CONCURRENTLY i ON t(a) | readonly
+            CREATE TABLE w(a PRIMARY KEY, b) WITHOUT ROWID; CREATE INDEX CONCURRENTLY i ON w(b) | WITHOUT ROWID
+            CREATE INDEX CONCURRENTLY i ON _lightraft_state(id) | reserved
+            CREATE INDEX CONCURRENTLY i ON t(date('now')) | current time
+            CREATE INDEX CONCURRENTLY i ON t( | incomplete input
+            """)
+    void refusesWhatItCannotDo(String sql, String reason) {
+        assertThat(run(session, sql)).contains("failed", reason);
+        assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @Test
+    void runsBetweenTheOtherWritesOfARequestUnlessThatIsATransaction() throws IOException {
+        List<Statement> request = List.of(Statement.of("DELETE FROM t WHERE id = 1"), Statement.of(BUILD));
+        RecordingSink atomic = new RecordingSink();
+        node.database.execute(session, request, new WriteOptions(true, Duration.ofMinutes(1)), atomic);
+        assertThat(atomic.lines).singleElement().asString().contains("inside a transaction");
+
+        node.database.execute(session, request, new WriteOptions(false, Duration.ofMinutes(1)), new RecordingSink());
+        assertThat(rows(INDEXES)).containsExactly("CREATE INDEX i ON t(a)");
+        assertThat(rows("SELECT count(*) FROM t")).containsExactly("1023");
+    }
+
+    @Test
+    void stepsGrowUntilTheirRowsTakeTheirTimeHoweverFarTheNodesAreApart() {
+        StepSize size = new StepSize();
+        for (int i = 0; i < 100; i++) {
+            size.adapt(Duration.ofMillis(300 + size.rows() / 100));
+        }
+        assertThat(size.rows()).isBetween(9_000, 11_000);
+
+        size.adapt(Duration.ofSeconds(4));
+        assertThat(size.rows()).isBetween(900, 1_100);
+
+        for (int i = 0; i < 100; i++) {
+            size.adapt(Duration.ofMillis(600 + size.rows() / 100));
+        }
+        assertThat(size.rows()).as("after every step has become slower").isBetween(9_000, 11_000);
+    }
+}
