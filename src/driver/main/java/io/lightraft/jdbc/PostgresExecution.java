@@ -120,14 +120,23 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private Executed interpret(ParsedSql sql) throws SQLException {
         connection.claimTables(sql);
         try {
-            AllOrNothing.run(session, call, () -> {
-                execute("SELECT 1 FOR UPDATE"); // takes the write lock, so that the schema stays as it is read
+            if (isAutoCommitting() && Compatibility.buildsIndexConcurrently(sql)) {
                 compatibility.interpret(sql, this);
-            });
+            } else {
+                AllOrNothing.run(session, call, () -> {
+                    execute("SELECT 1 FOR UPDATE"); // takes the write lock, so that the schema stays as it is read
+                    compatibility.interpret(sql, this);
+                });
+            }
         } finally {
             session.tableKeys.schemaChanged(session.transaction.isOpen());
         }
         return new Executed(sql, false, NOTHING);
+    }
+
+    @Override
+    public boolean isAutoCommitting() {
+        return AllOrNothing.needsTransaction(session);
     }
 
     @Override

@@ -21,6 +21,9 @@ public final class Compatibility {
 
         /** Runs a statement that has a program's query in it, and so needs what {@code types=declared} does. */
         void executeTyped(String sql) throws SQLException;
+
+        /** Whether each statement commits by itself. */
+        boolean isAutoCommitting();
     }
 
     /** What a statement needs. */
@@ -115,7 +118,15 @@ public final class Compatibility {
                                 "CAST(" + sequences.call(function, sequence, arguments) + " AS BIGINT)");
     }
 
-    /** Runs the statements that one stands for. The caller holds the write lock, and rolls back if this fails. */
+    /** Whether it is a CREATE INDEX CONCURRENTLY, which stands for one statement, and needs no transaction. */
+    public static boolean buildsIndexConcurrently(ParsedSql sql) {
+        return new Cursor(sql.text()).sees("CREATE INDEX CONCURRENTLY", "CREATE UNIQUE INDEX CONCURRENTLY");
+    }
+
+    /**
+     * Runs the statements that one stands for. Unless it {@link #buildsIndexConcurrently}, the caller holds the write lock,
+     * and rolls back if this fails.
+     */
     public void interpret(ParsedSql sql, Session session) throws SQLException {
         Statements.Queries queries =
                 query -> rewriting(query).with(cache.catalog(session), (function, sequence, arguments) -> {

@@ -4,6 +4,7 @@ import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.text.CreateTable;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class Indexes {
 
     /** @param words what follows CREATE INDEX */
     void create(Cursor words, boolean isUnique) throws SQLException {
-        words.accept("CONCURRENTLY");
+        boolean concurrently = words.accept("CONCURRENTLY") && schema.isAutoCommitting();
         boolean ifMissing = words.accept("IF NOT EXISTS");
         String given = words.sees("ON") ? "" : words.name();
         words.expect("ON");
@@ -46,10 +47,22 @@ final class Indexes {
         }
         String index =
                 given.isEmpty() ? ObjectNames.unused(name, String.join("_", columns), "idx", schema::has) : given;
-        schema.run(
-                "CREATE " + (isUnique ? "UNIQUE " : "") + "INDEX " + (ifMissing ? "IF NOT EXISTS " : "") + quote(index)
-                        + " ON " + quote(name) + " (" + String.join(", ", terms) + ")"
-                        + (condition.isEmpty() ? "" : " WHERE " + condition));
+        String create = isUnique ? "CREATE UNIQUE INDEX " : "CREATE INDEX ";
+        String definition = (ifMissing ? "IF NOT EXISTS " : "") + quote(index) + " ON " + quote(name) + " ("
+                + String.join(", ", terms) + ")" + (condition.isEmpty() ? "" : " WHERE " + condition);
+        if (!concurrently || !tryToRun(create + "CONCURRENTLY " + definition)) {
+            schema.run(create + definition);
+        }
+    }
+
+    /** Returns false if the node doesn't know the statement, or refuses it for this table or connection. */
+    private boolean tryToRun(String sql) throws SQLException {
+        try {
+            schema.run(sql);
+            return true;
+        } catch (SQLSyntaxErrorException e) {
+            return false;
+        }
     }
 
     /** Drops the operator class and the place of NULL. */

@@ -30,6 +30,10 @@ final class Schema {
         session.executeTyped(sql);
     }
 
+    boolean isAutoCommitting() {
+        return session.isAutoCommitting();
+    }
+
     List<@Nullable Object[]> rows(String query, Object... values) throws SQLException {
         return session.run(query, values);
     }

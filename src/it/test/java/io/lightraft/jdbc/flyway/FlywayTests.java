@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.jdbc.OneNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -15,6 +17,8 @@ import org.flywaydb.core.internal.database.DatabaseTypeRegister;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FlywayTests {
 
@@ -40,6 +44,32 @@ class FlywayTests {
             assertThat(flyway.migrate().migrationsExecuted).isZero();
             flyway.clean();
             assertThat(flyway.migrate().migrationsExecuted).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?isolation=read-committed", "?compatibility=postgresql"})
+    void buildsAnIndexConcurrentlyOutsideATransaction(String properties, @TempDir Path scripts) throws Exception {
+        Files.writeString(
+                scripts.resolve("V1__table.sql"), "CREATE TABLE a(n INT);\nCREATE INDEX concurrently ON a(n);");
+        Files.writeString(scripts.resolve("V2__indexes.sql"), """
+                CREATE INDEX CONCURRENTLY one ON a(n);
+                create unique index concurrently "two" on a(n);
+                """);
+        try (OneNode node = OneNode.shared()) {
+            Flyway flyway = Flyway.configure()
+                    .dataSource(node.url + properties, null, null)
+                    .locations("filesystem:" + scripts)
+                    .load();
+
+            assertThat(flyway.migrate().migrationsExecuted).isEqualTo(2);
+            try (Connection connection = node.connect("");
+                    ResultSet indexes = connection
+                            .createStatement()
+                            .executeQuery("SELECT count(*) FROM pragma_index_list('a') WHERE NOT partial")) {
+                indexes.next();
+                assertThat(indexes.getInt(1)).isEqualTo(3);
+            }
         }
     }
 
