@@ -1,13 +1,10 @@
 package io.lightraft.sql.table;
 
+import io.lightraft.common.Pieces;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.connection.WriteConnection;
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.sql.SQLException;
-import java.util.AbstractList;
-import java.util.Collections;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -108,22 +105,14 @@ public final class CommandParts {
      * @param jdbc is asked each time, since the writer may be reopened between two attempts to apply the command
      */
     public static Supplier<InputStream> read(Supplier<JdbcTemplate> jdbc, Command.Assembled whole) {
-        return () -> new SequenceInputStream(Collections.enumeration(new AbstractList<InputStream>() {
-            @Override
-            public InputStream get(int number) {
-                return new ByteArrayInputStream(jdbc.get()
+        return () -> Pieces.join(
+                whole.parts(),
+                number -> jdbc.get()
                         .queryForObject(
                                 "SELECT bytes FROM _lightraft_parts WHERE command = ? AND number = ?",
                                 byte[].class,
                                 whole.command().toString(),
                                 number));
-            }
-
-            @Override
-            public int size() {
-                return whole.parts();
-            }
-        }));
     }
 
     public static void remove(WriteConnection writer, Command.Assembled whole) throws SQLException {

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.leader;
 
+import io.lightraft.common.Pieces;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
@@ -25,12 +26,9 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.statement.GeneratedRowids;
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -147,8 +145,7 @@ public final class TransactionCommit {
     /** Only a failure before the last entry is appended is sure to have left nothing. After that, the log decides. */
     private void append(List<byte[]> command, LockedLog log, Duration work) {
         try {
-            InputStream bytes = new SequenceInputStream(Collections.enumeration(
-                    command.stream().map(ByteArrayInputStream::new).toList()));
+            InputStream bytes = Pieces.join(command.size(), command::get);
             LongCommand.append(bytes, log, Deadline.in(work)).whenComplete((results, failure) -> {
                 if (failure == null) {
                     outcome.complete(results);
