@@ -99,7 +99,11 @@ public record StatementShape(String sql, boolean whole) {
             if (followsGap && !shape.isEmpty()) {
                 shape.append(' ');
             }
-            shape.append(constant ? "?" : text.substring(first.start(), end.end()));
+            if (constant) {
+                shape.append('?');
+            } else {
+                shape.append(text, first.start(), end.end());
+            }
         }
 
         /** Returns the last token of a number. The lexer splits a number at the sign of its exponent. */

@@ -57,6 +57,9 @@ final class VisibleSchema {
 
     /** Undoes {@link #rewrite} for display, as the author would not recognize the rewritten statement. */
     static String restore(String sql) {
+        if (!sql.contains(SqlText.RESERVED_PREFIX)) {
+            return sql; // the statistics ask this of every new text, and the pattern is slow
+        }
         String without = ADDED.matcher(sql).replaceAll("");
         return without.equals(sql)
                 ? sql
