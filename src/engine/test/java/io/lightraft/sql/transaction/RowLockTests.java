@@ -207,6 +207,20 @@ class RowLockTests {
     }
 
     @Test
+    void theKeysOfAWriteCountTowardsItsLimitOnLocks() {
+        try (ScriptedLeader leader = leaderWith(MAX_LOCKS / 4)) {
+            leader.create("CREATE TABLE plain(a, b)", "CREATE TABLE keyed(a UNIQUE, b UNIQUE)");
+
+            leader.client(BEGIN, "INSERT INTO plain SELECT id, id FROM item", "COMMIT");
+            assertThat(leader.server.rowLocks().escalations()).isZero();
+
+            Client client = leader.client(BEGIN, "INSERT INTO keyed SELECT id, id FROM item");
+            assertThat(leader.server.rowLocks().size()).isLessThan(10);
+            assertThat(client.run("COMMIT").rows("SELECT count(*) FROM keyed")).isEqualTo("2500");
+        }
+    }
+
+    @Test
     void manySmallWritesKeepFewLocksAndPassTheHoldersOfOtherRows() {
         try (ScriptedLeader leader = leaderWith(MANY)) {
             Client holder = leader.client(BEGIN, "UPDATE item SET stock = 9 WHERE id = 1");

@@ -91,6 +91,11 @@ public final class RowLocks {
             }
         }
 
+        /** Returns how many locks one write may need. It holds a second copy of them, and its rows, until it has them all. */
+        public int limitPerWrite() {
+            return Math.max(MIN_PER_TRANSACTION, capacity / 2);
+        }
+
         /** See {@link LockTable#excludes}. */
         public boolean excludes(LockSet locks) {
             synchronized (table) {

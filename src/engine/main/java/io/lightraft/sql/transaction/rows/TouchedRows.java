@@ -36,7 +36,9 @@ public final class TouchedRows implements SQLiteUpdateListener {
 
     private final Map<String, Rows> tables = new LinkedHashMap<>();
     private final int limit;
-    private int size;
+
+    /** How many locks the rows may need. */
+    private long size;
 
     /** Creates a listener that keeps at most about as many rows as can be locked. */
     public TouchedRows(int limit) {
@@ -69,12 +71,17 @@ public final class TouchedRows implements SQLiteUpdateListener {
         }
     }
 
+    /** Notes how many keys each row of a table may lock, besides itself. */
+    void countKeys(String table, int keysPerRow) {
+        size += (long) keysPerRow * tables.getOrDefault(table, NONE).rowids.size();
+    }
+
     /** Whether there are more than can be locked. Only their tables are all known then. */
     public boolean areTooMany() {
         return isOverLimit(size);
     }
 
-    boolean isOverLimit(int rows) {
+    boolean isOverLimit(long rows) {
         return rows > limit;
     }
 

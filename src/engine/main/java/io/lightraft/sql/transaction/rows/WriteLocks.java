@@ -86,6 +86,9 @@ public final class WriteLocks {
                 addEmptied(table.get(), touched);
             }
         }
+        for (String name : touched.tables().keySet()) {
+            touched.countKeys(name, planner.table(name).map(this::keysPerRow).orElse(0));
+        }
         for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
             Optional<TableShape> table = planner.table(rows.getKey()).filter(TableShape::reportsRows);
             if (touched.areTooMany()) {
@@ -105,6 +108,13 @@ public final class WriteLocks {
 
     public LockSet locks() {
         return locks;
+    }
+
+    private int keysPerRow(TableShape table) {
+        return plan.effects().maySetKeysOf(table.name())
+                ? table.definition().uniqueIndexes().size()
+                        + enforcedKeys(table).size()
+                : 0;
     }
 
     private List<ForeignKey> enforcedKeys(TableShape child) {

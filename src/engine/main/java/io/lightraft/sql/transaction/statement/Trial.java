@@ -89,8 +89,8 @@ record Trial(
         long seed = ThreadLocalRandom.current().nextLong();
         Optional<List<RowId>> ownRows = probe(attempt, connection, plan, form, seed);
         long emptiedRows = WrittenRows.before(plan, record.planner(connection), RowSource.of(connection));
-        TouchedRows touched =
-                new TouchedRows(record.locker().room() + record.hashes().size());
+        TouchedRows touched = new TouchedRows(Math.min(
+                record.locker().room() + record.hashes().size(), record.locker().limitPerWrite()));
         Execution run;
         connection.onRowChanged(touched);
         try {
