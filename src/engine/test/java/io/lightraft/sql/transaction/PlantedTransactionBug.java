@@ -215,7 +215,7 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#besideOtherModes"),
     A_LATER_STATEMENT_MISSES_COMMITTED_ENTRIES(
             "transaction/leader/StatementLoop.java",
-            "writer.freshness().awaitApplied(deadline);",
+            "writer.freshness().awaitApplied(deadline.get());",
             "",
             "transaction.RowLockTests#aStatementSeesWhatAFollowerHasAcknowledged"),
     A_WAITER_KEEPS_THE_WRITE_LOCK(

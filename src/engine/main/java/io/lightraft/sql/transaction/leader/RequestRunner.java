@@ -230,7 +230,7 @@ public final class RequestRunner {
             actAsEntry(request.command());
         }
         try {
-            new StatementLoop(writer, statements, request.options().purpose(), deadline).run();
+            new StatementLoop(writer, statements, request, deadline).run();
         } catch (ReplicaException.Busy e) {
             checkNotTimedOut(request, statements);
             throw e;

@@ -14,6 +14,7 @@ import io.lightraft.sql.transaction.leader.ExecutionPolicy.Run;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
@@ -44,7 +45,11 @@ final class StatementLoop {
     private final WriterAccess writer;
     private final TransactionRecord record;
     private final RequestStatements statements;
-    private final RequestDeadline deadline;
+    private final WaitDeadline deadline;
+
+    /** Until when a statement is tried again after it has lost a race, which is work and not a wait. */
+    private final RequestDeadline lastRace;
+
     private final Attempt.Logging logging;
     private final SchemaLocks schemaLocks;
     private final Purpose purpose;
@@ -64,15 +69,17 @@ final class StatementLoop {
     /** The limit of the next statement's NOWAIT or WAIT. */
     private Optional<RequestDeadline> lockTimeout = Optional.empty();
 
-    StatementLoop(WriterAccess writer, RequestStatements statements, Purpose purpose, RequestDeadline deadline)
+    StatementLoop(
+            WriterAccess writer, RequestStatements statements, TransactionRequest request, RequestDeadline deadline)
             throws TransactionEndedException {
         transaction = writer.transaction();
         leader = writer.leader();
         this.writer = writer;
         record = transaction.record();
         this.statements = statements;
-        this.deadline = deadline;
-        this.purpose = purpose;
+        this.deadline = new WaitDeadline(deadline, request.options().timeoutScope(), request.work());
+        lastRace = deadline;
+        purpose = request.options().purpose();
         schemaLocks = new SchemaLocks(transaction, leader);
         boolean isOneWrite =
                 statements.hasNext() && statements.isAtLast() && ExecutionPolicy.writes(statements.nextText());
@@ -89,7 +96,7 @@ final class StatementLoop {
         if (onlyReads) {
             writer.freshness().reset();
         } else if (seesNewCommits) {
-            writer.freshness().awaitApplied(deadline);
+            writer.freshness().awaitApplied(deadline.get());
         }
         beginStatement();
         try {
@@ -113,7 +120,8 @@ final class StatementLoop {
             lockTimeout = statements
                     .nextText()
                     .lockTimeout()
-                    .filter(timeout -> record.locksRows() && timeout.compareTo(deadline.remaining()) < 0)
+                    .filter(timeout -> record.locksRows()
+                            && timeout.compareTo(deadline.get().remaining()) < 0)
                     .map(timeout -> RequestDeadline.in(timeout, leader.time()));
         }
     }
@@ -133,7 +141,7 @@ final class StatementLoop {
         obstacle = null;
         if (blocked != null) {
             Optional<StatementResult.Failed> failure =
-                    new LockWaits(transaction, leader).await(blocked, lockMark, lockTimeout.orElse(deadline));
+                    new LockWaits(transaction, leader).await(blocked, lockMark, lockTimeout.orElse(deadline.get()));
             if (failure.isPresent()) {
                 giveUp(failure.get());
             }
@@ -152,7 +160,7 @@ final class StatementLoop {
                     isLimited
                             ? RequestDeadline.in(
                                     lockTimeout.orElseThrow().remaining().plus(MIN_WRITER_WAIT), leader.time())
-                            : deadline);
+                            : deadline.get());
         } catch (ReplicaException.Busy e) {
             if (!isLimited) {
                 throw e;
@@ -173,7 +181,7 @@ final class StatementLoop {
     }
 
     private void takeSchemaLocks() throws SQLException, TransactionLost, TransactionEndedException {
-        Optional<StatementResult.Failed> failure = schemaLocks.take(statements.nextText(), deadline);
+        Optional<StatementResult.Failed> failure = schemaLocks.take(statements.nextText(), deadline.get());
         if (failure.isPresent()) {
             giveUp(failure.get());
         } else {
@@ -206,9 +214,9 @@ final class StatementLoop {
             runOnCopies(until);
         } else if (decision == Run.ON_SHARED_WRITER) {
             if (ExecutionPolicy.writes(statements.nextText()) || !record.locksRows()) {
-                writer.freshness().awaitForWrite(deadline);
+                writer.freshness().awaitForWrite(deadline.get());
             } else {
-                writer.freshness().awaitConfirmed(deadline);
+                writer.freshness().awaitConfirmed(deadline.get());
             }
             writer.runShared(this::takeTurn, until);
         } else {
@@ -221,7 +229,7 @@ final class StatementLoop {
     }
 
     private void runOnOwnConnection() throws SQLException, TransactionLost, TransactionEndedException {
-        writer.freshness().await(deadline);
+        writer.freshness().await(deadline.get());
         boolean hasWriteLock = transaction.state().writeLock().isPresent();
         Outcome outcome = transaction.onOwnConnection(connection -> attempt(Workspace.own(connection, hasWriteLock)));
         if (!hasWriteLock && RequestStatements.isControl(statements.nextText())) {
@@ -235,7 +243,7 @@ final class StatementLoop {
         if (logging == Attempt.Logging.EVERY_STATEMENT || !read.mayRun()) {
             statements.found(Finding.NEEDS_WRITER);
         } else if (locksRows()) {
-            writer.freshness().awaitConfirmed(deadline);
+            writer.freshness().awaitConfirmed(deadline.get());
             writer.becomeOptimistic(until);
             long index = leader.machine().appliedIndex();
             // The holder of the write lock may have changed rows without locking them.
@@ -244,7 +252,7 @@ final class StatementLoop {
             accept(transaction.onCommittedState(
                     reader -> timed(() -> new KeyedLockingRead(record, nextRequest()).run(reader, isCurrent))));
         } else {
-            writer.freshness().await(deadline);
+            writer.freshness().await(deadline.get());
             accept(transaction.onCommittedState(reader -> timed(() -> read.run(reader))));
         }
     }
@@ -285,9 +293,11 @@ final class StatementLoop {
     /** Counts work as the next statement's own, except for the replays of earlier statements that it needs. */
     private Outcome timed(Work work) throws SQLException, TransactionLost, TransactionEndedException {
         long startNanos = System.nanoTime() - record.replayNanos();
+        long leaderNanos = leader.time().nanoTime();
         try {
             return work.run();
         } finally {
+            deadline.worked(leader.time().nanoTime() - leaderNanos);
             statements.ran(System.nanoTime() - record.replayNanos() - startNanos);
         }
     }
@@ -308,7 +318,7 @@ final class StatementLoop {
         } else if (outcome instanceof Outcome.Blocked blocked) {
             obstacle = blocked;
         } else if (outcome instanceof Outcome.LostRace race) {
-            if (deadline.hasPassed()) {
+            if (lastRace.hasPassed()) {
                 giveUp(LockWaits.timedOut(race.avoided()));
             }
         } else {
