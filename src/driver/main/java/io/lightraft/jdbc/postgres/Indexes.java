@@ -51,14 +51,14 @@ final class Indexes {
         String definition = (ifMissing ? "IF NOT EXISTS " : "") + quote(index) + " ON " + quote(name) + " ("
                 + String.join(", ", terms) + ")" + (condition.isEmpty() ? "" : " WHERE " + condition);
         if (!concurrently || !tryToRun(create + "CONCURRENTLY " + definition)) {
-            schema.run(create + definition);
+            schema.runTyped(create + definition);
         }
     }
 
     /** Returns false if the node doesn't know the statement, or refuses it for this table or connection. */
     private boolean tryToRun(String sql) throws SQLException {
         try {
-            schema.run(sql);
+            schema.runTyped(sql);
             return true;
         } catch (SQLSyntaxErrorException e) {
             return false;
