@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -25,8 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 class LightraftPropertiesTests {
 
     private static EmbeddedCluster cluster(Map<String, String> properties) {
-        LightraftProperties bound = new Binder(new MapConfigurationPropertySource(properties))
-                .bindOrCreate("lightraft", LightraftProperties.class);
+        LightraftProperties bound = BoundProperties.of(properties);
         return EmbeddedCluster.of(bound);
     }
 

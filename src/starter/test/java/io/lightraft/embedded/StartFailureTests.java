@@ -15,8 +15,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** A failed start is reported in one sentence that names the property to change, and leaves nothing running. */
 @Timeout(60)
@@ -28,8 +26,7 @@ class StartFailureTests {
     private void assertRefused(String words, Map<String, String> properties) {
         Map<String, String> all = new HashMap<>(Map.of("lightraft.directory", directory.toString()));
         all.putAll(properties);
-        LightraftProperties bound = new Binder(new MapConfigurationPropertySource(all))
-                .bindOrCreate("lightraft", LightraftProperties.class);
+        LightraftProperties bound = BoundProperties.of(all);
         assertThatThrownBy(() -> {
                     try (EmbeddedNode node = new EmbeddedNode(bound, failure -> {})) {
                         node.start();
