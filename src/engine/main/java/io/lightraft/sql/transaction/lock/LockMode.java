@@ -32,7 +32,8 @@ public enum LockMode {
             case KEY_SHARE, UNKNOWN_PARENTS -> !keepsKeys && held != SHARE && held != NO_KEY_UPDATE;
             case SHARE -> !keepsKeys && held != SHARE;
             case NO_KEY_UPDATE -> !keepsKeys;
-            case UPDATE, UNKNOWN_ROWS, DEFINE -> true;
+            case UPDATE, UNKNOWN_ROWS -> true;
+            case DEFINE -> held != SERIALIZABLE; // the write lock orders those two
             case SERIALIZABLE, COMMIT -> held != this;
             case REMAINING_ROWS -> false;
             case USE -> held == DEFINE;
