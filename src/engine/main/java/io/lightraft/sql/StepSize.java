@@ -24,7 +24,7 @@ final class StepSize {
 
     void adapt(Duration lastStep) {
         long nanos = Math.max(1, lastStep.toNanos());
-        // The smallest step measures it anew, or a busy machine would keep the steps small.
+        // The smallest step measures it again, or a busy machine would keep the steps small.
         overheadNanos = rows == MIN_ROWS ? nanos : Math.min(overheadNanos, nanos);
         long fitting = rows * (TIME.toNanos() + overheadNanos) / nanos;
         rows = (int) Math.max(MIN_ROWS, Math.min(fitting, Math.min(2L * rows, MAX_ROWS)));

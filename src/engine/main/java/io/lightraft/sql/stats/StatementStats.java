@@ -59,7 +59,7 @@ public final class StatementStats {
         counters.rows.add(rows);
     }
 
-    /** Charges a statement with a run that is no call of its own, such as a replay. */
+    /** Charges a statement with a run that no client asked for, such as a replay. */
     public void addRun(SqlText text, long nanos) {
         countersOf(text).runningNanos.add(nanos);
     }

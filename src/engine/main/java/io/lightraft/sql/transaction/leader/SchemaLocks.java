@@ -34,7 +34,7 @@ record SchemaLocks(LeaderTransaction transaction, LeaderServices leader) {
     /** Held by a serializable transaction that has given up the write lock, to keep its place before any BEGIN IMMEDIATE. */
     private static final LockKey WRITE_LOCK = LockKey.ofTable(SqlText.RESERVED_PREFIX + "_migration");
 
-    /** Whether a statement has to {@link #take} locks before it goes on. */
+    /** Whether a statement has to {@link #take} locks before it runs. */
     boolean areDueFor(SqlText text) throws TransactionEndedException {
         TransactionRecord record = transaction.record();
         if (!record.canWait()) {
