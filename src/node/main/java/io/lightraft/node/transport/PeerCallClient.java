@@ -8,6 +8,7 @@ import io.lightraft.node.transport.stream.StreamHead;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import okhttp3.Call;
 import okhttp3.ConnectionPool;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -32,12 +33,12 @@ final class PeerCallClient {
         this.config = config;
         this.client = streams.newBuilder()
                 .connectionPool(new ConnectionPool(MAX_IDLE_CONNECTIONS, 30, TimeUnit.SECONDS))
+                .readTimeout(Duration.ZERO) // each call has a timeout of its own
                 .build();
     }
 
     byte[] call(Peer peer, String path, byte[] json, Duration timeout) throws IOException {
-        OkHttpClient patient =
-                client.newBuilder().readTimeout(timeout).callTimeout(timeout).build();
+
         Request request = new Request.Builder()
                 .url(peer.url(path))
                 .header(StreamHead.VERSION, Integer.toString(StreamHead.PROTOCOL_VERSION))
@@ -47,7 +48,9 @@ final class PeerCallClient {
                 .header(PeerHeaders.TO, Long.toString(peer.id()))
                 .post(RequestBody.create(json, JSON))
                 .build();
-        try (Response response = patient.newCall(request).execute()) {
+        Call call = client.newCall(request);
+        call.timeout().timeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        try (Response response = call.execute()) {
             if (response.code() != 200) {
                 throw new IOException("node " + peer.nodeId() + " answered " + response.code() + ": "
                         + response.peekBody(MAX_REASON_BYTES).string().replaceAll("\\p{Cntrl}", " "));

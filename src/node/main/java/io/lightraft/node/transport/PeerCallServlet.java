@@ -12,12 +12,13 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers single requests of peers, each kind at its own path. They may take long, so they run on threads of their own:
- * those of the rpc port are for the streams.
+ * Answers single requests of peers, each kind at its own path. The thread that has read a request answers it, which saves
+ * two hand-overs. Requests may wait for long, so beyond the threads that the streams can spare they get others.
  */
 public final class PeerCallServlet extends HttpServlet {
 
@@ -41,11 +42,14 @@ public final class PeerCallServlet extends HttpServlet {
 
     private final transient HttpTransport transport;
     private final transient Handler handler;
+    private final transient Semaphore spareThreads;
     private final transient Executor executor;
 
-    public PeerCallServlet(HttpTransport transport, Handler handler, Executor executor) {
+    /** @param spareThreads how many of the port's threads may answer requests; shared by all its servlets */
+    public PeerCallServlet(HttpTransport transport, Handler handler, Semaphore spareThreads, Executor executor) {
         this.transport = transport;
         this.handler = handler;
+        this.spareThreads = spareThreads;
         this.executor = executor;
     }
 
@@ -71,18 +75,36 @@ public final class PeerCallServlet extends HttpServlet {
             return;
         }
         byte[] json = request.getInputStream().readNBytes(MAX_BODY_BYTES);
-        AsyncContext context = request.startAsync();
+        if (spareThreads.tryAcquire()) {
+            try {
+                answer(NodeId.ofRaftId(from), json, response);
+            } finally {
+                spareThreads.release();
+            }
+        } else {
+            answerOnOtherThread(NodeId.ofRaftId(from), json, request.startAsync());
+        }
+    }
+
+    private void answerOnOtherThread(NodeId from, byte[] json, AsyncContext context) {
+        HttpServletResponse response = (HttpServletResponse) context.getResponse();
         context.setTimeout(0);
         try {
-            executor.execute(() -> answer(context, NodeId.ofRaftId(from), json));
+            executor.execute(() -> {
+                try {
+                    answer(from, json, response);
+                } finally {
+                    context.complete();
+                }
+            });
         } catch (RejectedExecutionException e) {
             response.setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
             context.complete();
         }
     }
 
-    private void answer(AsyncContext context, NodeId from, byte[] json) {
-        HttpServletResponse response = (HttpServletResponse) context.getResponse();
+    private void answer(NodeId from, byte[] json, HttpServletResponse response) {
+
         try {
             byte[] reply = handler.handle(from, json);
             response.setContentType("application/json");
@@ -94,8 +116,6 @@ public final class PeerCallServlet extends HttpServlet {
         } catch (RuntimeException | Error e) { // without an error status, the empty answer would count as a lost one
             log.error("A peer request failed", e);
             response.setStatus(HttpServletResponse.SC_INTERNAL_SERVER_ERROR);
-        } finally {
-            context.complete();
         }
     }
 }

@@ -8,6 +8,7 @@ import io.lightraft.node.transport.snapshot.SnapshotReceiver;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import org.apache.catalina.core.StandardHost;
 
 /**
@@ -20,7 +21,10 @@ public final class RpcListener implements AutoCloseable {
      * The most threads: two for each peer of the largest cluster, as many again for replaced streams that are ending,
      * and some for ordinary requests. They are created on demand.
      */
-    private static final int MAX_THREADS = 440;
+    private static final int STREAM_THREADS = 440;
+
+    /** The port's further threads, which answer questions. */
+    static final int QUESTION_THREADS = 64;
 
     private static final int MIN_SPARE_THREADS = 4;
     private static final int HEAP_BYTES_PER_CONNECTION = 128 << 10;
@@ -34,7 +38,8 @@ public final class RpcListener implements AutoCloseable {
      *
      * @param port 0 for any free port
      * @param transport accepts the streams
-     * @param questions the questions that peers may ask; they are answered on {@code callThreads}
+     * @param questions the questions that peers may ask
+     * @param callThreads answer those for which the port has no thread to spare
      */
     public RpcListener(
             String host,
@@ -60,8 +65,9 @@ public final class RpcListener implements AutoCloseable {
         ((StandardHost) server.context().getParent()).setErrorReportValveClass(null);
         server.add(RaftStreamServlet.PATH, new RaftStreamServlet(transport));
         server.add(RaftSnapshotServlet.PATH, new RaftSnapshotServlet(transport, snapshots));
-        questions.forEach(question ->
-                server.add(question.path(), new PeerCallServlet(transport, question.handler(), callThreads)));
+        Semaphore spareThreads = new Semaphore(QUESTION_THREADS);
+        questions.forEach(question -> server.add(
+                question.path(), new PeerCallServlet(transport, question.handler(), spareThreads, callThreads)));
     }
 
     /** Begins to listen. */
@@ -81,7 +87,7 @@ public final class RpcListener implements AutoCloseable {
 
     /** Settings without which endless requests misbehave. */
     private static void configure(StayingProtocol protocol, int electionTimeoutMillis) {
-        protocol.setMaxThreads(MAX_THREADS);
+        protocol.setMaxThreads(STREAM_THREADS + QUESTION_THREADS);
         protocol.setMinSpareThreads(MIN_SPARE_THREADS);
         // A thread stays with its connection this long. No live stream is silent for as long.
         protocol.setStayMillis(electionTimeoutMillis);

@@ -24,6 +24,7 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
 
     static final String CLUSTER = "test";
     static final int ELECTION_TIMEOUT_MILLIS = 1000;
+    static final String QUESTIONS = "/raft/question";
 
     final HttpTransport transport;
     final List<Frame> received = new CopyOnWriteArrayList<>();
@@ -45,10 +46,16 @@ public final class TestNode implements AutoCloseable, FrameHandler, SnapshotRece
     volatile String lineage = Lineage.ORIGINAL;
     private volatile Consumer<Frame> onFrame = frame -> {};
 
+    /** Answers the questions that arrive at {@link #QUESTIONS}. */
+    volatile PeerCallServlet.Handler answers = (from, json) -> json;
+
     private TestNode(TransportConfig config, int port, Path directory, @Nullable Tls tls) throws IOException {
         this.directory = directory;
         transport = new HttpTransport(config.withLineage(new Lineage(() -> lineage)), tls, HowTo.SERVER);
-        listener = new RpcListener("127.0.0.1", port, transport, this, List.of(), Runnable::run);
+        PeerCallServlet.Question question =
+                new PeerCallServlet.Question(QUESTIONS, (from, json) -> answers.handle(from, json));
+        listener = new RpcListener(
+                "127.0.0.1", port, transport, this, List.of(question), task -> new Thread(task).start());
         listener.start();
     }
 
