@@ -15,6 +15,7 @@ import io.lightraft.jdbc.transaction.BeginMode;
 import io.lightraft.jdbc.transaction.DeadlockResolver;
 import io.lightraft.jdbc.transaction.ThreadTransactions;
 import io.lightraft.jdbc.transaction.Transaction;
+import io.lightraft.jdbc.transaction.WriteForecast;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
@@ -36,7 +37,9 @@ final class TransactionStarter {
 
     private final boolean concurrent;
     private final AutoBeginPolicy policy;
+    private final WriteForecast forecast;
     private final DeadlockResolver deadlocks;
+
     private final Sender sender;
     private final Transaction transaction;
 
@@ -49,7 +52,9 @@ final class TransactionStarter {
         };
         concurrent = how.equals("concurrent") || url.isReadCommitted();
         policy = AutoBeginPolicy.of(url.cluster().hosts());
+        forecast = WriteForecast.of(url.cluster().hosts());
         this.deadlocks = deadlocks;
+
         this.sender = sender;
         this.transaction = transaction;
     }
@@ -82,8 +87,9 @@ final class TransactionStarter {
         if (mode == BeginMode.IMMEDIATE) {
             deadlocks.mayWait();
         }
-        boolean needsLeader =
-                mode == BeginMode.READ_COMMITTED ? firstSql.kind().isWriteOrLock() : mode != BeginMode.READONLY;
+        boolean mayStayLocal =
+                mode == BeginMode.READ_COMMITTED && !firstSql.kind().isWriteOrLock();
+        boolean needsLeader = mayStayLocal ? forecast.expectsWrite(firstSql.text()) : mode != BeginMode.READONLY;
         if (needsLeader) {
             sender.stream().preferLeader();
         }
@@ -101,6 +107,9 @@ final class TransactionStarter {
                 throw Errors.of(error);
             }
             transaction.begin(firstSql.kind(), mode, choice);
+            if (mayStayLocal) {
+                transaction.beforeEnd(() -> forecast.learn(firstSql.text(), transaction.hasWritten()));
+            }
             reply.nextStep(); // from BEGIN to the caller's first step
             return reply;
         } catch (IOException e) {

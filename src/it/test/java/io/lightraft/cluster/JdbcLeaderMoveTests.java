@@ -210,6 +210,23 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
+    void aNewConnectionBeginsWithAQueryAtTheLeaderOnlyIfAWriteFollowedItLastTime() throws Exception {
+        String query = "SELECT max(id) FROM t";
+        Connection earlier = beginReadCommittedAtFollower();
+        execute(earlier, query, "INSERT INTO t(v) VALUES(1)");
+        earlier.commit();
+
+        Connection afterWrite = beginReadCommittedAtFollower();
+        execute(afterWrite, query);
+        assertThat(isAt(leader, afterWrite)).isTrue();
+        afterWrite.commit();
+
+        Connection afterRead = beginReadCommittedAtFollower();
+        execute(afterRead, query);
+        assertThat(isAt(follower, afterRead)).isTrue();
+    }
+
+    @Test
     void theLeaderIsKnownOnceAnyConnectionHasOpenedThere() throws Exception {
         Connection first = connect(follower, leader);
         connect(follower, leader); // the leader's turn
@@ -328,6 +345,14 @@ class JdbcLeaderMoveTests {
     private Connection connect(NodeProxy... hosts) throws SQLException {
         Connection connection = DriverManager.getConnection(url(hosts));
         opened.add(connection);
+        return connection;
+    }
+
+    private Connection beginReadCommittedAtFollower() throws SQLException {
+        Connection connection = DriverManager.getConnection(url(follower, leader) + "&isolation=read-committed");
+        opened.add(connection);
+        connect(follower, leader); // the leader's turn
+        connection.setAutoCommit(false);
         return connection;
     }
 

@@ -189,7 +189,7 @@ class SmallHeapIT {
     void batchesThatEachFitRunOneAfterTheOther() throws Exception {
         HttpSql node = cluster.http(follower());
         String stored = "{\"type\":\"store_sql\",\"sql_id\":1,\"sql\":\"SELECT 1 /*" + " ".repeat(100_000) + "*/\"}";
-                // A step that is skipped claims its memory too, but takes no time, which the last batch would have to wait for.
+        // A step that is skipped claims its memory too, but takes no time, which the last batch would have to wait for.
         String skipped = """
                 {"stmt":{"sql_id":1},"condition":{"type":"error","step":0}}""";
         String body = pipeline(stored + "," + batch(list("{\"stmt\":{\"sql_id\":1}}", 10) + "," + list(skipped, 90)));

@@ -40,7 +40,10 @@ public final class Transaction {
     /** Null unless it is counted in {@link ThreadTransactions}. */
     private @Nullable Runnable leaveThread;
 
+    private @Nullable Runnable beforeEnd;
+
     private boolean isSavepoint;
+
     private String loss = "";
 
     private final Runnable whenEnded;
@@ -159,7 +162,17 @@ public final class Transaction {
         }
     }
 
+    /** Sets what runs once, as the open transaction ends or fails. */
+    public void beforeEnd(Runnable action) {
+        beforeEnd = action;
+    }
+
     private void finish() {
+        if (beforeEnd != null) {
+            beforeEnd.run();
+        }
+        beforeEnd = null;
+
         if (choice != null) {
             choice.finish();
         }
