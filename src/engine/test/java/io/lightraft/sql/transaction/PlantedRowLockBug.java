@@ -30,7 +30,18 @@ enum PlantedRowLockBug {
             "virtual tables"),
     A_KEY_OF_A_TRIGGER_CHANGES_AFTER_IT_WAS_READ(
             "statement/Attempt.java", "record.unstable().isEmpty()", "true", "triggers that generate keys"),
-    A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY("rows/WriteLocks.java", "if (!isOwn) {", "if (false) {", "triggers that count");
+    A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY("rows/WriteLocks.java", "if (!isOwn) {", "if (false) {", "triggers that count"),
+    A_DEADLOCK_ALSO_ENDS_THE_WAITER(
+            "leader/LockWaits.java",
+            "transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());",
+            """
+            long before = leader.records().locks().deadlocks();
+            transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());
+            if (leader.records().locks().deadlocks() > before) {
+                throw deadlock("it waited for the victim");
+            }
+            """,
+            "upserts");
 
     final String source;
     final String original;
