@@ -21,9 +21,18 @@ public final class TableSet {
     private final Set<String> names;
     private final boolean all;
 
+        /** A bit for the hash of each name. It spares most comparisons, of which a statement makes one for each earlier one. */
+    private final long signature;
+
     private TableSet(Set<String> names, boolean all) {
         this.names = names;
         this.all = all;
+        long bits = 0;
+        for (String name : names) {
+            bits |= 1L << (name.hashCode() & (Long.SIZE - 1));
+        }
+        signature = bits;
+
     }
 
     public static TableSet of(String... names) {
@@ -59,8 +68,10 @@ public final class TableSet {
         if (all || other.all) {
             return ALL;
         }
-        if (names.containsAll(other.names)) {
+                if (other == this || other.names.isEmpty() || names.containsAll(other.names)) {
             return this;
+        } else if (names.isEmpty()) {
+            return other;
         }
         Set<String> both = new HashSet<>(names);
         both.addAll(other.names);
@@ -72,8 +83,14 @@ public final class TableSet {
      * that reads no table.
      */
     public boolean intersects(TableSet other) {
-        return all || other.all || !Collections.disjoint(names, other.names);
+                return all || other.all || ((signature & other.signature) != 0 && !Collections.disjoint(names, other.names));
     }
+
+    /** @param name in lower case */
+    public boolean mayContain(String name) {
+        return all || names.contains(name);
+    }
+
 
     @Override
     public boolean equals(@Nullable Object other) {

@@ -63,7 +63,11 @@ public final class LockCoverage {
 
     /** Returns false if another COMMIT that is under way has one of its rows. */
     private synchronized boolean register(GroupCommit.Member member, RowHashes rows) {
-        boolean isAlone = committing.values().stream().noneMatch(rows::overlaps);
+                boolean isAlone = true;
+        for (RowHashes others : committing.values()) {
+            isAlone &= !rows.overlaps(others);
+        }
+
         committing.put(member.transaction(), rows);
         member.outcome().whenComplete((results, failure) -> forget(member.transaction()));
         return isAlone;

@@ -1,5 +1,9 @@
 package io.lightraft.sql.transaction.lock;
 
+import org.jspecify.annotations.Nullable;
+
+
+
 /**
  * What can be locked.
  *
@@ -45,8 +49,23 @@ public record LockKey(Kind kind, String table, String index, long id) {
         return withId(0);
     }
 
+        boolean hasSpaceOf(LockKey other) {
+        return kind == other.kind && table.equals(other.table) && index.equals(other.index);
+    }
+
     LockKey withId(long newId) {
         return newId == id ? this : new LockKey(kind, table, index, newId);
+    }
+
+        // A record's own methods are slow until they are optimized, and each statement compares dozens of keys.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LockKey key && id == key.id && hasSpaceOf(key);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * (31 * kind.hashCode() + table.hashCode()) + index.hashCode()) + Long.hashCode(id);
     }
 
     @Override

@@ -2,10 +2,10 @@ package io.lightraft.sql.transaction.lock;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,16 +17,24 @@ public final class LockSet implements Iterable<LockSet.Lock> {
 
     /** The locks whose keys differ only in their ids. */
     private static final class Group {
-        final LockKey space;
+                final LockKey space;
+
+        /** Its position among the groups. */
+        final int number;
+
+
         final LongSet ids = new LongSet();
         final List<LockMode> modes = new ArrayList<>(1);
 
-        Group(LockKey space) {
+                Group(LockKey space, int number) {
             this.space = space;
+            this.number = number;
+
         }
     }
 
-    private final Map<LockKey, Group> groups = new HashMap<>(4);
+        /** A statement locks in few tables and indexes, so a search is quicker than a map. */
+    private final List<Group> groups = new ArrayList<>(2);
 
     /** The group of each lock. */
     private final List<Group> order = new ArrayList<>(2);
@@ -40,7 +48,12 @@ public final class LockSet implements Iterable<LockSet.Lock> {
 
     /** Adds a lock. One that is there already keeps its place, and gets the stronger mode. */
     public LockSet add(LockKey key, LockMode mode) {
-        Group group = groups.computeIfAbsent(key.space(), Group::new);
+                Group group = groupOf(key);
+        if (group == null) {
+            group = new Group(key.space(), groups.size());
+            groups.add(group);
+        }
+
         if (group.ids.add(key.id())) {
             group.modes.add(mode);
             order.add(group);
@@ -53,6 +66,15 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         return this;
     }
 
+        private @Nullable Group groupOf(LockKey key) {
+        for (int i = 0; i < groups.size(); i++) {
+            if (groups.get(i).space.hasSpaceOf(key)) {
+                return groups.get(i);
+            }
+        }
+        return null;
+    }
+
     public LockSet addAll(LockSet other) {
         other.forEach(lock -> add(lock.key, lock.mode));
         return this;
@@ -61,7 +83,7 @@ public final class LockSet implements Iterable<LockSet.Lock> {
     @Override
     public Iterator<Lock> iterator() {
         Iterator<Group> remaining = order.iterator();
-        Map<Group, Integer> visited = new HashMap<>(4);
+        int[] visited = new int[groups.size()];
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
@@ -71,7 +93,7 @@ public final class LockSet implements Iterable<LockSet.Lock> {
             @Override
             public Lock next() {
                 Group group = remaining.next();
-                int position = visited.merge(group, 1, Integer::sum) - 1;
+                int position = visited[group.number]++;
                 return new Lock(group.space.withId(group.ids.get(position)), group.modes.get(position));
             }
         };
@@ -86,8 +108,8 @@ public final class LockSet implements Iterable<LockSet.Lock> {
     }
 
     public boolean hasTable() {
-        for (LockKey space : groups.keySet()) {
-            if (space.isTable()) {
+                for (Group group : groups) {
+            if (group.space.isTable()) {
                 return true;
             }
         }
@@ -100,7 +122,7 @@ public final class LockSet implements Iterable<LockSet.Lock> {
     }
 
     private @Nullable LockMode modeOf(LockKey key) {
-        Group group = groups.get(key.space());
+        Group group = groupOf(key);
         if (group == null) {
             return null;
         }
@@ -110,20 +132,30 @@ public final class LockSet implements Iterable<LockSet.Lock> {
 
     /** Whether it has a row or key of a table in at least that mode. */
     boolean needsIntent(String table, LockMode mode) {
-        return groups.values().stream()
+        return groups.stream()
                 .filter(group -> !group.space.isTable() && group.space.table().equals(table))
                 .anyMatch(group -> group.modes.stream().anyMatch(own -> own.includes(mode)));
     }
 
     /** Returns the tables in which it has locks. */
     public Set<String> tables() {
-        return groups.keySet().stream().map(LockKey::table).collect(Collectors.toCollection(TreeSet::new));
+        return groups.stream().map(group -> group.space.table()).collect(Collectors.toCollection(TreeSet::new));
     }
+
+    public boolean hasLockIn(String table) {
+        for (Group group : groups) {
+            if (group.space.table().equals(table)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
 
     /** Whether two transactions could not hold both sets at once. Neither set may {@linkplain #hasTable have a table}. */
     public boolean excludes(LockSet other) {
-        for (Group group : groups.values()) {
-            Group others = other.groups.get(group.space);
+                for (Group group : groups) {
+            Group others = other.groupOf(group.space);
             for (int i = 0; others != null && i < group.ids.size(); i++) {
                 int position = others.ids.positionOf(group.ids.get(i));
                 if (position != LongSet.ABSENT && group.modes.get(i).waitsFor(others.modes.get(position))) {

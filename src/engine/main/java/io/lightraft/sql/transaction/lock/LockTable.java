@@ -108,11 +108,34 @@ public final class LockTable<T> {
     private final class Space {
         final LockKey key;
         final List<Holding> holdings = new ArrayList<>();
-        final List<Request> waiters = new ArrayList<>(0);
+                final List<Request> waiters = new ArrayList<>(0);
+
+        /** How many of the holdings are not intents. */
+        private int wholeHoldings;
+
+        /** No holding has a higher id. The rowid of a new row is mostly higher. */
+        long highestId = Long.MIN_VALUE;
 
         Space(LockKey key) {
             this.key = key;
         }
+
+        void add(Holding holding) {
+            holdings.add(holding);
+            wholeHoldings += holding.scope == Scope.WHOLE ? 1 : 0;
+        }
+
+        void remove(Holding holding) {
+            holdings.remove(holding);
+            wholeHoldings -= holding.scope == Scope.WHOLE ? 1 : 0;
+        }
+
+        /** Returns the holdings that a request has to look at. Each transaction that uses the space has some. */
+        List<Holding> rivalsOf(long id, Scope scope) {
+            boolean isFree = id > highestId || (scope == Scope.INTENT && wholeHoldings == 0);
+            return isFree ? List.of() : holdings;
+        }
+
     }
 
     private final class Owner {
@@ -165,12 +188,11 @@ public final class LockTable<T> {
     }
 
     private boolean holds(Owner owner, LockKey key, Predicate<LockMode> modes) {
-        LockKey space = key.space();
-        for (Holding own : owner.holdings) {
+                for (Holding own : owner.holdings) {
             if (own.scope == Scope.WHOLE
                     && !own.isSuspended
                     && modes.test(own.mode)
-                    && own.space.key.equals(space)
+                    && own.space.key.hasSpaceOf(key)
                     && own.ids.contains(key.id())) {
                 return true;
             }
@@ -246,7 +268,7 @@ public final class LockTable<T> {
 
     private List<Claim> blockers(Request request) {
         List<Claim> blockers = new ArrayList<>(0);
-        for (Holding held : request.space.holdings) {
+                for (Holding held : request.space.rivalsOf(request.id, request.scope)) {
             if (isBlockedBy(request, held)) {
                 blockers.add(held);
             }
@@ -283,7 +305,9 @@ public final class LockTable<T> {
 
     private void grant(Request request) {
         Holding holding = holdingFor(request);
-        holding.isSuspended = false;
+                holding.isSuspended = false;
+        request.space.highestId = Math.max(request.space.highestId, request.id);
+
         if (holding.ids.add(request.id)) {
             request.owner.granted.add(holding);
             size++;
@@ -298,11 +322,11 @@ public final class LockTable<T> {
         }
         Holding added = new Holding(request);
         request.owner.holdings.add(added);
-        request.space.holdings.add(added);
+        request.space.add(added);
         return added;
     }
 
-    private void serve(Space space) {
+        private void serve(Space space) {
         for (Request request : List.copyOf(space.waiters)) {
             if (!isBlockedByHolder(request) && blockers(request).isEmpty()) {
                 dequeue(request);
@@ -333,7 +357,7 @@ public final class LockTable<T> {
     public boolean isTaken(T transaction, LockKey row, LockMode mode) {
         Space space = spaces.get(row.space());
         if (space != null) {
-            for (Holding held : space.holdings) {
+            for (Holding held : space.rivalsOf(row.id(), Scope.WHOLE)) {
                 if (!held.owner.transaction.equals(transaction)
                         && mode.waitsFor(held.mode)
                         && held.ids.contains(row.id())) {
@@ -394,7 +418,7 @@ public final class LockTable<T> {
         for (Holding holding : reduced) {
             if (holding.ids.size() == 0) {
                 owner.holdings.remove(holding);
-                holding.space.holdings.remove(holding);
+                                holding.space.remove(holding);
             }
         }
         reduced.forEach(holding -> serve(holding.space));
@@ -418,7 +442,7 @@ public final class LockTable<T> {
         if (owner != null) {
             stopWaiting(owner);
             size -= owner.granted.size();
-            owner.holdings.forEach(holding -> holding.space.holdings.remove(holding));
+            owner.holdings.forEach(holding -> holding.space.remove(holding));
             owner.holdings.forEach(holding -> serve(holding.space));
         }
     }

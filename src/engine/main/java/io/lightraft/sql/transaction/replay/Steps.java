@@ -69,11 +69,20 @@ public final class Steps {
 
     /** Returns what replaying some steps takes, in SQLite's steps. */
     public long work(BitSet positions) {
-        return positions.stream().mapToLong(position -> get(position).work()).sum();
+                long work = 0;
+        for (int i = positions.nextSetBit(0); i >= 0; i = positions.nextSetBit(i + 1)) {
+            work += get(i).work();
+        }
+        return work;
     }
 
     boolean areCoveredByLocks() {
-        return steps.stream().allMatch(step -> step.footprint().isCoveredByLocks());
+                for (Step step : steps) {
+            if (!step.footprint().isCoveredByLocks()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether any may affect later statements other than by its rows, as a setting does. */

@@ -32,8 +32,11 @@ record UsedDefinitions(Map<String, Set<String>> byTable, Settings settings) {
     }
 
     boolean areUnchangedIn(StatementPlanner schema, Settings current) {
-        return settings.equals(current)
-                && byTable.entrySet().stream()
-                        .allMatch(table -> table.getValue().equals(schema.definitionsOf(table.getKey())));
+                for (Map.Entry<String, Set<String>> table : byTable.entrySet()) {
+            if (!table.getValue().equals(schema.definitionsOf(table.getKey()))) {
+                return false;
+            }
+        }
+        return settings.equals(current);
     }
 }

@@ -38,6 +38,11 @@ public final class ColumnUse {
 
     /** Whether an UPDATE of only these columns may change the query's result. */
     public boolean isAffectedBy(Set<String> columns) {
-        return columns.stream().anyMatch(mayRead);
+                for (String column : columns) {
+            if (mayRead.test(column)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

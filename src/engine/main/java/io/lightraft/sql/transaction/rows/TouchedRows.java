@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteUpdateListener;
@@ -107,11 +108,15 @@ public final class TouchedRows implements SQLiteUpdateListener {
         return of(table).rowids.contains(rowid);
     }
 
-    public LongStream insertedRowids(TableShape table) {
+        /** Passes on the rowids of a table's inserted rows. */
+    public void forEachInserted(TableShape table, LongConsumer action) {
         Rows rows = of(table);
-        return IntStream.range(0, rows.rowids.size())
-                .filter(position -> rows.changes.get(position) == Change.INSERTED)
-                .mapToLong(rows.rowids::get);
+        for (int position = 0; position < rows.rowids.size(); position++) {
+            if (rows.changes.get(position) == Change.INSERTED) {
+                action.accept(rows.rowids.get(position));
+            }
+        }
+
     }
 
     /** Returns the keys of a table's rows. */

@@ -30,6 +30,7 @@ import io.lightraft.sql.transaction.rows.RowSource;
 import io.lightraft.sql.transaction.rows.WrittenRows;
 import io.lightraft.sql.transaction.statement.Trial.Form;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -283,7 +284,7 @@ final class RowWrite {
             String table = AsciiCase.lower(named.table());
             if (!used.contains(table)
                     && (named.type() == SchemaObject.Type.VIEW
-                            || record.analysis(text).reads().intersects(TableSet.of(table)))) {
+                            || record.analysis(text).reads().mayContain(table))) {
                 used.add(table);
             }
         }
@@ -308,8 +309,9 @@ final class RowWrite {
 
     /** Makes changes of the schema wait for the transaction. Any lock in a table does that already. */
     private Optional<Outcome> keepDefinitions(Set<String> used, LockSet rows) {
-        Set<String> unlocked = new TreeSet<>(used);
-        unlocked.removeAll(rows.tables());
+                List<String> unlocked = new ArrayList<>(used);
+        unlocked.removeIf(rows::hasLockIn);
+
         if (unlocked.isEmpty()) {
             return Optional.empty();
         }
@@ -344,8 +346,9 @@ final class RowWrite {
         for (String name : numberedBySqlite(trial)) {
             TableShape table =
                     record.planner(trial.run().connection()).table(name).orElseThrow();
-            LongSummaryStatistics inserted =
-                    trial.touched().insertedRowids(table).summaryStatistics();
+                        LongSummaryStatistics inserted = new LongSummaryStatistics();
+            trial.touched().forEachInserted(table, inserted);
+
             if (inserted.getCount() > 0) {
                 record.rowids()
                         .makeRoom(table.definition().name(), inserted.getMin(), inserted.getCount())
@@ -427,7 +430,7 @@ final class RowWrite {
             trial.form()
                     .numbered()
                     .ifPresent(insert -> insert.generated().forEach(rowid -> rowids.reserve(name, rowid)));
-            trial.touched().insertedRowids(table).forEach(rowid -> rowids.reserve(name, rowid));
+            trial.touched().forEachInserted(table, rowid -> rowids.reserve(name, rowid));
         } else {
             rowids.insertedWithLock(name);
         }
