@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
@@ -87,7 +88,7 @@ public final class Database implements SqlEngine {
                 commands,
                 drops,
                 new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())),
-                new LocalTransactions(reads, limits),
+                new LocalTransactions(reads, limits, () -> readers.limits().readLeases() == LeaseMode.ALL),
                 clusterSettings,
                 unfinished);
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs READ COMMITTED transactions on their session's own node, until they write or lock. Such a transaction holds
@@ -28,9 +29,12 @@ final class LocalTransactions {
     private final Reads reads;
     private final TransactionLimits limits;
 
-    LocalTransactions(Reads reads, TransactionLimits limits) {
+    private final BooleanSupplier followersGetLeases;
+
+    LocalTransactions(Reads reads, TransactionLimits limits, BooleanSupplier followersGetLeases) {
         this.reads = reads;
         this.limits = limits;
+        this.followersGetLeases = followersGetLeases;
     }
 
     /** Whether the transaction is still on this node, and can stay for this step. */
@@ -67,6 +71,7 @@ final class LocalTransactions {
             } else if (first.control().kind() == TransactionControl.Kind.RENEW_LEASE) {
                 answers.nothing();
             } else {
+                open.readsAskLeader |= !followersGetLeases.getAsBoolean();
                 reads.readLinearizably(call, step, answers);
             }
         } finally {

@@ -40,6 +40,9 @@ final class OpenTransaction {
 
     boolean onLeader;
 
+    /** Whether it has run a {@link #isLocal local} query in a cluster whose followers get no read leases. */
+    boolean readsAskLeader;
+
     /** Whether it has sent a statement that writes. */
     boolean hasWritten;
 

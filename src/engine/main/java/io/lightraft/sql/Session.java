@@ -347,6 +347,11 @@ public final class Session {
         return transaction != null && !transaction.readOnly && !transaction.isLocal();
     }
 
+    /** Whether each statement of the open transaction costs a follower a round trip to the leader. */
+    public boolean dependsOnLeader() {
+        return isInLeaderTransaction() || (transaction != null && transaction.readsAskLeader);
+    }
+
     /** How many of its auto-commit writes have run as transactions on the leader, in order to lock rows. */
     public long lockingWrites() {
         return lockingWrites;

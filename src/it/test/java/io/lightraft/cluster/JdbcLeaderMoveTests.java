@@ -128,6 +128,23 @@ class JdbcLeaderMoveTests {
     }
 
     @Test
+    void withoutLeasesForFollowersReadCommittedTransactionsThatOnlyReadMoveItToo() throws Exception {
+        setReadLeases("leader");
+        try {
+            runTransactionsUntilAt(leader, beginReadCommittedAtFollower());
+        } finally {
+            setReadLeases("all");
+        }
+    }
+
+    private void setReadLeases(String mode) throws IOException {
+        assertThat(cluster.http(followerId)
+                        .post("/admin/settings", "{\"readLeases\":\"" + mode + "\"}")
+                        .text())
+                .contains(mode);
+    }
+
+    @Test
     void keepsLastRowidAndChanges() throws Exception {
         Connection connection = connect(follower, leader);
         execute(connection, "REPLACE INTO t(id) VALUES(-8), (-7)");

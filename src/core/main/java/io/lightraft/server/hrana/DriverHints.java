@@ -8,20 +8,20 @@ final class DriverHints {
 
     private final ClientStream stream;
     private final CachedReadiness node;
-    private final boolean wasInLeaderTransaction;
+    private final boolean dependedOnLeader;
     private final long earlierLockingWrites;
 
     DriverHints(ClientStream stream, CachedReadiness node) {
         this.stream = stream;
         this.node = node;
-        wasInLeaderTransaction = stream.session.isInLeaderTransaction();
+        dependedOnLeader = stream.session.dependsOnLeader();
         earlierLockingWrites = stream.session.lockingWrites();
     }
 
-    /** Returns the baton for a move to the leader, if the request has ended a transaction that ran there, or this node lags. */
+    /** Returns the baton for a move to the leader, if the request has ended a transaction that needed it, or this node lags. */
     @Nullable
     String portableBaton() {
-        boolean usedLeader = wasInLeaderTransaction || stream.session.lockingWrites() > earlierLockingWrites;
+        boolean usedLeader = dependedOnLeader || stream.session.lockingWrites() > earlierLockingWrites;
         boolean moves =
                 (usedLeader || node.lags()) && !stream.isExpired() && !stream.isInTransaction() && !node.leads();
         return moves ? PortableBaton.of(stream.session.state()) : null;
@@ -31,6 +31,6 @@ final class DriverHints {
     boolean mayDeferCommit() {
         Session session = stream.session;
         // On a follower the COMMIT is needed, to offer the move.
-        return session.hasOnlyRead() && (!session.isInLeaderTransaction() || node.leads());
+        return session.hasOnlyRead() && (!session.dependsOnLeader() || node.leads());
     }
 }

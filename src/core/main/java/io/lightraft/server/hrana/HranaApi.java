@@ -43,9 +43,8 @@ public final class HranaApi implements AutoCloseable {
             Predicate<String> isAwaited) {
 
         private static final Duration HEARTBEAT = Duration.ofSeconds(1);
-                private static final int MISSED_HEARTBEATS = 4;
+        private static final int MISSED_HEARTBEATS = 4;
         private static final Duration MIN_SILENCE = HEARTBEAT.multipliedBy(MISSED_HEARTBEATS);
-
 
         /**
          * How long a client may have been silent when its request ends with a lock that others want. It is a little less than the limit of a

@@ -21,7 +21,7 @@ public final class TableSet {
     private final Set<String> names;
     private final boolean all;
 
-        /** A bit for the hash of each name. It spares most comparisons, of which a statement makes one for each earlier one. */
+    /** A bit for the hash of each name. It spares most comparisons, of which a statement makes one for each earlier one. */
     private final long signature;
 
     private TableSet(Set<String> names, boolean all) {
@@ -32,7 +32,6 @@ public final class TableSet {
             bits |= 1L << (name.hashCode() & (Long.SIZE - 1));
         }
         signature = bits;
-
     }
 
     public static TableSet of(String... names) {
@@ -68,7 +67,7 @@ public final class TableSet {
         if (all || other.all) {
             return ALL;
         }
-                if (other == this || other.names.isEmpty() || names.containsAll(other.names)) {
+        if (other == this || other.names.isEmpty() || names.containsAll(other.names)) {
             return this;
         } else if (names.isEmpty()) {
             return other;
@@ -83,14 +82,13 @@ public final class TableSet {
      * that reads no table.
      */
     public boolean intersects(TableSet other) {
-                return all || other.all || ((signature & other.signature) != 0 && !Collections.disjoint(names, other.names));
+        return all || other.all || ((signature & other.signature) != 0 && !Collections.disjoint(names, other.names));
     }
 
     /** @param name in lower case */
     public boolean mayContain(String name) {
         return all || names.contains(name);
     }
-
 
     @Override
     public boolean equals(@Nullable Object other) {

@@ -63,7 +63,7 @@ public final class LockCoverage {
 
     /** Returns false if another COMMIT that is under way has one of its rows. */
     private synchronized boolean register(GroupCommit.Member member, RowHashes rows) {
-                boolean isAlone = true;
+        boolean isAlone = true;
         for (RowHashes others : committing.values()) {
             isAlone &= !rows.overlaps(others);
         }

@@ -2,8 +2,6 @@ package io.lightraft.sql.transaction.lock;
 
 import org.jspecify.annotations.Nullable;
 
-
-
 /**
  * What can be locked.
  *
@@ -49,7 +47,7 @@ public record LockKey(Kind kind, String table, String index, long id) {
         return withId(0);
     }
 
-        boolean hasSpaceOf(LockKey other) {
+    boolean hasSpaceOf(LockKey other) {
         return kind == other.kind && table.equals(other.table) && index.equals(other.index);
     }
 
@@ -57,7 +55,7 @@ public record LockKey(Kind kind, String table, String index, long id) {
         return newId == id ? this : new LockKey(kind, table, index, newId);
     }
 
-        // A record's own methods are slow until they are optimized, and each statement compares dozens of keys.
+    // A record's own methods are slow until they are optimized, and each statement compares dozens of keys.
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof LockKey key && id == key.id && hasSpaceOf(key);

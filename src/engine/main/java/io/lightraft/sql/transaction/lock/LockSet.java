@@ -2,10 +2,8 @@ package io.lightraft.sql.transaction.lock;
 
 import java.util.ArrayList;
 import java.util.Collection;
-
 import java.util.Iterator;
 import java.util.List;
-
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,23 +15,21 @@ public final class LockSet implements Iterable<LockSet.Lock> {
 
     /** The locks whose keys differ only in their ids. */
     private static final class Group {
-                final LockKey space;
+        final LockKey space;
 
         /** Its position among the groups. */
         final int number;
 
-
         final LongSet ids = new LongSet();
         final List<LockMode> modes = new ArrayList<>(1);
 
-                Group(LockKey space, int number) {
+        Group(LockKey space, int number) {
             this.space = space;
             this.number = number;
-
         }
     }
 
-        /** A statement locks in few tables and indexes, so a search is quicker than a map. */
+    /** A statement locks in few tables and indexes, so a search is quicker than a map. */
     private final List<Group> groups = new ArrayList<>(2);
 
     /** The group of each lock. */
@@ -48,7 +44,7 @@ public final class LockSet implements Iterable<LockSet.Lock> {
 
     /** Adds a lock. One that is there already keeps its place, and gets the stronger mode. */
     public LockSet add(LockKey key, LockMode mode) {
-                Group group = groupOf(key);
+        Group group = groupOf(key);
         if (group == null) {
             group = new Group(key.space(), groups.size());
             groups.add(group);
@@ -66,7 +62,7 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         return this;
     }
 
-        private @Nullable Group groupOf(LockKey key) {
+    private @Nullable Group groupOf(LockKey key) {
         for (int i = 0; i < groups.size(); i++) {
             if (groups.get(i).space.hasSpaceOf(key)) {
                 return groups.get(i);
@@ -108,7 +104,7 @@ public final class LockSet implements Iterable<LockSet.Lock> {
     }
 
     public boolean hasTable() {
-                for (Group group : groups) {
+        for (Group group : groups) {
             if (group.space.isTable()) {
                 return true;
             }
@@ -151,10 +147,9 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         return false;
     }
 
-
     /** Whether two transactions could not hold both sets at once. Neither set may {@linkplain #hasTable have a table}. */
     public boolean excludes(LockSet other) {
-                for (Group group : groups) {
+        for (Group group : groups) {
             Group others = other.groupOf(group.space);
             for (int i = 0; others != null && i < group.ids.size(); i++) {
                 int position = others.ids.positionOf(group.ids.get(i));

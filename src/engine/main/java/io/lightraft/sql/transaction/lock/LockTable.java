@@ -108,7 +108,7 @@ public final class LockTable<T> {
     private final class Space {
         final LockKey key;
         final List<Holding> holdings = new ArrayList<>();
-                final List<Request> waiters = new ArrayList<>(0);
+        final List<Request> waiters = new ArrayList<>(0);
 
         /** How many of the holdings are not intents. */
         private int wholeHoldings;
@@ -135,7 +135,6 @@ public final class LockTable<T> {
             boolean isFree = id > highestId || (scope == Scope.INTENT && wholeHoldings == 0);
             return isFree ? List.of() : holdings;
         }
-
     }
 
     private final class Owner {
@@ -188,7 +187,7 @@ public final class LockTable<T> {
     }
 
     private boolean holds(Owner owner, LockKey key, Predicate<LockMode> modes) {
-                for (Holding own : owner.holdings) {
+        for (Holding own : owner.holdings) {
             if (own.scope == Scope.WHOLE
                     && !own.isSuspended
                     && modes.test(own.mode)
@@ -268,7 +267,7 @@ public final class LockTable<T> {
 
     private List<Claim> blockers(Request request) {
         List<Claim> blockers = new ArrayList<>(0);
-                for (Holding held : request.space.rivalsOf(request.id, request.scope)) {
+        for (Holding held : request.space.rivalsOf(request.id, request.scope)) {
             if (isBlockedBy(request, held)) {
                 blockers.add(held);
             }
@@ -305,7 +304,7 @@ public final class LockTable<T> {
 
     private void grant(Request request) {
         Holding holding = holdingFor(request);
-                holding.isSuspended = false;
+        holding.isSuspended = false;
         request.space.highestId = Math.max(request.space.highestId, request.id);
 
         if (holding.ids.add(request.id)) {
@@ -326,7 +325,7 @@ public final class LockTable<T> {
         return added;
     }
 
-        private void serve(Space space) {
+    private void serve(Space space) {
         for (Request request : List.copyOf(space.waiters)) {
             if (!isBlockedByHolder(request) && blockers(request).isEmpty()) {
                 dequeue(request);
@@ -418,7 +417,7 @@ public final class LockTable<T> {
         for (Holding holding : reduced) {
             if (holding.ids.size() == 0) {
                 owner.holdings.remove(holding);
-                                holding.space.remove(holding);
+                holding.space.remove(holding);
             }
         }
         reduced.forEach(holding -> serve(holding.space));

@@ -69,7 +69,7 @@ public final class Steps {
 
     /** Returns what replaying some steps takes, in SQLite's steps. */
     public long work(BitSet positions) {
-                long work = 0;
+        long work = 0;
         for (int i = positions.nextSetBit(0); i >= 0; i = positions.nextSetBit(i + 1)) {
             work += get(i).work();
         }
@@ -77,7 +77,7 @@ public final class Steps {
     }
 
     boolean areCoveredByLocks() {
-                for (Step step : steps) {
+        for (Step step : steps) {
             if (!step.footprint().isCoveredByLocks()) {
                 return false;
             }

@@ -32,7 +32,7 @@ record UsedDefinitions(Map<String, Set<String>> byTable, Settings settings) {
     }
 
     boolean areUnchangedIn(StatementPlanner schema, Settings current) {
-                for (Map.Entry<String, Set<String>> table : byTable.entrySet()) {
+        for (Map.Entry<String, Set<String>> table : byTable.entrySet()) {
             if (!table.getValue().equals(schema.definitionsOf(table.getKey()))) {
                 return false;
             }

@@ -38,7 +38,7 @@ public final class ColumnUse {
 
     /** Whether an UPDATE of only these columns may change the query's result. */
     public boolean isAffectedBy(Set<String> columns) {
-                for (String column : columns) {
+        for (String column : columns) {
             if (mayRead.test(column)) {
                 return true;
             }

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteUpdateListener;
@@ -108,7 +107,7 @@ public final class TouchedRows implements SQLiteUpdateListener {
         return of(table).rowids.contains(rowid);
     }
 
-        /** Passes on the rowids of a table's inserted rows. */
+    /** Passes on the rowids of a table's inserted rows. */
     public void forEachInserted(TableShape table, LongConsumer action) {
         Rows rows = of(table);
         for (int position = 0; position < rows.rowids.size(); position++) {
@@ -116,7 +115,6 @@ public final class TouchedRows implements SQLiteUpdateListener {
                 action.accept(rows.rowids.get(position));
             }
         }
-
     }
 
     /** Returns the keys of a table's rows. */

@@ -100,7 +100,7 @@ public final class WriteLocks {
         // These come last, so that no statement waits while it holds a rowid that the next INSERT would choose too.
         Optional<TableShape> own = planner.table(plan.table());
         if (plan.inserts() && own.isPresent() && !touched.areTooMany()) {
-                        touched.forEachInserted(own.get(), rowid ->  locks.add(LockKey.ofRow(plan.table(), rowid), LockMode.UPDATE));
+            touched.forEachInserted(own.get(), rowid -> locks.add(LockKey.ofRow(plan.table(), rowid), LockMode.UPDATE));
         }
         return this;
     }

@@ -309,7 +309,7 @@ final class RowWrite {
 
     /** Makes changes of the schema wait for the transaction. Any lock in a table does that already. */
     private Optional<Outcome> keepDefinitions(Set<String> used, LockSet rows) {
-                List<String> unlocked = new ArrayList<>(used);
+        List<String> unlocked = new ArrayList<>(used);
         unlocked.removeIf(rows::hasLockIn);
 
         if (unlocked.isEmpty()) {
@@ -346,7 +346,7 @@ final class RowWrite {
         for (String name : numberedBySqlite(trial)) {
             TableShape table =
                     record.planner(trial.run().connection()).table(name).orElseThrow();
-                        LongSummaryStatistics inserted = new LongSummaryStatistics();
+            LongSummaryStatistics inserted = new LongSummaryStatistics();
             trial.touched().forEachInserted(table, inserted);
 
             if (inserted.getCount() > 0) {

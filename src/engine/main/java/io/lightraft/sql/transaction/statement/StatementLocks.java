@@ -16,9 +16,8 @@ final class StatementLocks {
     private final int locksBefore;
     private final int hashesBefore;
     private final List<LockSet> kept = new ArrayList<>(1);
-        private int acquired;
+    private int acquired;
     private int keptCount;
-
 
     StatementLocks(TransactionRecord record, Attempt.Request request) {
         this.record = record;
@@ -73,13 +72,12 @@ final class StatementLocks {
 
     /** Keeps acquired locks beyond the attempt, unless they are dropped. */
     void hold(LockSet locks) {
-                kept.add(locks);
+        kept.add(locks);
         keptCount += locks.size();
-
     }
 
     void drop() {
-                kept.clear();
+        kept.clear();
         keptCount = 0;
 
         forgetRows();
@@ -94,7 +92,7 @@ final class StatementLocks {
 
     /** Releases what the statement has taken in any of its attempts, and doesn't keep. */
     void settle() {
-                if (locksBefore > request.lockMark() || acquired > keptCount) {
+        if (locksBefore > request.lockMark() || acquired > keptCount) {
             locker.releaseAfter(request.lockMark(), kept.toArray(LockSet[]::new));
         }
     }
