@@ -85,7 +85,7 @@ public final class TableSet {
         return all || other.all || ((signature & other.signature) != 0 && !Collections.disjoint(names, other.names));
     }
 
-    /** @param name in lower case */
+    /** Whether it may have the table with this name, which must be in lower case. */
     public boolean mayContain(String name) {
         return all || names.contains(name);
     }
