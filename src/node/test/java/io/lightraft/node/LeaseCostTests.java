@@ -192,7 +192,7 @@ class LeaseCostTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"25, 60", "200, 400"})
+    @CsvSource({"10, 20", "25, 60", "200, 400"})
     void aFollowerThatKeepsPausingCostsWritersATenthAtMost(int pauseMillis, int everyMillis) {
         assertCostsATenthAtMost(slowed -> {
             Runnable reads = slowed.simulated.afterStep;
@@ -210,7 +210,7 @@ class LeaseCostTests {
         assertThat(cluster.holdsLease(other)).isFalse();
 
         cluster.repair(distance);
-        writesIn(cluster, 500);
+        writesIn(cluster, 3_000);
 
         assertThat(cluster.holdsLease(other)).isTrue();
     }

@@ -18,7 +18,7 @@ final class Promptness {
     private static final int FORGET_MILLIS = 2_000;
 
     /** A longer delay is a stall. Shorter ones are usual on a busy machine. */
-    private static final int STALL_MILLIS = 10;
+    private static final int STALL_MILLIS = 5;
 
     /** Stalls may take one part in this many of the time. */
     private static final int TIME_PER_STALL = 20;
