@@ -119,6 +119,14 @@ public final class HttpSql implements WriteLoad.Client {
                 .build());
     }
 
+    /** Posts a request that may take longer than the others. */
+    Reply postSlow(String path, String body, Duration timeout) throws IOException {
+        return send(request(path)
+                .timeout(timeout)
+                .POST(BodyPublishers.ofString(body))
+                .build());
+    }
+
     /** Runs statements that must succeed. */
     public void run(String... statements) throws IOException {
         Reply reply = execute("30s", statements);

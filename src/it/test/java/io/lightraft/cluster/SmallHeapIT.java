@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,8 +35,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("thorough")
 class SmallHeapIT {
     private static final String TOO_LARGE = "needs more memory";
-    private static final String EXECUTE = "/db/execute?timeout=60s";
-    private static final String PIPELINE = "/v2/pipeline";
+
+    /** Beside other tests, a request that fills the heap can take a minute. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
+
+    private static final String EXECUTE = "/db/execute?timeout=" + TIMEOUT.toSeconds() + "s";
+    private static final String PIPELINE = "/v2/pipeline?timeout=" + TIMEOUT.toSeconds() + "s";
 
     @TempDir
     static Path directory;
@@ -151,7 +156,9 @@ class SmallHeapIT {
     @ParameterizedTest
     @MethodSource("requests")
     void aFollowerAnswers(Request request) throws IOException {
-        assertThat(cluster.http(follower()).post(request.path, request.body).text())
+        assertThat(cluster.http(follower())
+                        .postSlow(request.path, request.body, TIMEOUT)
+                        .text())
                 .contains(request.answer);
     }
 
@@ -194,8 +201,7 @@ class SmallHeapIT {
                 {"stmt":{"sql_id":1},"condition":{"type":"error","step":0}}""";
         String body = pipeline(stored + "," + batch(list("{\"stmt\":{\"sql_id\":1}}", 10) + "," + list(skipped, 90)));
 
-        Callable<String> request =
-                () -> node.post(PIPELINE + "?timeout=50s", body).text();
+        Callable<String> request = () -> node.postSlow(PIPELINE, body, TIMEOUT).text();
         ExecutorService clients = Executors.newCachedThreadPool();
         try {
             for (Future<String> answer : clients.invokeAll(Collections.nCopies(8, request))) {
