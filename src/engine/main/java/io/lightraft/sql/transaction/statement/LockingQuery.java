@@ -52,7 +52,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        attempt.locks.hold(locks);
+        attempt.locks.holdRequested(locks);
         try (CommittedRows committed = attempt.record.committedRows()) {
             // Triggers change rows that they have not locked.
             attempt.record

@@ -391,7 +391,7 @@ final class RowWrite {
         }
     }
 
-    /** Ends a write that has changed nothing. It keeps only the rows that it has met, as in PostgreSQL. */
+    /** Ends a write that has changed nothing. It keeps only the rows that it has met or asked for, as in PostgreSQL. */
     private void forget(Trial trial) throws SQLException {
         // An INSERT that skips its row may still advance AUTOINCREMENT.
         if (trial.run().hasFailed()
@@ -400,7 +400,7 @@ final class RowWrite {
         } else {
             workspace.forgetTrial();
         }
-        if (trial.locks().isEmpty()) {
+        if (trial.locks().isEmpty() && (trial.run().hasFailed() || !locks.hasRequestedRows())) {
             attempt.dropLocks();
         }
     }

@@ -18,6 +18,7 @@ final class StatementLocks {
     private final List<LockSet> kept = new ArrayList<>(1);
     private int acquired;
     private int keptCount;
+    private boolean hasRequestedRows;
 
     StatementLocks(TransactionRecord record, Attempt.Request request) {
         this.record = record;
@@ -76,7 +77,18 @@ final class StatementLocks {
         keptCount += locks.size();
     }
 
+    /** Like {@link #hold}, for the rows that a locking clause has found. */
+    void holdRequested(LockSet rows) {
+        hold(rows);
+        hasRequestedRows |= !rows.isEmpty();
+    }
+
+    boolean hasRequestedRows() {
+        return hasRequestedRows;
+    }
+
     void drop() {
+
         kept.clear();
         keptCount = 0;
 
