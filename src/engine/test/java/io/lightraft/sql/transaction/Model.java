@@ -117,6 +117,16 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         return run(exchange).commit(exchange.session, Answer.OK);
     }
 
+    /** Whether an auto-commit statement has that answer in this state, and changes nothing. */
+    boolean endsWithoutEffect(Exchange exchange) {
+        try {
+            return open.get(exchange.session).start == Start.AUTO_COMMIT
+                    && autoCommit(exchange).committed.equals(committed);
+        } catch (AssertionError otherAnswer) {
+            return false;
+        }
+    }
+
     /** Runs an auto-commit statement under READ COMMITTED whose commit is still to come. Empty for other exchanges. */
     Optional<Model> beforeCommitOf(Exchange exchange) {
         boolean commitsLater = open.get(exchange.session).start == Start.AUTO_COMMIT

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,8 @@ final class ScriptPlayer implements AutoCloseable {
     private final Reference reference;
     private final List<Client> clients = new ArrayList<>();
     private final Map<Integer, Request> unanswered = new LinkedHashMap<>();
+    private final Map<Integer, List<Model>> statesWhileWaiting = new HashMap<>();
+
     private final List<String> history = new ArrayList<>();
     private List<Model> models;
     private long passes;
@@ -177,6 +180,13 @@ final class ScriptPlayer implements AutoCloseable {
         }
         answered.forEach(exchange -> unanswered.remove(exchange.session()));
         check(answered);
+        statesWhileWaiting.keySet().retainAll(unanswered.keySet());
+        for (int session : unanswered.keySet()) {
+            statesWhileWaiting
+                    .computeIfAbsent(session, first -> new ArrayList<>())
+                    .addAll(models);
+        }
+
         for (Exchange exchange : answered) {
             Client client = clients.get(exchange.session());
             if (exchange.endsTransaction() && client.isInTransaction()) {
@@ -199,10 +209,22 @@ final class ScriptPlayer implements AutoCloseable {
         List<AssertionError> mismatches = new ArrayList<>();
         models.forEach(model -> tryEveryOrder(model, answered, content, fitting, mismatches));
         if (fitting.isEmpty()) {
+            List<Exchange> late =
+                    answered.stream().map(this::unlessAnsweredEarlier).toList();
+            models.forEach(model -> tryEveryOrder(model, late, content, fitting, mismatches));
+        }
+        if (fitting.isEmpty()) {
             mismatches.stream().skip(1).limit(5).forEach(mismatches.get(0)::addSuppressed);
             throw mismatches.get(0);
         }
         models = fitting;
+    }
+
+    /** An auto-commit write without effect may have run at any time while it waited, and then waited for the write lock. */
+    private Exchange unlessAnsweredEarlier(Exchange exchange) {
+        boolean fitsEarlier = statesWhileWaiting.getOrDefault(exchange.session(), List.of()).stream()
+                .anyMatch(model -> model.endsWithoutEffect(exchange));
+        return fitsEarlier ? new Exchange(exchange.session(), Sql.of("ROLLBACK"), Answer.OK) : exchange;
     }
 
     private static void tryEveryOrder(
