@@ -39,7 +39,6 @@ final class TransactionStarter {
     private final AutoBeginPolicy policy;
     private final WriteForecast forecast;
     private final DeadlockResolver deadlocks;
-
     private final Sender sender;
     private final Transaction transaction;
 
@@ -54,7 +53,6 @@ final class TransactionStarter {
         policy = AutoBeginPolicy.of(url.cluster().hosts());
         forecast = WriteForecast.of(url.cluster().hosts());
         this.deadlocks = deadlocks;
-
         this.sender = sender;
         this.transaction = transaction;
     }

@@ -43,7 +43,6 @@ public final class Transaction {
     private @Nullable Runnable beforeEnd;
 
     private boolean isSavepoint;
-
     private String loss = "";
 
     private final Runnable whenEnded;

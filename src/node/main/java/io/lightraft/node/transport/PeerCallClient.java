@@ -38,7 +38,6 @@ final class PeerCallClient {
     }
 
     byte[] call(Peer peer, String path, byte[] json, Duration timeout) throws IOException {
-
         Request request = new Request.Builder()
                 .url(peer.url(path))
                 .header(StreamHead.VERSION, Integer.toString(StreamHead.PROTOCOL_VERSION))

@@ -104,7 +104,6 @@ public final class PeerCallServlet extends HttpServlet {
     }
 
     private void answer(NodeId from, byte[] json, HttpServletResponse response) {
-
         try {
             byte[] reply = handler.handle(from, json);
             response.setContentType("application/json");

@@ -67,7 +67,7 @@ public final class TableSet {
         if (all || other.all) {
             return ALL;
         }
-        if (other == this || other.names.isEmpty() || names.containsAll(other.names)) {
+        if (names.containsAll(other.names)) {
             return this;
         } else if (names.isEmpty()) {
             return other;

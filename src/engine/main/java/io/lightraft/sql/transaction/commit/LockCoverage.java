@@ -63,11 +63,7 @@ public final class LockCoverage {
 
     /** Returns false if another COMMIT that is under way has one of its rows. */
     private synchronized boolean register(GroupCommit.Member member, RowHashes rows) {
-        boolean isAlone = true;
-        for (RowHashes others : committing.values()) {
-            isAlone &= !rows.overlaps(others);
-        }
-
+        boolean isAlone = committing.values().stream().noneMatch(rows::overlaps);
         committing.put(member.transaction(), rows);
         member.outcome().whenComplete((results, failure) -> forget(member.transaction()));
         return isAlone;

@@ -17,7 +17,6 @@ final class StatementLocks {
     private final int hashesBefore;
     private final List<LockSet> kept = new ArrayList<>(1);
     private int acquired;
-    private int keptCount;
     private boolean hasRequestedRows;
 
     StatementLocks(TransactionRecord record, Attempt.Request request) {
@@ -74,7 +73,6 @@ final class StatementLocks {
     /** Keeps acquired locks beyond the attempt, unless they are dropped. */
     void hold(LockSet locks) {
         kept.add(locks);
-        keptCount += locks.size();
     }
 
     /** Like {@link #hold}, for the rows that a locking clause has found. */
@@ -88,10 +86,7 @@ final class StatementLocks {
     }
 
     void drop() {
-
         kept.clear();
-        keptCount = 0;
-
         forgetRows();
     }
 
@@ -104,7 +99,8 @@ final class StatementLocks {
 
     /** Releases what the statement has taken in any of its attempts, and doesn't keep. */
     void settle() {
-        if (locksBefore > request.lockMark() || acquired > keptCount) {
+        if (locksBefore > request.lockMark()
+                || acquired > kept.stream().mapToInt(LockSet::size).sum()) {
             locker.releaseAfter(request.lockMark(), kept.toArray(LockSet[]::new));
         }
     }
