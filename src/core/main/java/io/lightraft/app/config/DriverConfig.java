@@ -1,12 +1,14 @@
 package io.lightraft.app.config;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The {@code [driver]} block.
@@ -68,13 +70,26 @@ public record DriverConfig(
                 quarantine(nodeIndex),
                 log(nodeIndex),
                 snapshots(nodeIndex))) {
-            if (Files.exists(path)) {
-                try (Stream<Path> files = Files.walk(path)) {
-                    files.forEach(existing::add);
-                }
-            }
+            addExisting(path, existing);
         }
         return existing;
+    }
+
+    /** Unlike {@link Files#walk}, this doesn't fail if a running node deletes a file meanwhile. */
+    private static void addExisting(Path path, List<Path> existing) throws IOException {
+        if (!Files.exists(path)) {
+            return;
+        }
+        existing.add(path);
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(path)) {
+                for (Path file : files) {
+                    addExisting(file, existing);
+                }
+            } catch (NoSuchFileException deleted) {
+                existing.remove(path);
+            }
+        }
     }
 
     /** Gives a node's files to the owner of another path: root may run a command on them, and another user the node. */

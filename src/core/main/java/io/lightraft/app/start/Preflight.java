@@ -12,9 +12,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,13 +173,19 @@ public final class Preflight {
     public static void checkOwnFiles(DriverConfig driver, int node) {
         try {
             for (Path file : driver.existing(node)) {
-                if (!Files.isWritable(file)) {
-                    throw new AccessDeniedException(file.toString());
-                }
+                checkWritableIfExists(file);
             }
         } catch (IOException e) {
             throw new StartupException("node " + node + " can't write to its data: " + FileErrors.reason(e)
                     + ". The user who runs the node must own all of its files: chown -R USER " + driver.directory());
+        }
+    }
+
+    private static void checkWritableIfExists(Path file) throws IOException {
+        try {
+            file.getFileSystem().provider().checkAccess(file, AccessMode.WRITE);
+        } catch (NoSuchFileException deleted) {
+            // Another process runs this node. The log's lock reports that.
         }
     }
 
