@@ -57,9 +57,14 @@ public final class ContinuousBackup implements AutoCloseable {
      * The leader's report to another node, sent once a second.
      *
      * @param keptIndex the node must keep the log entries after this index
+     * @param copy the order for that node
+     * @param copying the order for whichever node; earlier releases don't send it
      */
     private record LeaderReport(
-            long keptIndex, BackupStatus status, @Nullable CopyOrder copy) {}
+            long keptIndex,
+            BackupStatus status,
+            @Nullable CopyOrder copy,
+            CopyDispatcher.@Nullable Assignment copying) {}
 
     private record Answer(@Nullable CopyReport copy) {}
 
@@ -193,7 +198,7 @@ public final class ContinuousBackup implements AutoCloseable {
         for (ReplicaStatus.MemberStatus member : now.members()) {
             NodeId other = member.member().nodeId();
             if (!other.equals(nodeId) && status != null) {
-                send(other, new LeaderReport(keptIndex, status, copies.orderFor(other)));
+                send(other, new LeaderReport(keptIndex, status, copies.orderFor(other), copies.assignment()));
             }
         }
     }
@@ -218,6 +223,7 @@ public final class ContinuousBackup implements AutoCloseable {
             saver.leaderSavesTo(report.status().branch());
             reportedNanos = System.nanoTime();
             keptIndex = report.keptIndex();
+            copies.inherit(report.copying());
             if (report.copy() != null) {
                 maker.make(report.copy());
             }

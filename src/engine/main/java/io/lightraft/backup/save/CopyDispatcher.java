@@ -24,11 +24,16 @@ final class CopyDispatcher {
     /** The longest that a copy may take. After that it is assumed to hang. */
     private static final Duration MAX_DURATION = Duration.ofDays(1);
 
-    private record Assignment(CopyOrder order, NodeId nodeId, Pause longest) {}
+    /** Which node is working on which order. */
+    record Assignment(CopyOrder order, NodeId nodeId) {}
 
     private final NodeId self;
     private final Map<NodeId, CopyReport> reports = new ConcurrentHashMap<>();
     private volatile @Nullable Assignment assignment;
+    /** What another leader has reported last. */
+    private volatile @Nullable Assignment inherited;
+
+    private Pause longest = Pause.NONE;
     private Pause silence = Pause.NONE;
     private int attempts;
 
@@ -63,8 +68,36 @@ final class CopyDispatcher {
 
     void assign(CopyOrder order, ReplicaStatus status, Instant now) {
         List<NodeId> nodes = nodes(status);
-        assignment = new Assignment(order, nodes.get(attempts % nodes.size()), new Pause(now, MAX_DURATION));
+        waitFor(new Assignment(order, nodes.get(attempts % nodes.size())), now);
+    }
+
+    private void waitFor(Assignment next, Instant now) {
+        assignment = next;
+        longest = new Pause(now, MAX_DURATION);
         silence = new Pause(now, TIMEOUT);
+    }
+
+    /** Returns the current order and its node, or null if there is none. Thread-safe. */
+    @Nullable
+    Assignment assignment() {
+        return assignment;
+    }
+
+    /** Notes the {@link #assignment} of the leader, in case this node succeeds it. Thread-safe. */
+    void inherit(@Nullable Assignment ofLeader) {
+        inherited = ofLeader;
+    }
+
+    /** Forgets the current order. Waits for the previous leader's instead if that can still serve, as it may take hours. */
+    void beginWith(String folder, ReplicaStatus status, Instant now) {
+        Assignment earlier = inherited;
+        inherited = null;
+        forget();
+        if (earlier != null
+                && earlier.order().folder().equals(folder)
+                && nodes(status).contains(earlier.nodeId())) {
+            waitFor(earlier, now);
+        }
     }
 
     private List<NodeId> nodes(ReplicaStatus status) {
@@ -97,7 +130,7 @@ final class CopyDispatcher {
             silence = new Pause(now, TIMEOUT);
         }
         CopyReport done = its == null || its.underWay() ? null : its;
-        boolean hangs = waiting.longest().isOver(now);
+        boolean hangs = longest.isOver(now);
         if (done == null && !hangs && !silence.isOver(now)) {
             return null;
         }

@@ -211,7 +211,7 @@ final class SavingLeader {
             lookForOtherClusters(now);
         }
         progress = saver.progress();
-        if (progress != null && loadCopiesIfBranchChanged(progress.branch())) {
+        if (progress != null && loadCopiesIfBranchChanged(progress.branch(), status, now)) {
             checkFiles(now, progress);
             orderCopies(now, progress, status, report);
         }
@@ -243,11 +243,11 @@ final class SavingLeader {
      * Reads the branch's copies if the branch has changed, as after an election or a gap in the log. Returns whether
      * they are known now.
      */
-    private boolean loadCopiesIfBranchChanged(Branch branch) {
+    private boolean loadCopiesIfBranchChanged(Branch branch, ReplicaStatus status, Instant now) {
         if (!branch.id().equals(knownBranch)) {
             try {
                 readNewestCopy(branch);
-                copies.forget();
+                copies.beginWith(branch.folder().toString(), status, now);
                 watch = new BackupWatch(place, origin.get());
                 knownBranch = branch.id();
             } catch (IOException e) {

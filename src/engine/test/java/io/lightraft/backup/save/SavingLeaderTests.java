@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests what a leader does for the backup. */
 class SavingLeaderTests extends SavingLeaderTestSupport {
@@ -58,6 +59,40 @@ class SavingLeaderTests extends SavingLeaderTestSupport {
         assertThat(leader.state().withoutCopySince()).isEqualTo(cluster.now.truncatedTo(SECONDS));
         pass(INTERVAL);
         assertThat(leader.state().withoutCopySince()).isNull();
+    }
+
+    @Test
+    void aNewLeaderWaitsForTheCopyThatItsPredecessorOrdered() throws IOException {
+        leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, null);
+        CopyDispatcher.Assignment underWay = copies.assignment();
+
+        succeed(underWay);
+
+        assertThat(copies.assignment()).isNotNull().isEqualTo(underWay);
+        pass(Duration.ofSeconds(1));
+        assertThat(leader.state().copy()).isNotNull();
+        assertThat(copies.assignment()).isNull();
+    }
+
+    @Test
+    void aNewLeaderOrdersAnotherCopyIfTheNodeIsGoneOrTheBranchDiffers() {
+        leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, null);
+        CopyOrder first = copies.assignment().order();
+        CopyOrder elsewhere = new CopyOrder(first.number(), "elsewhere", 0, CopyOrder.NEW_COPY);
+
+        succeed(new CopyDispatcher.Assignment(first, NodeId.of(1)));
+        assertThat(copies.orderFor(NodeId.of(0)).number()).isGreaterThan(first.number());
+
+        succeed(new CopyDispatcher.Assignment(elsewhere, NodeId.of(0)));
+        assertThat(copies.orderFor(NodeId.of(0)).folder()).isEqualTo(first.folder());
+    }
+
+    private void succeed(CopyDispatcher.Assignment reported) {
+        leader = leader(cluster, Duration.ofDays(30));
+        JsonMapper json = JsonMapper.shared();
+        copies.inherit(json.readValue(json.writeValueAsBytes(reported), CopyDispatcher.Assignment.class));
+        cluster.now = cluster.now.plusSeconds(1);
+        leader.saveAndCopy(cluster.now, cluster.appliedIndex(), ALONE, null);
     }
 
     @Test
