@@ -25,9 +25,6 @@ final class LocalReply extends ReplyReader implements StepSink {
 
     private static final long BATCH_BYTES = 64 << 10;
 
-    /** How long to spin before parking. A short statement is done faster than a thread can be parked and woken. */
-    private static final long SPIN_NANOS = 50_000;
-
     // The parts of a batch are these records, and rows as plain arrays.
     private record Begin(int step, List<Column> columns) {}
 
@@ -184,22 +181,11 @@ final class LocalReply extends ReplyReader implements StepSink {
     }
 
     private void takeBatch() throws IOException {
-        List<Object> taken = ready;
-        if (taken == null) {
-            spin();
-            taken = awaitBatch();
-        }
+        List<Object> taken = awaitBatch();
         ready = null;
         LockSupport.unpark(writer);
         batch = taken;
         position = 0;
-    }
-
-    private void spin() {
-        long begin = System.nanoTime();
-        while (ready == null && !cutOff && System.nanoTime() - begin < SPIN_NANOS) {
-            Thread.yield();
-        }
     }
 
     /** Waits for the next batch. An interrupt is deferred, since giving up would leave the outcome unknown. */
