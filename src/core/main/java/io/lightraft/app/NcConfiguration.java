@@ -3,7 +3,6 @@ package io.lightraft.app;
 import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.Limits;
 import io.lightraft.app.config.NodeConfig;
-import io.lightraft.common.OpenFiles;
 import io.lightraft.common.tls.Tls;
 import io.lightraft.node.Replica;
 import io.lightraft.server.RequestMemory;
@@ -52,7 +51,7 @@ class NcConfiguration {
                 replica::status,
                 new QueryListenerOptions(
                         limits.lineBytes(),
-                        OpenFiles.allow(limits.sessions(), 1),
+                        limits.sessions(),
                         CLIENT_WRITE_TIMEOUT_MILLIS,
                         limits.timeoutMs(),
                         SHUTDOWN_GRACE_MILLIS),

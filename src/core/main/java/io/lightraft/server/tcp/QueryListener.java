@@ -2,6 +2,7 @@ package io.lightraft.server.tcp;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
+import io.lightraft.common.OpenFiles;
 import io.lightraft.common.tls.RefusedCertificates;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaStatus;
@@ -37,6 +38,10 @@ public final class QueryListener {
 
     private static final int BACKLOG = 1024;
     private static final int IDLE_SESSION_BYTES = 48 << 10;
+
+    /** This many are admitted even if other clients have taken the spare file descriptors. */
+    private static final int GUARANTEED_SESSIONS = 4;
+
     private static final long ACCEPT_PAUSE_MILLIS = 100;
     /**
      * The longest pause between two checks for lost clients. A lost client's statement may keep others from writing.
@@ -146,7 +151,10 @@ public final class QueryListener {
 
     private void admit(Socket socket, QuerySession.Shared shared, SessionThreads threads) throws IOException {
         if (sessions.size() >= options.maxSessions()) {
-            refuse(socket);
+            refuse(socket, "this node's limit is " + options.maxSessions());
+            return;
+        } else if (sessions.size() >= GUARANTEED_SESSIONS && !OpenFiles.OF_PROCESS.tryTake(1)) {
+            refuse(socket, "this node has reached its limit on open files (ulimit -n)");
             return;
         }
         try {
@@ -183,14 +191,13 @@ public final class QueryListener {
     }
 
     /** Refuses a client with one line. That fits into the socket's empty buffer, so the client can't block this thread. */
-    private void refuse(Socket socket) throws IOException {
-        LOG.debug("Refusing {}: limit of {} sessions reached", socket.getRemoteSocketAddress(), options.maxSessions());
+    private void refuse(Socket socket, String why) throws IOException {
+        LOG.debug("Refusing {}: {}", socket.getRemoteSocketAddress(), why);
         if (tls != null) {
             socket.close();
             return;
         }
-        String message = "too many sessions: this node's limit is " + options.maxSessions()
-                + ". Try again later, or use another node.";
+        String message = "too many sessions: " + why + ". Try again later, or use another node.";
         try (socket) {
             socket.getOutputStream().write(Ansi.error(message).getBytes(StandardCharsets.UTF_8));
             socket.shutdownOutput();

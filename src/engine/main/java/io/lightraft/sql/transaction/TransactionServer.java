@@ -108,7 +108,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
     });
 
-    private final TransactionSlots slots = new TransactionSlots();
+    private final TransactionSlots slots = new TransactionSlots(TransactionSlots.INTERACTIVE_WAIT);
     private final Runnable stopCounting =
             HeapBudget.OF_PROCESS.countClients(() -> IDLE_TRANSACTION_BYTES * slots.taken());
     private final RowidReservations reservations = new RowidReservations();

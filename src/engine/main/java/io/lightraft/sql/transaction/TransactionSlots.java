@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction;
 
-import io.lightraft.common.OpenFiles;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.transaction.leader.Slot;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
@@ -15,14 +14,19 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class TransactionSlots {
 
-    /** Each may have a connection of its own, which opens the database and its write-ahead log. */
-    private static final int MAX_INTERACTIVE = OpenFiles.allow(256, 2);
+    private static final int MAX_INTERACTIVE = 256;
 
     private static final int MAX_HEAVY_WRITES = 64;
     private static final int MAX_AUTO_COMMITS = 256;
 
     /** Further waiters keep their slots, which bounds the threads and the memory of them all. */
     private static final int MAX_LENT = 512;
+
+    /**
+     * How long an interactive transaction waits for a slot. If it were refused at once, the retries of hundreds of clients
+     * would take the processors from the transactions that are open. A longer wait would not help if those are idle.
+     */
+    static final Duration INTERACTIVE_WAIT = Duration.ofSeconds(1);
 
     /** The most interactive transactions, including those that have lent their slots. */
     static final int MAX_OPEN = MAX_INTERACTIVE + MAX_LENT;
@@ -32,6 +36,11 @@ final class TransactionSlots {
     private final Pool autoCommits = new Pool(MAX_AUTO_COMMITS);
     private final Semaphore loans = new Semaphore(MAX_LENT);
     private final AtomicInteger taken = new AtomicInteger();
+    private final Duration interactiveWait;
+
+    TransactionSlots(Duration interactiveWait) {
+        this.interactiveWait = interactiveWait;
+    }
 
     private static final class Pool extends Semaphore {
         Pool(int size) {
@@ -93,24 +102,22 @@ final class TransactionSlots {
      */
     Slot take(Purpose purpose, Duration timeout) {
         if (purpose == Purpose.HEAVY_WRITE) {
-            await(heavyWrites, timeout, "other heavy writes");
-            return new PooledSlot(heavyWrites);
+            return await(heavyWrites, timeout, "it timed out waiting for other heavy writes");
         } else if (purpose == Purpose.AUTO_COMMIT) {
-            await(autoCommits, timeout, "other writes");
-            return new PooledSlot(autoCommits);
+            return await(autoCommits, timeout, "it timed out waiting for other writes");
         }
-        if (!interactive.tryAcquire()) {
-            throw new ReplicaException.Busy(
-                    "the cluster has reached its limit of " + MAX_INTERACTIVE + " open transactions");
-        }
-        return new PooledSlot(interactive);
+        return await(
+                interactive,
+                timeout.compareTo(interactiveWait) < 0 ? timeout : interactiveWait,
+                "the cluster has reached its limit of " + MAX_INTERACTIVE + " open transactions");
     }
 
-    private static void await(Semaphore slots, Duration timeout, String others) {
+    private Slot await(Pool pool, Duration timeout, String refusal) {
         try {
-            if (!slots.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new ReplicaException.Busy("it timed out waiting for " + others);
+            if (!pool.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new ReplicaException.Busy(refusal);
             }
+            return new PooledSlot(pool);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ReplicaException.Busy("the leader is shutting down");

@@ -1,5 +1,6 @@
 package io.lightraft.common.tomcat;
 
+import io.lightraft.common.OpenFiles;
 import java.io.IOException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
@@ -14,7 +15,9 @@ final class ConnectionSelector {
 
     private static final Logger log = LoggerFactory.getLogger(ConnectionSelector.class);
 
-    /** The selector. It takes two file descriptors, so it is kept only while data keeps coming. */
+    private static final int DESCRIPTORS = 2;
+
+    /** The selector. It takes file descriptors, so it is kept only while data keeps coming. */
     private @Nullable Selector selector;
 
     /** Waits for data. Returns false on a timeout, if the connection was closed, or if no selector could be opened. */
@@ -34,6 +37,9 @@ final class ConnectionSelector {
 
     private synchronized Selector selector(SocketChannel channel) throws IOException {
         if (selector == null) {
+            if (!OpenFiles.OF_PROCESS.tryTake(DESCRIPTORS)) {
+                throw new IOException("too few file descriptors are free");
+            }
             selector = Selector.open();
             channel.register(selector, SelectionKey.OP_READ);
         }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.NioEndpoint.NioSocketWrapper;
@@ -34,9 +35,11 @@ final class IdleConnections implements Runnable {
 
     private final NioEndpoint endpoint;
     private final UpgradedConnections upgraded;
+    private final BooleanSupplier lacksFiles;
     private long warnedMillis;
 
-    IdleConnections(NioEndpoint endpoint, UpgradedConnections upgraded) {
+    IdleConnections(NioEndpoint endpoint, UpgradedConnections upgraded, BooleanSupplier lacksFiles) {
+        this.lacksFiles = lacksFiles;
         this.upgraded = upgraded;
         this.endpoint = endpoint;
     }
@@ -47,7 +50,7 @@ final class IdleConnections implements Runnable {
                 && workers.getSubmittedCount() >= workers.getMaximumPoolSize()) {
             closeOldest(waitingByKind().getOrDefault(HOLDS_THREAD, List.of()));
         }
-        if (endpoint.getConnectionCount() >= endpoint.getMaxConnections()) {
+        if (endpoint.getConnectionCount() >= endpoint.getMaxConnections() || lacksFiles.getAsBoolean()) {
             // The most common kind is the cause, so a flood of new connections leaves established ones alone.
             waitingByKind().values().stream()
                     .max(Comparator.comparingInt(List::size))

@@ -1,6 +1,7 @@
 package io.lightraft.common.tomcat;
 
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.OpenFiles;
 import io.lightraft.common.RepeatedTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,6 +30,10 @@ public final class StayingProtocol extends Http11NioProtocol {
 
     private static final int DEFAULT_STAY_MILLIS = 20;
     private static final int IDLE_TIMEOUT_SECONDS = 60;
+    private static final int FILES_POLL_MILLIS = 20;
+
+    /** Enough for health checks. */
+    private static final int DEFAULT_GUARANTEED_CONNECTIONS = 16;
 
     private final Endpoint endpoint;
 
@@ -50,6 +55,11 @@ public final class StayingProtocol extends Http11NioProtocol {
     /** Sets how long a thread waits on its connection for the next request. */
     public void setStayMillis(int millis) {
         endpoint.stayMillis = millis;
+    }
+
+    /** Sets how many connections it takes even if other clients have taken the spare file descriptors. */
+    public void setGuaranteedConnections(int connections) {
+        endpoint.guaranteedConnections = connections;
     }
 
     /**
@@ -76,6 +86,8 @@ public final class StayingProtocol extends Http11NioProtocol {
         private final UpgradedConnections upgraded = new UpgradedConnections(this);
         private volatile int stayMillis = DEFAULT_STAY_MILLIS;
         private volatile boolean lingering;
+        private volatile boolean lacksFiles;
+        private volatile int guaranteedConnections = DEFAULT_GUARANTEED_CONNECTIONS;
         private volatile BiConsumer<String, IOException> failedHandshakes = (client, failure) -> {};
 
         @Override
@@ -83,9 +95,24 @@ public final class StayingProtocol extends Http11NioProtocol {
             super.startInternal();
             // The tasks end with Tomcat's executor.
             int pause = IdleConnections.POLL_MILLIS;
-            RepeatedTask.start(getUtilityExecutor(), new IdleConnections(this, upgraded), pause, pause);
+            RepeatedTask.start(
+                    getUtilityExecutor(), new IdleConnections(this, upgraded, () -> lacksFiles), pause, pause);
             int sweep = UpgradedConnections.SWEEP_MILLIS;
             RepeatedTask.start(getUtilityExecutor(), upgraded::sweep, sweep, sweep);
+        }
+
+        /** Leaves new connections in the backlog while file descriptors are short, as at the limit on connections. */
+        @Override
+        protected void countUpOrAwaitConnection() throws InterruptedException {
+            while (isRunning()
+                    && !isPaused()
+                    && getConnectionCount() >= guaranteedConnections
+                    && !OpenFiles.OF_PROCESS.tryTake(1)) {
+                lacksFiles = true;
+                Thread.sleep(FILES_POLL_MILLIS);
+            }
+            lacksFiles = false;
+            super.countUpOrAwaitConnection();
         }
 
         /** Creates the threads as Tomcat does, with a larger stack, because requests run SQL. */

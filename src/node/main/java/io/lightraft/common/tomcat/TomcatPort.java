@@ -1,6 +1,5 @@
 package io.lightraft.common.tomcat;
 
-import io.lightraft.common.OpenFiles;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletRegistration;
 import java.io.IOException;
@@ -78,7 +77,7 @@ public final class TomcatPort implements AutoCloseable {
 
     private void configureConnections(int heapBytesPerConnection) {
         long fitInHeap = Runtime.getRuntime().maxMemory() / heapBytesPerConnection;
-        protocol.setMaxConnections(OpenFiles.allow((int) Math.min(MAX_CONNECTIONS, fitInHeap), 1));
+        protocol.setMaxConnections((int) Math.min(MAX_CONNECTIONS, fitInHeap));
         protocol.setAcceptCount(BACKLOG);
         // A client may keep its connection for as long as it likes; the default hangs up after 100 requests.
         protocol.setMaxKeepAliveRequests(UNLIMITED_REQUESTS);

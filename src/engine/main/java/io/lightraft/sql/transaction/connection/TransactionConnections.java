@@ -1,10 +1,12 @@
 package io.lightraft.sql.transaction.connection;
 
+import io.lightraft.common.OpenFiles;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.watchdog.Watchdog;
@@ -24,6 +26,9 @@ public final class TransactionConnections {
 
     /** How many connections keep all their statements prepared. This bounds the memory of hundreds of snapshots. */
     private static final int MAX_FULL_CACHES = 40;
+
+    /** A connection opens the database and its write-ahead log. */
+    private static final int DESCRIPTORS = 2;
 
     private record Idle(TransactionConnection connection, long sinceNanos) {}
 
@@ -53,17 +58,19 @@ public final class TransactionConnections {
         return begin(session, /* writes= */ true);
     }
 
-    /** @throws TransactionEndedException if the pool is closed */
+    /** @throws TransactionEndedException if the pool is closed, or file descriptors are short */
     private TransactionConnection begin(SessionValues session, boolean writes)
             throws SQLException, TransactionEndedException {
         TransactionConnection connection;
         boolean isOneOfMany;
+        boolean mayBeRefused;
         synchronized (this) {
             if (closedFor != null) {
                 throw new TransactionEndedException(closedFor);
             }
             lent++;
             isOneOfMany = !writes && lent > MAX_FULL_CACHES;
+            mayBeRefused = !writes && lent > MIN_IDLE;
             connection = takeIdle(writes);
         }
         try {
@@ -72,13 +79,16 @@ public final class TransactionConnections {
                 connection = null;
             }
             if (connection == null) {
+                if (mayBeRefused && !OpenFiles.OF_PROCESS.tryTake(DESCRIPTORS)) {
+                    throw EndReason.TOO_MANY_FILES.exception();
+                }
                 connection = new TransactionConnection(machine, watchdog);
             }
             connection.keepFewStatements(isOneOfMany);
             connection.begin(session, writes);
             connection.start(session);
             return connection;
-        } catch (SQLException | RuntimeException | Error e) {
+        } catch (SQLException | TransactionEndedException | RuntimeException | Error e) {
             if (connection != null) {
                 connection.close();
             }

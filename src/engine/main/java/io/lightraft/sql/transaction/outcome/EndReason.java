@@ -39,6 +39,7 @@ public enum EndReason {
     FILE_REPLACED("the leader's database file was replaced"),
     ENTRY_WAITING("another log entry, such as a membership change, had to be applied first"),
     DISK_FULL("it would have filled the leader's disk"),
+    TOO_MANY_FILES("the leader has reached its limit on open files (ulimit -n)"),
     TOO_MANY_STUCK("too many full-text or json_patch statements are stuck on the leader and can't be interrupted"),
     REPLY_LOST("a response was lost, and the leader did not have enough memory to keep a copy"),
     SQLITE_FAILED("SQLite failed on the leader: %s"),
