@@ -4,6 +4,8 @@ import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.backup.dump.Backups;
 import io.lightraft.common.DaemonThreads;
+import io.lightraft.common.NodeId;
+import io.lightraft.common.PendingAnswer;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.transport.HttpTransport;
@@ -20,8 +22,10 @@ import io.lightraft.sql.transaction.Contention;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.watchdog.Watchdog;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.springframework.context.annotation.Bean;
@@ -76,7 +80,17 @@ class SqlConfiguration {
             TransactionServer server,
             HttpTransport transport,
             ExecutorService transactionThreads) {
-        PeerCalls peers = (peer, json, timeout) -> transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
+        PeerCalls peers = new PeerCalls() {
+            @Override
+            public byte[] call(NodeId peer, byte[] json, Duration timeout) throws IOException {
+                return transport.call(peer, PeerCallServlet.TRANSACTION, json, timeout);
+            }
+
+            @Override
+            public Optional<PendingAnswer<byte[]>> trySend(NodeId peer, byte[] json) {
+                return transport.trySend(peer, PeerCallServlet.TRANSACTION, json);
+            }
+        };
         return new TransactionClient(
                 node.id(), replica, server, peers, transactionThreads, new LocalTransactionFates(node.id(), readers));
     }

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.common.PendingAnswer;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.PeerCalls;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionClient implements TransactionEnvironment {
 
-    private static final long POLL_MILLIS = 100;
+    private static final Duration POLL = Duration.ofMillis(100);
     /**
      * How far back keys must be remembered to prove that a COMMIT never happened. It is more than the five minutes in
      * which clients ask, as the log's clock may lag. It is less than {@link IdempotencyStore#SHORT_LIFETIME_MILLIS}, as
@@ -132,25 +133,22 @@ public final class TransactionClient implements TransactionEnvironment {
         }
         Deadline deadline = Deadline.in(timeout);
         Deadline withoutLeader = Deadline.in(request.timeout()); // the limit while no leader is known
-        FutureTask<TransactionReply> answer =
-                host.equals(nodeId) ? start(() -> here.handle(nodeId, request)) : send(host, request, timeout);
-        while (true) {
-            try {
-                return answer.get(Math.min(POLL_MILLIS, deadline.remaining().toMillis() + 1), TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                TransactionReply other = otherwise.get();
-                if (other != null) {
-                    return other;
+        try (PendingAnswer<TransactionReply> answer = host.equals(nodeId)
+                ? new InBackground(start(() -> here.handle(nodeId, request)))
+                : send(host, request, timeout)) {
+            while (true) {
+                Duration remaining = deadline.remaining().plusMillis(1);
+                Optional<TransactionReply> reply = answer.await(remaining.compareTo(POLL) < 0 ? remaining : POLL)
+                        .or(() -> Optional.ofNullable(otherwise.get()));
+                if (reply.isPresent()) {
+                    return reply.get();
+                } else if (!mayStillAnswer(host, request, withoutLeader) || deadline.hasPassed()) {
+                    throw new IOException("node " + host + " did not answer");
                 }
-                if (!mayStillAnswer(host, request, withoutLeader) || deadline.hasPassed()) {
-                    throw new IOException("node " + host + " did not answer", e);
-                }
-            } catch (ExecutionException e) {
-                throw new IOException("the request to node " + host + " failed", Objects.requireNonNull(e.getCause()));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new ReplicaException.Stopped("this node is shutting down.");
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ReplicaException.Stopped("this node is shutting down.");
         }
     }
 
@@ -168,7 +166,7 @@ public final class TransactionClient implements TransactionEnvironment {
             if (host.equals(nodeId)) {
                 here.handle(nodeId, request);
             } else {
-                send(host, request, request.timeout());
+                post(host, codec.encode(request), request.timeout());
             }
         } catch (ReplicaException.Stopped e) {
             // This node's own transactions end with it.
@@ -229,12 +227,17 @@ public final class TransactionClient implements TransactionEnvironment {
         return succeeds(results, timeout) ? Optional.ofNullable(results.join()) : Optional.empty();
     }
 
-    private FutureTask<TransactionReply> send(NodeId host, TransactionRequest request, Duration longest) {
+    private PendingAnswer<TransactionReply> send(NodeId host, TransactionRequest request, Duration longest) {
         byte[] question = codec.encode(request); // an encoding error is the caller's fault, not the host's
+        Optional<PendingAnswer<byte[]>> sent = peers.trySend(host, question);
+        return sent.isPresent() ? new Encoded(sent.get(), codec) : new InBackground(post(host, question, longest));
+    }
+
+    private Future<TransactionReply> post(NodeId host, byte[] question, Duration longest) {
         return start(() -> codec.reply(peers.call(host, question, longest)));
     }
 
-    private FutureTask<TransactionReply> start(Callable<TransactionReply> call) {
+    private Future<TransactionReply> start(Callable<TransactionReply> call) {
         FutureTask<TransactionReply> answer = new FutureTask<>(call);
         try {
             threads.execute(answer);
@@ -242,5 +245,45 @@ public final class TransactionClient implements TransactionEnvironment {
             throw new ReplicaException.Stopped("this node is shutting down.");
         }
         return answer;
+    }
+
+    /** A reply that the waiting thread reads and decodes itself. */
+    private record Encoded(PendingAnswer<byte[]> bytes, TransactionCodec codec)
+            implements PendingAnswer<TransactionReply> {
+
+        @Override
+        public Optional<TransactionReply> await(Duration time) throws IOException, InterruptedException {
+            try {
+                Optional<byte[]> arrived = bytes.await(time);
+                return arrived.isPresent() ? Optional.of(codec.reply(arrived.get())) : Optional.empty();
+            } catch (OutOfMemoryError e) {
+                throw new IOException("no memory for the reply", e); // the request is repeated, and gets the same
+            }
+        }
+
+        @Override
+        public void close() {
+            bytes.close();
+        }
+    }
+
+    /** A reply that another thread waits for. */
+    private record InBackground(Future<TransactionReply> reply) implements PendingAnswer<TransactionReply> {
+
+        @Override
+        public Optional<TransactionReply> await(Duration time) throws IOException, InterruptedException {
+            try {
+                return Optional.of(reply.get(time.toNanos(), TimeUnit.NANOSECONDS));
+            } catch (TimeoutException e) {
+                return Optional.empty();
+            } catch (ExecutionException e) {
+                throw new IOException("the request to the leader failed", Objects.requireNonNull(e.getCause()));
+            }
+        }
+
+        @Override
+        public void close() {
+            // That thread ends with the request's own timeout.
+        }
     }
 }

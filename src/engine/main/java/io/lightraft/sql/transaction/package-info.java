@@ -45,8 +45,8 @@
  * <li><b>A heavy write runs as a transaction.</b> As a log entry it would hold up every node until it is done, and
  *     could not be cancelled. So a write that exceeds {@code steps} changes nothing, and runs again on the leader,
  *     where it can still be cancelled.
- * <li><b>Statements travel as single POSTs</b>, each with a number, so that a resent one is not run again. They may
- *     have to wait for other users, so they are answered on their own threads.
+ * <li><b>Statements travel beside the Raft streams</b>, each with a number, so that a resent one is not run again. They
+ *     may have to wait for other users, so each has a connection and a thread to itself.
  * </ul>
  */
 @NullMarked

@@ -81,7 +81,7 @@ public final class UpgradedConnection implements InternalHttpUpgradeHandler {
         response.setHeader("Connection", "Upgrade");
         response.setHeader("Upgrade", protocol);
         UpgradedConnection connection = request.upgrade(UpgradedConnection.class);
-        connection.port = (UpgradedConnections) request.getServletContext().getAttribute(UpgradedConnections.ATTRIBUTE);
+        connection.port = UpgradedConnections.of(request);
         connection.handler = handlers.apply(connection);
     }
 

@@ -1,5 +1,6 @@
 package io.lightraft.common.tomcat;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -22,6 +23,15 @@ public final class UpgradedConnections {
 
     UpgradedConnections(NioEndpoint endpoint) {
         this.endpoint = endpoint;
+    }
+
+    /** Returns those of the port at which a request has arrived. */
+    public static UpgradedConnections of(HttpServletRequest request) {
+        return (UpgradedConnections) request.getServletContext().getAttribute(ATTRIBUTE);
+    }
+
+    public int count() {
+        return open.size();
     }
 
     void add(UpgradedConnection connection) {

@@ -2,6 +2,7 @@ package io.lightraft.node.transport;
 
 import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
+import io.lightraft.common.PendingAnswer;
 import io.lightraft.common.tls.Tls;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameCodec;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import okhttp3.ConnectionPool;
@@ -162,6 +164,16 @@ public final class HttpTransport implements Transport {
             throw new IOException("node " + to + " has no known address");
         }
         return calls.call(link.peer(), path, json, timeout);
+    }
+
+    /**
+     * Sends a request on an open {@link CallConnection}, without blocking. The caller's own thread reads the answer.
+     *
+     * @return empty if nothing was sent; use {@link #call} then
+     */
+    public Optional<PendingAnswer<byte[]>> trySend(NodeId to, String path, byte[] json) {
+        PeerLink link = links.get(to.raftId());
+        return link == null ? Optional.empty() : calls.trySend(link.peer(), path, json);
     }
 
     @Override

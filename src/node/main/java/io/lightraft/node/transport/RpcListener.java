@@ -8,7 +8,6 @@ import io.lightraft.node.transport.snapshot.SnapshotReceiver;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import org.apache.catalina.core.StandardHost;
 
 /**
@@ -23,8 +22,11 @@ public final class RpcListener implements AutoCloseable {
      */
     private static final int STREAM_THREADS = 440;
 
-    /** The port's further threads, which answer questions. */
-    static final int QUESTION_THREADS = 64;
+    /** How many {@link CallSession}s the port takes. It has a further thread for each. */
+    static final int CALL_SESSIONS = 64;
+
+    /** Neither this node's clients nor those of its peers may keep that many streams out. */
+    private static final int GUARANTEED_STREAMS = 16;
 
     private static final int MIN_SPARE_THREADS = 4;
     private static final int HEAP_BYTES_PER_CONNECTION = 128 << 10;
@@ -39,7 +41,7 @@ public final class RpcListener implements AutoCloseable {
      * @param port 0 for any free port
      * @param transport accepts the streams
      * @param questions the questions that peers may ask
-     * @param callThreads answer those for which the port has no thread to spare
+     * @param callThreads answer those that come as a {@code POST}
      */
     public RpcListener(
             String host,
@@ -65,9 +67,9 @@ public final class RpcListener implements AutoCloseable {
         ((StandardHost) server.context().getParent()).setErrorReportValveClass(null);
         server.add(RaftStreamServlet.PATH, new RaftStreamServlet(transport));
         server.add(RaftSnapshotServlet.PATH, new RaftSnapshotServlet(transport, snapshots));
-        Semaphore spareThreads = new Semaphore(QUESTION_THREADS);
-        questions.forEach(question -> server.add(
-                question.path(), new PeerCallServlet(transport, question.handler(), spareThreads, callThreads)));
+
+        questions.forEach(question ->
+                server.add(question.path(), new PeerCallServlet(transport, question.handler(), callThreads)));
     }
 
     /** Begins to listen. */
@@ -87,8 +89,9 @@ public final class RpcListener implements AutoCloseable {
 
     /** Settings without which endless requests misbehave. */
     private static void configure(StayingProtocol protocol, int electionTimeoutMillis) {
-        protocol.setMaxThreads(STREAM_THREADS + QUESTION_THREADS);
+        protocol.setMaxThreads(STREAM_THREADS + CALL_SESSIONS);
         protocol.setMinSpareThreads(MIN_SPARE_THREADS);
+        protocol.setGuaranteedConnections(CALL_SESSIONS + GUARANTEED_STREAMS);
         // A thread stays with its connection this long. No live stream is silent for as long.
         protocol.setStayMillis(electionTimeoutMillis);
         // This is also how long the body of a stream may be silent.
