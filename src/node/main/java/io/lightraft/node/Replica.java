@@ -33,13 +33,17 @@ import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.snapshot.StateLogMismatchException;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.node.transport.Transport;
+import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameHandler;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.Role;
 import io.lightraft.raft.confchange.ConfChange;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -333,7 +337,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public CompletableFuture<Long> awaitApplied(long index, Duration timeout) {
-        return loop.ask("await applied", future -> core.reads.awaitApplied(index, future, core.deadline(timeout)));
+        return loop.runOrAsk("await applied", future -> core.reads.awaitApplied(index, future, core.deadline(timeout)));
     }
 
     @Override
@@ -486,11 +490,20 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         snapshots.logCompacted(index);
     }
 
-    private void release(Message response) {
-        if (response.to() == config.raftId()) {
-            loop.runOrPost(response, () -> core.stored(response));
-        } else {
-            transport.send(response.to(), core.leases.frameOf(response));
+    private void release(List<Message> responses) {
+        Map<Long, List<Frame>> toPeers = new HashMap<>();
+        List<Message> own = new ArrayList<>();
+        for (Message response : responses) {
+            if (response.to() == config.raftId()) {
+                own.add(response);
+            } else {
+                toPeers.computeIfAbsent(response.to(), peer -> new ArrayList<>())
+                        .add(core.leases.frameOf(response));
+            }
+        }
+        toPeers.forEach(transport::sendNow);
+        if (!own.isEmpty()) {
+            loop.runOrPost(own, () -> own.forEach(core::stored));
         }
     }
 

@@ -5,6 +5,7 @@ import io.lightraft.node.snapshot.SnapshotInstaller;
 import io.lightraft.node.storage.DurableLog;
 import io.lightraft.raft.api.HardState;
 import io.lightraft.raft.api.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -29,16 +30,16 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
     final DurationStats syncs = new DurationStats();
 
     private final DurableLog log;
-    private final Consumer<Message> release;
+    private final Consumer<List<Message>> release;
     private final SnapshotInstaller installer;
     private HardState written;
 
     /**
      * Creates a worker for this log.
      *
-     * @param release sends a response, to a peer or to the core itself, once its write is durable
+     * @param release sends responses, to peers or to the core itself, once their writes are durable
      */
-    StorageWorker(DurableLog log, Consumer<Message> release, SnapshotInstaller installer) {
+    StorageWorker(DurableLog log, Consumer<List<Message>> release, SnapshotInstaller installer) {
         super(MAX_TASKS_PER_SYNC);
         this.log = log;
         this.release = release;
@@ -49,12 +50,14 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
     @Override
     void work(List<Task> tasks) throws InterruptedException {
         boolean mustSync = false;
+        List<Message> responses = new ArrayList<>();
         for (Task task : tasks) {
             if (task instanceof Compact compact) {
                 log.compactTo(compact.index());
                 mustSync = true;
             } else if (task instanceof Append append) {
                 mustSync |= write(append.message());
+                responses.addAll(append.message().responses());
             } else if (task instanceof SaveLeastIndexToVote admission) {
                 installer.saveLeastIndexToVote(admission.leastIndexToVote());
             } else {
@@ -66,11 +69,7 @@ final class StorageWorker extends Worker<StorageWorker.Task> {
             log.sync();
             syncs.add(System.nanoTime() - start);
         }
-        for (Task task : tasks) {
-            if (task instanceof Append append) {
-                append.message().responses().forEach(release);
-            }
-        }
+        release.accept(responses);
     }
 
     /** Writes one append. Returns whether the log must be synced before its responses are sent. */

@@ -14,7 +14,7 @@ enum PlantedBug {
             "node/StorageWorker.java",
             "boolean mustSync = false;",
             "boolean mustSync = false; for (Task early : tasks) { if (early instanceof Append append) {"
-                    + " append.message().responses().forEach(release); } }"),
+                    + " release.accept(append.message().responses()); } }"),
     THE_LEADER_COUNTS_ITSELF_BEFORE_ITS_DISK_HAS_THE_ENTRY(
             "raft/role/LeaderProposals.java",
             "state.log.append(entries);",
@@ -107,7 +107,7 @@ enum PlantedBug {
     A_SNAPSHOT_IS_ACKNOWLEDGED_BEFORE_IT_IS_INSTALLED(
             "node/StorageWorker.java",
             "installer.install(append);",
-            "append.responses().forEach(release); installer.install(append);"),
+            "release.accept(append.responses()); installer.install(append);"),
     THE_MARK_OF_AN_INSTALLATION_GOES_BEFORE_THE_LOG_RESTARTS(
             "node/snapshot/SnapshotInstaller.java",
             "restartLog(metadata);\n            files.deleteMarker();",

@@ -137,7 +137,7 @@ final class SimulationNode implements Effects, LogListener, FrameHandler {
         StateLogMismatchException.check(applied, opened);
         promises = new SimulationPromises(id, world.invariants, opened, lastPromises);
         keptLogIndex = Long.MAX_VALUE;
-        storage = new StorageWorker(opened, this::release, installer);
+        storage = new StorageWorker(opened, responses -> responses.forEach(this::release), installer);
         core = new ReplicaCore<>(
                 world.config(id),
                 new UUID(world.nextRun(), world.random.nextLong()),

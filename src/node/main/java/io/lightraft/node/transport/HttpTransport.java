@@ -147,6 +147,14 @@ public final class HttpTransport implements Transport {
     }
 
     @Override
+    public void sendNow(long to, List<Frame> frames) {
+        PeerLink link = links.get(to);
+        if (link != null) {
+            link.sendAfter(() -> frames.forEach(link::send));
+        }
+    }
+
+    @Override
     public boolean isReceivingFrom(long peer) {
         PeerLink link = links.get(peer);
         return link != null && link.isReceiving();

@@ -3,6 +3,7 @@ package io.lightraft.node.transport;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameHandler;
 import io.lightraft.node.transport.frame.FrameSender;
+import java.util.List;
 import java.util.Map;
 
 /** Sends frames to the other nodes. Safe for use by several threads. */
@@ -16,6 +17,14 @@ public interface Transport extends FrameSender, AutoCloseable {
      */
     @Override
     void send(long to, Frame frame);
+
+    /**
+     * Like {@link #send}, but may write control frames on this thread, which saves waking another. It blocks only if the
+     * peer has left a whole socket buffer unread, and then until that stream is cancelled after an election timeout.
+     */
+    default void sendNow(long to, List<Frame> frames) {
+        frames.forEach(frame -> send(to, frame));
+    }
 
     /**
      * Sets the peers that frames are sent to and accepted from. Peers whose address is unchanged keep their streams.

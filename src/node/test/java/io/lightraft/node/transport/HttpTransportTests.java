@@ -15,6 +15,10 @@ import io.lightraft.node.transport.peer.TransportConfig;
 import io.lightraft.node.transport.stream.Lane;
 import io.lightraft.node.transport.stream.StreamHead;
 import io.lightraft.raft.api.Message;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.AbstractList;
@@ -22,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -427,6 +432,34 @@ class HttpTransportTests {
             latch.await(20, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    @Test
+    void aThreadThatWritesToAFrozenPeerItselfIsFreedAgain(@TempDir Path own) throws Exception {
+        try (ServerSocket frozen = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                TestNode node = TestNode.create(1, own)) {
+            node.start(List.of(new Peer(2, "127.0.0.1", frozen.getLocalPort())));
+            try (Socket one = frozen.accept();
+                    Socket other = frozen.accept()) {
+                for (Socket stream : List.of(one, other)) {
+                    stream.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                }
+                await().until(() -> node.events.contains("connected 2"));
+                Frame large = new Frame.Raft(new Message.Heartbeat(1, 2, 1, 0, "x".repeat(100_000)));
+
+                CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                    for (int i = 0; i < 200; i++) {
+                        node.transport.sendNow(2, List.of(large));
+                    }
+                });
+
+                await().atMost(Duration.ofSeconds(30)).until(() -> {
+                    node.transport.send(2, TestNode.heartbeat(1, 2, 0));
+                    return writer.isDone();
+                });
+                assertThat(writer).isCompleted();
+            }
         }
     }
 }

@@ -41,7 +41,9 @@ final class FrameQueue {
     /** Whether the sender keeps sleeping as long as no urgent frame is queued. */
     private boolean patient;
 
-    private boolean quiet;
+    /** How many threads are between {@link #beginQuiet} and {@link #endQuiet}. */
+    private int quiet;
+
     private boolean woken;
 
     FrameQueue(int maxFrames, long maxBytes) {
@@ -69,7 +71,7 @@ final class FrameQueue {
         urgent |= !canWait;
         gathers |= canWait;
         boolean isSenderNeeded = urgent || !patient;
-        if (isSenderNeeded && !quiet) {
+        if (isSenderNeeded && quiet == 0) {
             notifyAll();
         }
         return Outcome.QUEUED;
@@ -77,11 +79,11 @@ final class FrameQueue {
 
     /** Lets new frames leave the sender asleep, until {@link #endQuiet}, because the caller will try to write them. */
     synchronized void beginQuiet() {
-        quiet = true;
+        quiet++;
     }
 
     synchronized void endQuiet() {
-        quiet = false;
+        quiet--;
         if (!frames.isEmpty()) {
             notifyAll();
         }

@@ -72,7 +72,7 @@ public final class InboundStream {
             throw new ProtocolException(
                     "received a message for Raft id " + raft.message().to() + ", but this node has Raft id " + selfId);
         }
-        link.handle(head.lane(), () -> handOn(frame));
+        link.sendAfter(() -> handOn(frame));
     }
 
     private synchronized void handOn(Frame frame) {

@@ -94,13 +94,9 @@ public final class PeerLink {
         askedAt = System.nanoTime();
     }
 
-    /** Runs the handling of a frame from the peer. Answers to a control frame are sent by the same thread, if possible. */
-    void handle(Lane lane, Runnable handling) {
-        if (lane == Lane.CONTROL) {
-            sender(lane).sendAfter(handling);
-        } else {
-            handling.run();
-        }
+    /** Runs an action, and then writes the control frames that it has sent to the peer on this thread, if possible. */
+    public void sendAfter(Runnable action) {
+        sender(Lane.CONTROL).sendAfter(action);
     }
 
     void delivered(Frame frame) {

@@ -90,6 +90,7 @@ final class StreamSender {
      * @param canWait whether the frame may wait a moment, to go together with the next one
      */
     void send(Frame frame, boolean canWait) {
+        cancelIfBlocked(); // the raft loop sends with each heartbeat, and is never the one that is blocked
         // Without a stream the loss is reported before the first line of the next one.
         if (queue.offer(frame, canWait) == FrameQueue.Outcome.FIRST_DROPPED && up) {
             log.warn(
@@ -102,7 +103,7 @@ final class StreamSender {
 
     /**
      * Runs an action, and then writes the frames that it has queued on the same thread: waking the sender would cost more
-     * than the write. The caller may block if the peer doesn't read, so it must serve no other peer.
+     * than the write. The caller may block if the peer doesn't read, until {@link #cancelIfBlocked} ends the stream.
      */
     void sendAfter(Runnable action) {
         queue.beginQuiet();
