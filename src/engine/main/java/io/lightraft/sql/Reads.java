@@ -22,6 +22,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * treats them as linearizable: a read is never weaker than requested. Thread-safe.
  */
 final class Reads {
+
+    /** How often a waiting read checks whether the leader could answer it. A node's ordinary hiccups are shorter. */
+    private static final long LEADER_CHECK_MILLIS = 500;
 
     private final Replicator<List<StatementResult>> replicator;
     private final ReaderPool readers;
@@ -77,6 +83,52 @@ final class Reads {
     void readLinearizably(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         awaitReadPoint(call, step);
         readSnapshot(call, step, answers);
+    }
+
+    /**
+     * Like {@link #readLinearizably}, but gives up if this node lags behind and the leader doesn't.
+     *
+     * @return false if it has answered nothing
+     */
+    boolean readUnlessLagging(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+        Deadline deadline = call.deadline();
+        CompletableFuture<ReadPoint> asked = replicator.readPoint(deadline.remaining());
+        if (isOvertakenByLeader(asked, /* index= */ 0, deadline)) {
+            return false;
+        }
+        ReadPoint point = await(asked, deadline);
+        if (pending.mayAffect(call, point, step.statements())) {
+            CompletableFuture<Long> applied = replicator.awaitReadPoint(point, deadline.remaining());
+            if (isOvertakenByLeader(applied, point.index(), deadline)) {
+                return false;
+            }
+            await(applied, deadline);
+        }
+        readSnapshot(call, step, answers);
+        return true;
+    }
+
+    /** Waits for a future, unless the leader is seen to have applied an index first. The caller reports any failure. */
+    private boolean isOvertakenByLeader(CompletableFuture<?> future, long index, Deadline deadline) {
+        while (!deadline.hasPassed()) {
+            try {
+                future.get(LEADER_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                return false;
+            } catch (TimeoutException e) {
+                if (replicator.isLeaderAhead(index)) {
+                    return true;
+                }
+            } catch (ExecutionException e) { // a node that has lagged for long refuses to wait
+                return e.getCause() instanceof ReplicaException.NoLeader
+                        && !deadline.hasPassed()
+                        && replicator.quarantine() == null
+                        && replicator.isLeaderAhead(/* index= */ 0);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return false;
+            }
+        }
+        return false;
     }
 
     private void readSnapshot(RequestContext call, Step step, AnswerCounter answers) throws IOException {

@@ -181,7 +181,7 @@ final class SessionTransactions {
         boolean needsLeaderNow = control.kind() == Kind.BEGIN_IMMEDIATE || control.kind() == Kind.SAVEPOINT;
         if (control.kind() == Kind.SAVEPOINT && LocalTransactions.canRun(open, step)) {
             try {
-                local.run(call, open, step, answers);
+                local.tryRun(call, open, step, answers); // a savepoint is never left to the leader
             } finally {
                 if (open.savepoints.isEmpty()) {
                     close(session); // the opening statement has failed, so nothing has begun
@@ -211,10 +211,8 @@ final class SessionTransactions {
         } else if (open.failure == null && exceededLimit.isPresent()) {
             fail(open, exceededLimit.get(), answers);
         } else if (open.failure == null && LocalTransactions.canRun(open, step)) {
-            try {
-                local.run(call, open, step, answers);
-            } catch (ReplicaException.Stopped e) { // its retry finds another node
-                fail(open, "its node is stopping, or can't read its database file", answers);
+            if (!answerLocally(call, open, step, answers)) {
+                send(call, open, step, /* begins= */ false, answers);
             }
         } else if (open.failure == null && open.isLocal() && call.session().isReadOnly()) {
             answers.failed(SqlErrors.TOO_BIG, TOO_MANY_SAVEPOINTS); // on the leader they could take the write lock
@@ -232,6 +230,17 @@ final class SessionTransactions {
             answers.failed(
                     open.failureCode,
                     "not run: " + ROLLED_BACK + open.failure + ". Send ROLLBACK or COMMIT to end it.");
+        }
+    }
+
+    /** Returns false if the step is left to the leader. */
+    private boolean answerLocally(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers)
+            throws IOException {
+        try {
+            return local.tryRun(call, open, step, answers);
+        } catch (ReplicaException.Stopped e) { // its retry finds another node
+            fail(open, "its node is stopping, or can't read its database file", answers);
+            return true;
         }
     }
 

@@ -111,6 +111,7 @@ class JdbcLeaderMoveTests {
 
     @Test
     void readCommittedTransactionsMoveTheConnectionOnlyIfTheyWrite() throws Exception {
+        cluster.awaitSameIndex(); // a follower that lags would leave them to the leader
         Connection connection = DriverManager.getConnection(url(follower, leader) + "&isolation=read-committed");
         opened.add(connection);
         connect(follower, leader); // now the driver knows the leader

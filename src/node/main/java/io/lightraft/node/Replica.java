@@ -316,6 +316,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     @Override
+    public boolean isLeaderAhead(long index) {
+        return core.health.appliedByLeader() >= Math.max(index, appliedIndex + 1);
+    }
+
+    @Override
     public LeaseReport readLease() {
         long remoteReads = core.reads.remoteReads(); // first, so that they are among the reads
         return new LeaseReport(holdsLease(), leased.count(), remoteReads);

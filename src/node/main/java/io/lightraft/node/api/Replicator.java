@@ -63,6 +63,14 @@ public interface Replicator<R> {
         return awaitApplied(point.index(), timeout);
     }
 
+    /**
+     * Whether another node leads, and has reported that it has applied the log up to an index, and further than this
+     * node. Never blocks.
+     */
+    default boolean isLeaderAhead(long index) {
+        return false;
+    }
+
     /** Thread-safe, and never blocks. */
     default LeaseReport readLease() {
         return LeaseReport.NONE;

@@ -93,6 +93,7 @@ public final class NodeHealth {
     private int transfers;
     private long appliedIndex;
     private volatile long leastAppliedElsewhere;
+    private volatile long appliedByLeader;
 
     /** On a leader, how long writes have been waiting without any being applied. */
     private long writesWaitMillis;
@@ -209,12 +210,18 @@ public final class NodeHealth {
         if (ticks % config.heartbeatTicks() == 0) {
             report();
             leastAppliedElsewhere = peers.leastApplied();
+            appliedByLeader = peers.appliedByLeader();
         }
     }
 
     /** Returns how far the last of the other members has applied the log, as far as is known. Thread-safe. */
     public long leastAppliedElsewhere() {
         return leastAppliedElsewhere;
+    }
+
+    /** Returns how far another node that leads has applied the log; 0 if that is not known. Thread-safe. */
+    public long appliedByLeader() {
+        return appliedByLeader;
     }
 
     private long nowMillis() {

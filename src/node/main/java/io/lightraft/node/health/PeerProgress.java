@@ -118,6 +118,12 @@ final class PeerProgress {
         return least;
     }
 
+    /** Returns how far the leader has applied the log; 0 if this node leads, or has no recent report. */
+    long appliedByLeader() {
+        Report report = reports.get(raft.leaderId());
+        return report == null ? 0 : report.progress().applied();
+    }
+
     boolean hasAnyApplied(long index) {
         return reports.values().stream().anyMatch(report -> report.progress().applied() >= index);
     }
