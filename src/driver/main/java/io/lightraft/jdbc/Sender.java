@@ -238,7 +238,8 @@ final class Sender {
                     case LOST -> throw Errors.lost(cause());
                     case UNKNOWN -> {
                         discardReply();
-                        throw Errors.unanswered(cause());
+                        boolean isExplained = risk == Risk.KEYED_COMMIT && result == Result.UNCERTAIN;
+                        throw isExplained ? Errors.of(Objects.requireNonNull(error)) : Errors.unanswered(cause());
                     }
                 }
                 if (attempt > 1) {

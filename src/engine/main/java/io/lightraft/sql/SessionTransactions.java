@@ -439,10 +439,7 @@ final class SessionTransactions {
                 boolean stale = failed.code() == SqlErrors.BUSY_SNAPSHOT;
                 yield stale ? failed : new Failed(failed.code(), failed.message() + ROLLBACK_NOTE);
             }
-            case UNKNOWN ->
-                throw new ReplicaException.OutcomeUnknown("outcome unknown: " + reply.message()
-                        + " while the transaction was being committed. Check whether it was applied"
-                        + " before retrying.");
+            case UNKNOWN -> throw ReplicaException.OutcomeUnknown.ofCommit(reply.message());
             case OPEN, MORE_ROWS, GONE, NOT_DONE, NOT_LEADER, NOT_KNOWN ->
                 new Failed(reply.errorCode(), rolledBack(reply.errorCode(), reply.message()));
         };

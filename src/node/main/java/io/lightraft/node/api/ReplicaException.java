@@ -23,8 +23,27 @@ public abstract sealed class ReplicaException extends RuntimeException {
 
     /** The command may or may not be applied: the deadline passed, or a snapshot has hidden the result from this node. */
     public static final class OutcomeUnknown extends ReplicaException {
+        private final String reason;
+
         public OutcomeUnknown(String message) {
+            this(message, message);
+        }
+
+        private OutcomeUnknown(String message, String reason) {
             super(message);
+            this.reason = reason;
+        }
+
+        public static OutcomeUnknown ofCommit(String reason) {
+            return new OutcomeUnknown(
+                    "outcome unknown: " + reason
+                            + " while the transaction was being committed. Check whether it was applied before retrying.",
+                    reason);
+        }
+
+        /** Returns what to give {@link #ofCommit} in order to pass it on. */
+        public String reason() {
+            return reason;
         }
 
         /** Creates the exception for a write with an idempotency key, which the client can safely send again. */

@@ -116,10 +116,8 @@ final class LockedAppends<R> implements QueuedWriteLock.Owner<R> {
     }
 
     void failAsUnknown(String reason) {
-        open.forEach(appended ->
-                appended.result.completeExceptionally(new ReplicaException.OutcomeUnknown("outcome unknown: " + reason
-                        + " while the transaction was being committed. Check whether it was applied"
-                        + " before retrying.")));
+        open.forEach(
+                appended -> appended.result.completeExceptionally(ReplicaException.OutcomeUnknown.ofCommit(reason)));
         open.clear();
     }
 }

@@ -201,9 +201,10 @@ public final class TransactionCommit {
             return ended.ending();
         } else if (failure instanceof ReplicaException.NoLeader) {
             return EndReason.LEADER_CHANGED.ending();
+        } else if (failure instanceof ReplicaException.OutcomeUnknown unknown) {
+            return EndReason.OUTCOME_UNKNOWN.ending(unknown.reason());
         }
-        boolean notDone = failure instanceof ReplicaException && !(failure instanceof ReplicaException.OutcomeUnknown);
-        return (notDone ? EndReason.COMMIT_REFUSED : EndReason.OUTCOME_UNKNOWN)
+        return (failure instanceof ReplicaException ? EndReason.COMMIT_REFUSED : EndReason.OUTCOME_UNKNOWN)
                 .ending(String.valueOf(failure.getMessage()));
     }
 
