@@ -64,7 +64,9 @@ final class HeavyWrites {
             boolean keepsEarlierStatements = trial.status() == Status.OPEN && write.mode() != Mode.ATOMIC;
             if (last == null || keepsEarlierStatements) {
                 return outcomeOf(
-                        transaction.commit(write.key(), call.deadline(), call.work()), write.key(), trial.results());
+                        transaction.commit(write.key(), call.deadline(), call.commitTime()),
+                        write.key(),
+                        trial.results());
             }
             transaction.close(); // releases the write lock now, as the failure may need an entry of its own
             return failed(call, write, trial.results(), last, concurrent);

@@ -22,4 +22,9 @@ record RequestContext(Session session, ReadOptions options, Deadline deadline, D
     TimeoutScope timeoutScope() {
         return options.endsWork() ? TimeoutScope.WAITS_AND_WORK : TimeoutScope.WAITS;
     }
+
+    /** How long a COMMIT may take. Applying can be slower than the first run, but a client's own limit holds. */
+    Duration commitTime() {
+        return options.endsWork() ? work : work.multipliedBy(2);
+    }
 }
