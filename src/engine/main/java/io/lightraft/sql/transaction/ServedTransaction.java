@@ -7,6 +7,7 @@ import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.RequestRunner;
 import io.lightraft.sql.transaction.leader.TransactionCommit;
+import io.lightraft.sql.transaction.leader.TransactionState;
 import io.lightraft.sql.transaction.leader.TransactionState.Ended;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
@@ -22,6 +23,7 @@ import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,11 @@ import org.jspecify.annotations.Nullable;
 final class ServedTransaction {
 
     private static final int MAX_STATEMENT_CHARS = 500;
+
+    /** A statement that has run no longer than this since it waited for others has done its leader no harm. */
+    private static final Duration HARMLESS_WORK = Duration.ofSeconds(1);
+
+    private static final Set<EndReason> LOST_LEADER = Set.of(EndReason.LEADER_CHANGED, EndReason.LEADER_STOPPING);
 
     /** The id of the session's node. */
     final NodeId origin;
@@ -179,6 +186,25 @@ final class ServedTransaction {
     /** Returns the reply to a request that has none of its own, once the transaction has ended. */
     TransactionReply replyAfterEnd() {
         return TransactionReply.ofRollback(transaction.ending(), List.of(), transaction.term());
+    }
+
+    /** Whether a request is running, and may be what its leader has stepped down for. */
+    boolean mayBeStuck() {
+        return running != null && !transaction.hasWaitedForOthersWithin(HARMLESS_WORK);
+    }
+
+    /** Rolls it back if this node has stopped leading while its statement waited for others, and returns whether it has. */
+    boolean endIfDeposedWhileWaiting() {
+        if (!transaction.hasWaitedForOthersWithin(HARMLESS_WORK)) {
+            return false;
+        }
+        long term = transaction.term();
+        if (term != TransactionState.NO_TERM
+                && !leader.replicator().leadership().leadsIn(term)) {
+            transaction.rollBack(EndReason.LEADER_CHANGED.ending());
+        }
+        return transaction.state() instanceof Ended ended
+                && LOST_LEADER.contains(ended.ending().reason());
     }
 
     boolean hasEnded() {

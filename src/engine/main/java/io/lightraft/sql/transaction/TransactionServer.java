@@ -259,21 +259,23 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      */
     TransactionReply handle(NodeId origin, TransactionRequest request) {
         if (request.kind() == TransactionRequest.Kind.CLOSE) {
-            closeForSession(request.transaction());
-            return TransactionReply.of(Status.GONE, "");
+            return closeForSession(request.transaction());
         }
         ServedTransaction served = find(request.transaction());
         return served != null ? answer(served, request) : begin(origin, request);
     }
 
-    private void closeForSession(UUID transaction) {
+    /** Answers NOT_LEADER if the transaction has given no reason to keep its statement from the next leader. */
+    private TransactionReply closeForSession(UUID transaction) {
         ServedTransaction served = open.get(transaction);
+        boolean mayBeStuck = served != null && served.mayBeStuck();
         if (served != null) {
             served.transaction.abort(EndReason.CLOSED_BY_SESSION.ending());
             if (served.request().isEmpty()) { // a running statement may have to be interrupted again
                 open.remove(transaction);
             }
         }
+        return TransactionReply.of(mayBeStuck ? Status.GONE : Status.NOT_LEADER, "");
     }
 
     /** Answers a request of a transaction that is not known here. Only its first request can open it. */
@@ -302,7 +304,12 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             return TransactionReply.of(Status.GONE, String.valueOf(e.getMessage()));
         }
         if (served.isPresent()) {
-            return answer(served.get(), request.within(deadline.remaining()));
+            TransactionReply reply = answer(served.get(), request.within(deadline.remaining()));
+            // The client has seen nothing of it, so it can begin again at the successor.
+            return served.get().endIfDeposedWhileWaiting()
+                    ? TransactionReply.of(
+                            Status.NOT_LEADER, served.get().transaction.ending().message())
+                    : reply;
         }
         drain.ifPresent(handover -> handover.awaitRelease(deadline.remaining()));
         return TransactionReply.of(Status.NOT_LEADER, "the leader was handing over until the deadline");

@@ -291,14 +291,13 @@ public final class ClientTransaction {
         return new TransactionRequest(name, 0, Kind.CLOSE, Command.Write.EMPTY, CLOSE_TIMEOUT, Duration.ZERO);
     }
 
-    /** Whether a node that has long left the first request unanswered answers others. Ends the transaction there. */
+    /** Whether a node that has long left the first request unanswered is still running it. Ends the transaction there. */
     private boolean isStuckAt(NodeId where, long sentNanos, Duration patience) {
         if (environment.time().nanoTime() - sentNanos < patience.toNanos()) {
             return false;
         }
         try {
-            environment.ask(where, closing(), CLOSE_TIMEOUT, () -> null);
-            return true;
+            return environment.ask(where, closing(), CLOSE_TIMEOUT, () -> null).status() != Status.NOT_LEADER;
         } catch (IOException e) {
             return false;
         }

@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -91,6 +92,12 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private volatile @Nullable Wait wait;
     private volatile long waitEndNanos;
     private volatile String statement = "";
+
+    /** Whether its statement is running on the shared writer, which its own thread waits for. */
+    private volatile boolean hasTurn;
+
+    /** When it last stopped waiting for other transactions. */
+    private volatile OptionalLong blockedUntilNanos = OptionalLong.empty();
 
     /**
      * @param locker has the id by which operators know it
@@ -419,6 +426,9 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             checkNotEnded();
         } finally {
             waitEndNanos = leader.time().nanoTime();
+            if (isForOthers(begun) && begun.reason != WaitReason.SHARED_WRITER) { // that wait has ended with its turn
+                blockedUntilNanos = OptionalLong.of(waitEndNanos);
+            }
             wait = null;
         }
     }
@@ -510,6 +520,28 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     public Optional<Wait> currentWait() {
         return Optional.ofNullable(wait);
+    }
+
+    void beginTurn() {
+        blockedUntilNanos = OptionalLong.of(leader.time().nanoTime());
+        hasTurn = true;
+    }
+
+    void endTurn() {
+        hasTurn = false;
+    }
+
+    private boolean isForOthers(Wait one) {
+        return one.reason != WaitReason.LEADER && !hasTurn;
+    }
+
+    /** Whether its statement waits for other transactions, or has done so within that time. */
+    public boolean hasWaitedForOthersWithin(Duration time) {
+        if (currentWait().filter(this::isForOthers).isPresent()) {
+            return true;
+        }
+        OptionalLong endNanos = blockedUntilNanos;
+        return endNanos.isPresent() && leader.time().nanoTime() - endNanos.getAsLong() < time.toNanos();
     }
 
     /** When its last wait ended. Read it after {@link #currentWait}. */

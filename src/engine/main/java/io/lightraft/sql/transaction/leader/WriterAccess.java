@@ -39,7 +39,14 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             throws SQLException, TransactionLost, TransactionEndedException {
         becomeOptimistic(deadline);
         Runnable endTiming = leader.stats().timeSharedRequest();
-        SharedWriter.Task task = leader.writer().submit(work);
+        SharedWriter.Task task = leader.writer().submit(turn -> {
+            transaction.beginTurn();
+            try {
+                work.run(turn);
+            } finally {
+                transaction.endTurn();
+            }
+        });
         try {
             transaction.await(WaitReason.SHARED_WRITER, task.done(), deadline.remaining());
         } catch (ReplicaException.Busy | TransactionEndedException e) {

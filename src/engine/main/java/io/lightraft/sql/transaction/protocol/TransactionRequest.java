@@ -26,7 +26,7 @@ public record TransactionRequest(
     public enum Kind {
         RUN,
         COMMIT,
-        /** The session has ended the transaction. Nobody waits for the reply. */
+        /** The session has ended the transaction. The reply is NOT_LEADER if none of its statements is stuck. */
         CLOSE
     }
 
