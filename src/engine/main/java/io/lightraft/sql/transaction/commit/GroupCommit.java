@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * together. Row locks can make that check unnecessary ({@link LockCoverage}). Later arrivals form the next group.
  *
  * <p>A group that needs no check doesn't wait until the one before it is applied, if that needed none either. So its
- * COMMITs take one round trip and one fsync, as long as {@link Pacing} finds that the node can afford a round for each. Thread-safe.
+ * COMMITs take one round trip and one fsync, as long as {@link Pacing} finds that the node can afford that many rounds. Thread-safe.
  */
 public final class GroupCommit {
 
@@ -82,6 +82,17 @@ public final class GroupCommit {
         PREVIOUS_ENTRY
     }
 
+    /** A group that is in the log, but not applied yet. */
+    private record InFlight(WriteLock<List<StatementResult>> lock, int members) {}
+
+    /**
+     * How a group gets the write lock.
+     *
+     * @param behind the lock of the last group in flight, if this one can follow it directly
+     * @param deadline until when it waits for the lock otherwise
+     */
+    private record Start(Optional<WriteLock<List<StatementResult>>> behind, RequestDeadline deadline) {}
+
     private static final long MAX_CONFIRMATION_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Replicator<List<StatementResult>> replicator;
@@ -93,8 +104,8 @@ public final class GroupCommit {
     /** Whether the write lock is requested, or a group is being checked. */
     private boolean active;
 
-    /** The locks of the covered groups at the end of the log that are not applied yet, oldest first. */
-    private final Deque<WriteLock<List<StatementResult>>> inFlight = new ArrayDeque<>();
+    /** The covered groups at the end of the log, oldest first. */
+    private final Deque<InFlight> inFlight = new ArrayDeque<>();
 
     private final Pacing pacing;
     private final TransactionTime time;
@@ -154,38 +165,23 @@ public final class GroupCommit {
 
     /** @param ifFree runs the check if the lock is granted at once. A later grant comes on the raft loop, which runs no SQL */
     private void requestLock(Executor ifFree) {
-        Optional<WriteLock<List<StatementResult>>> previous = startGroupBehind();
-        if (previous.isPresent()) {
-            previous.get().lockNext().thenAccept(this::commitBehind);
+        Optional<Start> start = startGroup();
+        if (start.isEmpty()) {
+            return;
+        } else if (start.get().behind.isPresent()) {
+            start.get().behind.get().lockNext().thenAccept(this::commitBehind);
             return;
         }
-        RequestDeadline deadline = startGroup();
-        if (deadline != null) {
-            CompletableFuture<WriteLock<List<StatementResult>>> granted = replicator.lockWrites(deadline.remaining());
-            Executor checker = granted.isDone() ? ifFree : writer::runFirst;
-            granted.whenComplete((lock, failure) -> {
-                if (failure == null) {
-                    commit(lock, checker);
-                } else {
-                    refused(failure instanceof CompletionException ? failure.getCause() : failure);
-                }
-            });
-        }
-    }
-
-    /** Returns the lock of the group in flight, if the next one begins now and can follow it directly. */
-    private synchronized Optional<WriteLock<List<StatementResult>>> startGroupBehind() {
-        if (active || waiting.isEmpty() || !canFollow()) {
-            return Optional.empty();
-        }
-        active = true;
-        return Optional.of(inFlight.getLast());
-    }
-
-    private synchronized boolean canFollow() {
-        return !inFlight.isEmpty()
-                && !pacing.isCongested()
-                && noneNeedsCheck(inFlight.getLast().term());
+        CompletableFuture<WriteLock<List<StatementResult>>> granted =
+                replicator.lockWrites(start.get().deadline.remaining());
+        Executor checker = granted.isDone() ? ifFree : writer::runFirst;
+        granted.whenComplete((lock, failure) -> {
+            if (failure == null) {
+                commit(lock, checker);
+            } else {
+                refused(failure instanceof CompletionException ? failure.getCause() : failure);
+            }
+        });
     }
 
     private synchronized boolean noneNeedsCheck(long term) {
@@ -206,17 +202,26 @@ public final class GroupCommit {
         requestLock();
     }
 
-    /** Returns until when to wait for the lock, or null if no group begins now. */
-    private synchronized @Nullable RequestDeadline startGroup() {
+    /** Empty if no group begins now. */
+    private synchronized Optional<Start> startGroup() {
         Member oldest = waiting.peekFirst();
-        if (active || oldest == null || canFollow()) {
-            return null;
+        if (active || oldest == null) {
+            return Optional.empty();
         }
-        if (!pacing.isDue(waiting.size(), oldest.sinceNanos, time.nanoTime(), oldest.ranNanos, this::requestLock)) {
-            return null;
+        int members = 0;
+        for (InFlight group : inFlight) {
+            members += group.members;
+        }
+        if (!pacing.isDue(
+                waiting.size(), members, oldest.sinceNanos, time.nanoTime(), oldest.ranNanos, this::requestLock)) {
+            return Optional.empty();
         }
         active = true;
-        return waiting.getLast().deadline;
+        return Optional.of(new Start(
+                Optional.ofNullable(inFlight.peekLast())
+                        .map(InFlight::lock)
+                        .filter(lock -> noneNeedsCheck(lock.term())),
+                waiting.getLast().deadline));
     }
 
     private void refused(@Nullable Throwable failure) {
@@ -296,7 +301,7 @@ public final class GroupCommit {
     private synchronized void noteAppending(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
         if (group.stream().allMatch(passed -> passed.record().isCoveredByLocks())) {
             coverage.extend(group.size());
-            inFlight.add(lock);
+            inFlight.add(new InFlight(lock, group.size()));
         } else {
             coverage.reset();
             inFlight.clear();
@@ -305,7 +310,7 @@ public final class GroupCommit {
 
     private void noteLanded(WriteLock<List<StatementResult>> lock) {
         synchronized (this) {
-            inFlight.remove(lock);
+            inFlight.removeIf(group -> group.lock == lock);
         }
         requestLock();
     }

@@ -62,15 +62,16 @@ public final class Pacing {
     /**
      * Whether a round should begin now.
      *
+     * @param inFlight how many transactions the rounds that are under way serve
      * @param sinceNanos when the oldest transaction began to wait
      * @param ranNanos how long it had run before
      * @param askAgain otherwise runs later, on the timer's thread
      */
-    public boolean isDue(int waiting, long sinceNanos, long nowNanos, long ranNanos, Runnable askAgain) {
+    public boolean isDue(int waiting, int inFlight, long sinceNanos, long nowNanos, long ranNanos, Runnable askAgain) {
         if (expiredSince.equals(OptionalLong.of(sinceNanos))) {
             return true;
         }
-        long delay = delayNanos(waiting, nowNanos - sinceNanos, ranNanos);
+        long delay = delayNanos(waiting, inFlight, nowNanos - sinceNanos, ranNanos);
         if (delay > 0 && !delayed) {
             delayed = true;
             try {
@@ -92,14 +93,22 @@ public final class Pacing {
 
     /**
      * Returns how much longer to wait: for a few rounds' time, or a part of the transaction's own. After a round that
-     * served one transaction, nobody waits.
+     * served one transaction, nobody waits for others to come.
      */
-    long delayNanos(int waiting, long waitedNanos, long ranNanos) {
-        if (waiting >= 2 * lastSize - 1 || !isCongested() || waiting >= enough()) {
+    long delayNanos(int waiting, int inFlight, long waitedNanos, long ranNanos) {
+        if (!isCongested() || isLargeEnough(waiting, inFlight)) {
             return 0;
         }
         long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);
         return Math.max(0, affordableNanos - waitedNanos);
+    }
+
+    /** A round overlaps others only with half of the clients, so that overlapping doesn't make the groups smaller. */
+    private boolean isLargeEnough(int waiting, int inFlight) {
+        if (inFlight > 0) {
+            return 2 * waiting >= active.count(lastNanos) + inFlight;
+        }
+        return waiting >= 2 * lastSize - 1 || waiting >= enough();
     }
 
     /**

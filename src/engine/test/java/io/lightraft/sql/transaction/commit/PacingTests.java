@@ -20,9 +20,9 @@ class PacingTests {
     @Test
     void aLoneCommitNeverWaitsHoweverManyTransactionsAreIdle() {
         open = 256;
-        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0, 0)).isZero();
         pacing.completed(1, 2 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0, 0)).isZero();
     }
 
     @Test
@@ -30,8 +30,8 @@ class PacingTests {
         open = 16;
         pacing.completed(20, 2 * MILLISECOND);
 
-        assertThat(pacing.delayNanos(13, 0, 0)).isPositive();
-        assertThat(pacing.delayNanos(14, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(13, 0, 0, 0)).isPositive();
+        assertThat(pacing.delayNanos(14, 0, 0, 0)).isZero();
     }
 
     @Test
@@ -41,10 +41,10 @@ class PacingTests {
         commits.completed(1, MILLISECOND / 100);
 
         commits.completed(8, 2 * MILLISECOND);
-        assertThat(commits.delayNanos(4, 0, 0)).isZero();
+        assertThat(commits.delayNanos(4, 0, 0, 0)).isZero();
 
         commits.completed(8, 20 * MILLISECOND);
-        assertThat(commits.delayNanos(4, 0, 0)).isPositive();
+        assertThat(commits.delayNanos(4, 0, 0, 0)).isPositive();
     }
 
     @Test
@@ -52,7 +52,7 @@ class PacingTests {
         open = 2;
         pacing.completed(2, 2 * MILLISECOND);
 
-        assertThat(pacing.delayNanos(1, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0, 0)).isZero();
     }
 
     @Test
@@ -60,13 +60,23 @@ class PacingTests {
         Pacing distant = new Pacing(maxIdle -> open, null);
 
         complete(distant, 20, 2 * MILLISECOND);
-        assertThat(distant.delayNanos(1, 0, 0)).isZero();
+        assertThat(distant.delayNanos(1, 0, 0, 0)).isZero();
 
         complete(distant, 20, 5 * MILLISECOND);
-        assertThat(distant.delayNanos(1, 0, 0)).isPositive();
+        assertThat(distant.delayNanos(1, 0, 0, 0)).isPositive();
 
         complete(distant, 20, 2 * MILLISECOND);
-        assertThat(distant.delayNanos(1, 0, 0)).isZero();
+        assertThat(distant.delayNanos(1, 0, 0, 0)).isZero();
+    }
+
+    @Test
+    void underLoadARoundOverlapsOthersOnlyWithHalfOfTheClients() {
+        open = 5;
+        complete(pacing, 20, 5 * MILLISECOND);
+
+        assertThat(pacing.delayNanos(5, 5, 0, 0)).isZero();
+        assertThat(pacing.delayNanos(4, 6, 0, 0)).isPositive();
+        assertThat(pacing.delayNanos(4, 0, 0, 0)).isZero();
     }
 
     @Test
@@ -87,20 +97,20 @@ class PacingTests {
     @Test
     void theWaitIsLimitedByTheTimeThatACommitTakes() {
         pacing.completed(8, 2 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, MILLISECOND, 0)).isEqualTo(5 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 7 * MILLISECOND, 0)).isZero();
+        assertThat(pacing.delayNanos(1, 0, MILLISECOND, 0)).isEqualTo(5 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 7 * MILLISECOND, 0)).isZero();
 
         pacing.completed(8, 5_000 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 0)).isEqualTo(60 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 0, 0)).isEqualTo(60 * MILLISECOND);
     }
 
     @Test
     void aLongTransactionMayWaitForAQuarterOfItsOwnTime() {
         pacing.completed(8, 2 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isEqualTo(10 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 5_000 * MILLISECOND)).isEqualTo(60 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 0, 40 * MILLISECOND)).isEqualTo(10 * MILLISECOND);
+        assertThat(pacing.delayNanos(1, 0, 0, 5_000 * MILLISECOND)).isEqualTo(60 * MILLISECOND);
 
         pacing.completed(1, 2 * MILLISECOND);
-        assertThat(pacing.delayNanos(1, 0, 40 * MILLISECOND)).isZero();
+        assertThat(pacing.delayNanos(1, 0, 0, 40 * MILLISECOND)).isZero();
     }
 }
