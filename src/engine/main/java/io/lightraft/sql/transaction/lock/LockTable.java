@@ -3,11 +3,13 @@ package io.lightraft.sql.transaction.lock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -233,7 +235,7 @@ public final class LockTable<T> {
                 stopWaiting(request.owner);
                 return deadlock;
             }
-            cycle.forEach(member -> serve(member.space));
+            cycle.forEach(member -> serve(member.space, id -> id == member.id));
         }
         return new Granted<>();
     }
@@ -325,15 +327,20 @@ public final class LockTable<T> {
         return added;
     }
 
-    private void serve(Space space) {
+    /**
+     * Grants what has become free. Checking a waiter means looking at every holder, so it leaves out those who wait only
+     * for the holders of other ids.
+     */
+    private void serve(Space space, LongPredicate mayBeFree) {
         for (Request request : List.copyOf(space.waiters)) {
-            if (!isBlockedByHolder(request) && blockers(request).isEmpty()) {
+            boolean isAffected = !request.passesWaiters || mayBeFree.test(request.id);
+            if (isAffected && !isBlockedByHolder(request) && blockers(request).isEmpty()) {
                 dequeue(request);
                 grant(request);
                 wake.accept(request.owner.transaction);
             }
         }
-        if (space.holdings.isEmpty()) {
+        if (space.holdings.isEmpty() && space.waiters.isEmpty()) {
             spaces.remove(space.key, space);
         }
     }
@@ -348,7 +355,7 @@ public final class LockTable<T> {
         Request request = owner.waiting;
         if (request != null) {
             dequeue(request);
-            serve(request.space);
+            serve(request.space, id -> false);
         }
     }
 
@@ -403,24 +410,24 @@ public final class LockTable<T> {
         for (int i = ids.length - 1; i >= 0; i--) {
             ids[i] = candidates.get(i).ids.removeLast();
         }
-        Set<Holding> reduced = new LinkedHashSet<>();
+        Map<Holding, LongSet> released = new LinkedHashMap<>();
         for (int i = 0; i < ids.length; i++) {
             Holding holding = candidates.get(i);
             if (isKept(holding, ids[i], keep)) {
                 holding.ids.add(ids[i]);
                 owner.granted.add(holding);
             } else {
-                reduced.add(holding);
+                released.computeIfAbsent(holding, first -> new LongSet()).add(ids[i]);
                 size--;
             }
         }
-        for (Holding holding : reduced) {
+        for (Holding holding : released.keySet()) {
             if (holding.ids.size() == 0) {
                 owner.holdings.remove(holding);
                 holding.space.remove(holding);
             }
         }
-        reduced.forEach(holding -> serve(holding.space));
+        released.forEach((holding, freed) -> serve(holding.space, freed::contains));
     }
 
     private boolean isKept(Holding holding, long id, LockSet[] keep) {
@@ -442,7 +449,7 @@ public final class LockTable<T> {
             stopWaiting(owner);
             size -= owner.granted.size();
             owner.holdings.forEach(holding -> holding.space.remove(holding));
-            owner.holdings.forEach(holding -> serve(holding.space));
+            owner.holdings.forEach(holding -> serve(holding.space, holding.ids::contains));
         }
     }
 
@@ -456,7 +463,7 @@ public final class LockTable<T> {
             boolean isGuard = holding.space.key.kind() == LockKey.Kind.CONTENT && holding.isSoft();
             if (isGuard && !holding.isSuspended && owner.granted.indexOf(holding) >= mark) {
                 holding.isSuspended = true;
-                serve(holding.space);
+                serve(holding.space, holding.ids::contains);
             }
         }
     }

@@ -142,6 +142,46 @@ class LockTableTests {
         }
     }
 
+    @Test
+    void aWaiterKeepsTheRowOfAHolderThatHadOtherRowsInOtherModes() {
+        gets("a", row(1), SHARE);
+        gets("a", row(2), UPDATE);
+        assertThat(ask("b", row(2), UPDATE)).isInstanceOf(Queued.class);
+
+        locks.releaseAll("a");
+
+        assertThat(woken).containsExactly("b");
+        assertThat(ask("c", row(2), UPDATE)).isInstanceOf(Queued.class);
+    }
+
+    @Test
+    void whateverIsReleasedNobodyWaitsForAFreeLockAndHeldRowsStayTaken() {
+        List<String> names = List.of("a", "b", "c", "d", "e", "f");
+        for (int seed = 0; seed < 500; seed++) {
+            Random random = new Random(seed);
+            for (int step = 0; step < 60; step++) {
+                String who = names.get(random.nextInt(names.size()));
+                switch (random.nextInt(10)) {
+                    case 0 -> locks.releaseAll(who);
+                    case 1 -> locks.releaseAfter(who, random.nextInt(locks.count(who) + 1));
+                    case 2 -> locks.suspendGuardsAfter(who, 0);
+                    case 3 -> ask(who, LockKey.ofContent("t"), random.nextBoolean() ? LockMode.SHARE : LockMode.COMMIT);
+                    case 4 -> ask(who, LockKey.ofTable("t"), LockMode.values()[random.nextInt(8)]);
+                    default -> ask(who, LockKey.ofRow("t", random.nextInt(3)), LockMode.values()[random.nextInt(4)]);
+                }
+                assertThat(locks.waits())
+                        .as("seed %d", seed)
+                        .noneMatch(wait -> wait.blockers().isEmpty());
+                LockKey row = row(random.nextInt(3));
+                LockSet wanted = new LockSet().add(row, UPDATE);
+                assertThat(locks.isTaken("stranger", row, UPDATE))
+                        .as("seed %d", seed)
+                        .isEqualTo(names.stream().anyMatch(name -> locks.excludes(name, wanted)));
+            }
+            names.forEach(locks::releaseAll);
+        }
+    }
+
     private boolean isWaiting(String who) {
         return locks.waits().stream().anyMatch(wait -> wait.waiter().equals(who));
     }
