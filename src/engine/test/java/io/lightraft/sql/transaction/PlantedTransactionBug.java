@@ -50,7 +50,7 @@ enum PlantedTransactionBug {
             "transaction.PartialReplayTests#onALaterStateEveryWriteIsChecked"),
     A_NEEDED_WRITE_RUNS_WITHOUT_THOSE_THAT_IT_NEEDS(
             "transaction/replay/Steps.java",
-            "needed = needed.union(write.reads());",
+            "needed = needed.union(lastAdded);",
             "",
             "transaction.GeneratedPartialReplayTests#everyAnswerIsThatOfPlainSqlite"),
     A_WRITE_THAT_IS_LEFT_OUT_LEAVES_NO_ROWID(

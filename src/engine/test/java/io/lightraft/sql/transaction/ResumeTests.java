@@ -67,6 +67,31 @@ class ResumeTests {
     }
 
     @Test
+    void transactionsThatTakeTurnsSeeNothingOfEachOther() {
+        leader.create(
+                "CREATE TABLE counted(id INTEGER PRIMARY KEY AUTOINCREMENT, v UNIQUE)",
+                "CREATE VIRTUAL TABLE words USING fts5(v)");
+        String state = "SELECT (SELECT sum(v) FROM t), (SELECT count(*) FROM sqlite_sequence),"
+                + " (SELECT count(*) FROM words('first'))";
+        String untouched = leader.client().rows(state);
+        Client first = leader.client(CONCURRENT, WRITE);
+        Client second = leader.client(CONCURRENT, "INSERT INTO other VALUES(2)");
+
+        for (String write : List.of(
+                "UPDATE t SET v = v + 1",
+                "SAVEPOINT own",
+                "INSERT INTO counted VALUES(1, 1)",
+                "INSERT INTO words(rowid, v) VALUES(1, 'first')",
+                "INSERT OR ROLLBACK INTO counted VALUES(2, 1)")) {
+            first.ask(write);
+            second.ask("UPDATE other SET x = x + 1");
+
+            assertThat(second.rows(state)).as(write).isEqualTo(untouched);
+        }
+        assertThat(second.commit()).isEqualTo(Answer.OK);
+    }
+
+    @Test
     void anIncrementDoesNotConflict() {
         assertThat(commitAfter("UPDATE t SET v = v + 1", "UPDATE t SET v = v + 100"))
                 .isEqualTo(Answer.OK);

@@ -162,7 +162,21 @@ public final class WriteConnection implements AutoCloseable {
         }
     }
 
-    /** Counts the calls of {@link #rollback}, after each of which a cache of written values is stale. */
+    /** Marks the state to which {@link #rollbackToMark} returns. */
+    public void mark() throws SQLException {
+        execute("SAVEPOINT _lightraft_mark");
+    }
+
+    /** Undoes all since the {@link #mark}, which stays. Unlike a rollback, it keeps the file's locks and cached pages. */
+    public void rollbackToMark() throws SQLException {
+        rollbacks++;
+        execute("ROLLBACK TO _lightraft_mark");
+        // An old savepoint would restore the pages of all earlier calls again.
+        execute("RELEASE _lightraft_mark");
+        mark();
+    }
+
+    /** Counts the rollbacks, after each of which a cache of written values is stale. */
     public long rollbacks() {
         return rollbacks;
     }

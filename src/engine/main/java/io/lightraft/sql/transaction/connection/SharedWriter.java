@@ -68,8 +68,12 @@ public final class SharedWriter implements AutoCloseable {
 
         /** Parks whichever transaction is open, and returns a connection that has only what is committed. */
         public TransactionConnection begin(SessionValues session) throws SQLException, TransactionEndedException {
-            park();
-            connection = connections.beginWriting(session);
+            contents = null;
+            if (connection == null || connections.closedFor() != null || !connection.tryHandOver(session)) {
+                park();
+                connection = connections.beginWriting(session);
+                connection.allowHandOver();
+            }
             return connection;
         }
 

@@ -173,7 +173,31 @@ public final class TransactionConnection {
         }
     }
 
-    void useCache(PageCache size) {
+    /** Allows {@link #tryHandOver}. It must have just begun as a writer. */
+    void allowHandOver() throws SQLException {
+        writer.mark();
+    }
+
+    /**
+     * Undoes all its writes, and starts another session's statements, at half the cost of ROLLBACK and BEGIN. If it
+     * returns false, the connection has to be rolled back.
+     */
+    boolean tryHandOver(SessionValues next) {
+        if (isOutdated() || mayBeLarge() || !writer.settings().areInUse(settings(next))) {
+            return false;
+        }
+        try {
+            endStatements();
+            writer.rollbackToMark();
+            start(next);
+            return true;
+        } catch (SQLException e) {
+            return false; // a statement has ended the SQLite transaction
+        }
+    }
+
+    /** Sets the size of its cache until it is returned to the pool. */
+    public void useCache(PageCache size) {
         try {
             if (cache != size) {
                 size.applyTo(writer.connection());
@@ -498,18 +522,26 @@ public final class TransactionConnection {
 
     /** Rolls back the SQLite transaction, if there is one. */
     void rollback() {
-        stopWhen(WorkLimit.NONE);
-        onRowWritten = null;
         try {
-            closePages();
+            endStatements();
             writer.rollback();
-            if (writing && System.nanoTime() - writesSinceNanos > LARGE_NANOS) {
+            if (mayBeLarge()) {
                 WriteAheadLog.discardRolledBack(writer);
             }
             writing = false;
         } catch (SQLException e) {
             unfitForReuse = true;
         }
+    }
+
+    private void endStatements() throws SQLException {
+        stopWhen(WorkLimit.NONE);
+        onRowWritten = null;
+        closePages();
+    }
+
+    private boolean mayBeLarge() {
+        return writing && System.nanoTime() - writesSinceNanos > LARGE_NANOS;
     }
 
     /**

@@ -133,6 +133,7 @@ public final class Steps {
 
     private BitSet withDependencies(BitSet chosen, TableSet reads) {
         TableSet needed = reads;
+        TableSet lastAdded = reads; // a transaction mostly repeats a few statements
         for (int i = steps.size() - 1; i >= 0; i--) {
             Footprint write = get(i).footprint();
             if (write.kind == Footprint.Kind.BARRIER) {
@@ -141,7 +142,10 @@ public final class Steps {
             } else if (write.kind == Footprint.Kind.ROWS
                     && (chosen.get(i) || write.writes().intersects(needed))) {
                 chosen.set(i);
-                needed = needed.union(write.reads());
+                if (write.reads() != lastAdded) {
+                    lastAdded = write.reads();
+                    needed = needed.union(lastAdded);
+                }
             }
         }
         return chosen;
