@@ -181,7 +181,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         replicator,
                         writer,
                         checks,
-                        new LockCoverage(machine, connections),
+                        new LockCoverage(machine),
                         stats,
                         new Pacing(this::countActive, clock),
                         time),

@@ -81,6 +81,12 @@ class CommitWithoutReplayTests {
         }
     }
 
+    @Test
+    void aRowidThatWasTakenWithoutALockFailsItAlone() {
+        aWriteThatIgnoresItsLocksFailsItAlone(
+                "INSERT INTO parent(id) VALUES(9)", "BEGIN IMMEDIATE; INSERT INTO parent(id) VALUES(9); COMMIT");
+    }
+
     /** Its row hashes don't show this conflict. */
     @Test
     void aKeyThatWasTakenWithoutALockFailsItAlone() {

@@ -180,7 +180,7 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#replays"),
     LOCKED_ROWS_ARE_NOT_COMPARED(
             "transaction/replay/Replayer.java",
-            "record.hashes().verify(connection);",
+            "record.hashes().verify(RowSource.of(connection), (table, rowid) -> false);",
             "",
             "transaction.RowLockTests#lockedRowsAreComparedAfterTheEarlierMembersOfTheGroup"),
     A_COMMIT_IGNORES_WRITES_WITHOUT_LOCKS(

@@ -1,10 +1,9 @@
 package io.lightraft.sql.transaction.commit;
 
 import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.transaction.connection.TransactionConnection;
-import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.rows.CommittedRows;
 import io.lightraft.sql.transaction.rows.RowHashes;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -28,7 +27,6 @@ public final class LockCoverage {
     private static final Range NONE = new Range(Long.MAX_VALUE, Long.MIN_VALUE);
 
     private final SqliteStateMachine machine;
-    private final TransactionConnections connections;
 
     /** The rows of the covered transactions whose COMMITs have no outcome yet. */
     private final Map<GroupCommit.Candidate, RowHashes> committing = new HashMap<>();
@@ -38,9 +36,8 @@ public final class LockCoverage {
 
     private Range range = NONE;
 
-    public LockCoverage(SqliteStateMachine machine, TransactionConnections connections) {
+    public LockCoverage(SqliteStateMachine machine) {
         this.machine = machine;
-        this.connections = connections;
     }
 
     /** Compares the rows of a member that is about to be queued, on its own thread. In any doubt it is left to a replay. */
@@ -48,12 +45,7 @@ public final class LockCoverage {
         try {
             TransactionRecord record = member.transaction().record();
             if (record.isCoveredByLocks() && register(member, record.hashes()) && member.hasGeneratedKey()) {
-                TransactionConnection reader = connections.beginReading(record.session());
-                try {
-                    record.hashes().verify(reader);
-                } finally {
-                    connections.release(reader);
-                }
+                verify(record);
                 compared.add(member.transaction());
             }
         } catch (SQLException | TransactionEndedException e) {
@@ -61,9 +53,19 @@ public final class LockCoverage {
         }
     }
 
+    /** The apply worker reports each write to a reserved rowid, so rows that are new under those need no query. */
+    private static void verify(TransactionRecord record) throws SQLException, TransactionEndedException {
+        try (CommittedRows committed = record.committedRows()) {
+            record.hashes().verify(committed, record.rowids()::isUntouched);
+        }
+    }
+
     /** Returns false if another COMMIT that is under way has one of its rows. */
     private synchronized boolean register(GroupCommit.Member member, RowHashes rows) {
-        boolean isAlone = committing.values().stream().noneMatch(rows::overlaps);
+        boolean isAlone = true;
+        for (RowHashes others : committing.values()) {
+            isAlone &= !rows.overlaps(others);
+        }
         committing.put(member.transaction(), rows);
         member.outcome().whenComplete((results, failure) -> forget(member.transaction()));
         return isAlone;

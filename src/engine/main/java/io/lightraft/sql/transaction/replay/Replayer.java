@@ -96,9 +96,9 @@ public final class Replayer {
     }
 
     /** Checks that nobody has changed a locked row. The connection must have none of the transaction's writes. */
-    public void checkLockedRows() throws SQLException, ConflictException {
+    public void checkLockedRows() throws SQLException, TransactionEndedException {
         checkObstacles();
-        record.hashes().verify(connection);
+        record.hashes().verify(RowSource.of(connection), (table, rowid) -> false);
     }
 
     private Optional<Conflict> obstacle() throws SQLException {

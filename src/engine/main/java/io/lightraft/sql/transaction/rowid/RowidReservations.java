@@ -93,6 +93,13 @@ public final class RowidReservations {
             }
         }
 
+        boolean has(String table, long rowid) {
+            synchronized (tables) {
+                Range range = floor(tables.getOrDefault(table, Collections.emptyNavigableMap()), rowid);
+                return range != null && range.owner == this && rowid <= range.last;
+            }
+        }
+
         LongStream makeRoom(String table, long first, long count) {
             synchronized (tables) {
                 if (released) {

@@ -45,6 +45,11 @@ public final class TransactionRowids {
         return owner.lostIn();
     }
 
+    /** Whether a rowid is reserved for this transaction, and nobody else has written a row with any of those. */
+    public boolean isUntouched(String table, long rowid) {
+        return owner.has(table, rowid) && owner.lostIn() == null;
+    }
+
     /** Returns the reserved rowids with which somebody else has written a row, each with its table. */
     public List<Map.Entry<String, Long>> lost() {
         return owner.lost();

@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction.rows;
 
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LongSet;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -137,13 +137,19 @@ public final class RowHashes {
         return false;
     }
 
-    /** Compares the rows on a connection that has none of the transaction's writes. */
-    public void verify(TransactionConnection connection) throws SQLException, ConflictException {
+    /**
+     * Compares the rows with a state that has none of the transaction's writes.
+     *
+     * @param isStillFree tells the tables and rowids of new rows that nobody can have written, which need no query
+     */
+    public void verify(RowSource state, BiPredicate<String, Long> isStillFree)
+            throws SQLException, TransactionEndedException {
         for (Rows rows : tables.values()) {
             for (int i = 0; i < rows.ids.size(); i++) {
-                List<@Nullable Object> values = connection.rowIfDefined(
-                        rows.table.rowQuery(), rows.key(i).toArray());
-                if (ValueHashes.ofRow(values) != rows.hashes[i]) {
+                boolean isFree = rows.hashes[i] == ABSENT
+                        && rows.table.reportsRows()
+                        && isStillFree.test(rows.table.definition().name(), rows.ids.get(i));
+                if (!isFree && ValueHashes.ofRow(state.row(rows.table.rowQuery(), rows.key(i))) != rows.hashes[i]) {
                     throw new ConflictException(Conflict.ofLockedRow(rows.table.name()));
                 }
             }
