@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.BuildIndex.Step;
 import io.lightraft.sql.command.ErrorCode;
@@ -10,8 +11,13 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.UnfinishedIndex;
 import io.lightraft.sql.text.SchemaText;
+import io.lightraft.sql.text.Token;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +32,9 @@ final class IndexBuilds {
     /** The time limit of a build whose client and user have none. It keeps nobody waiting, so workMs doesn't apply. */
     private static final Duration MAX_TIME = Duration.ofDays(7);
 
+    /** How long a client waits for the helpers of a dropped index to go. The leader removes the rest. */
+    private static final Duration CLEANUP_TIME = Duration.ofSeconds(5);
+
     private static final Failed NEEDS_UPGRADE = new Failed(
             ErrorCode.UPGRADE_PENDING.refine(SqlErrors.REFUSED),
             "CREATE INDEX CONCURRENTLY needs all nodes to run this release; upgrade them, or leave out CONCURRENTLY");
@@ -36,10 +45,12 @@ final class IndexBuilds {
             SqlErrors.TIMED_OUT, "the statement was cancelled or timed out; the unfinished index was dropped");
 
     private final ClusterCommands commands;
+    private final StatementAnalyzer analyzer;
     private volatile boolean stopping;
 
-    IndexBuilds(ClusterCommands commands) {
+    IndexBuilds(ClusterCommands commands, StatementAnalyzer analyzer) {
         this.commands = commands;
+        this.analyzer = analyzer;
     }
 
     /**
@@ -58,7 +69,7 @@ final class IndexBuilds {
         AtomicBoolean cancelled = new AtomicBoolean();
         session.setCanceller(() -> cancelled.set(true));
         try {
-            StatementResult begun = propose(new Command.BuildIndex(Step.BEGIN, sql, 0), patience);
+            StatementResult begun = new Build(sql, patience).propose(Step.BEGIN);
             if (begun instanceof Failed) {
                 return begun;
             }
@@ -78,45 +89,125 @@ final class IndexBuilds {
      */
     Optional<Failed> finish(String sql, Duration patience, BooleanSupplier isCancelled) {
         try {
-            return extendToEnd(sql, patience, isCancelled);
+            return new Build(sql, patience).extendToEnd(isCancelled);
         } catch (ReplicaException e) {
             throw new ReplicaException.OutcomeUnknown("outcome unknown: this node could not go on building the index ("
                     + e.getMessage() + "). The leader continues; PRAGMA index_builds shows its progress.");
         }
     }
 
-    private Optional<Failed> extendToEnd(String sql, Duration patience, BooleanSupplier isCancelled) {
-        StepSize size = new StepSize();
-        while (!isCancelled.getAsBoolean()) {
-            long began = System.nanoTime();
-            StatementResult result = propose(new Command.BuildIndex(Step.EXTEND, sql, size.rows()), patience);
+    /** Drops an unfinished index in steps. Returns empty for any other statement, which is an ordinary write. */
+    Optional<StatementResult> tryDrop(RequestContext call, ParsedStatement statement) {
+        Session session = call.session();
+        if (!statement.text().head().verb().equals("DROP") || session.hasKey()) {
+            return Optional.empty();
+        }
+        Optional<SchemaObject> unfinished = SchemaText.droppedIndex(
+                        statement.text().sql())
+                .map(analyzer.schema().catalog()::find)
+                .filter(index -> UnfinishedIndex.of(index).isPresent());
+        if (unfinished.isEmpty() || !commands.rules().allowsUpkeepBesideWrites()) {
+            return Optional.empty();
+        }
+        StatementResult result =
+                new Build(unfinished.get().sql(), call.options().timeout()).abandon();
+        return result instanceof Failed || IndexState.of(result).isFinished()
+                ? Optional.empty()
+                : Optional.of(new StatementResult.Changed(0, session.lastInsertRowid()));
+    }
+
+    /** Removes the helpers that remain of a build that is over. */
+    void cleanUp(String index, Duration patience) {
+        new Build("CREATE INDEX " + Token.quoted(index), patience).cleanUp(MAX_TIME);
+    }
+
+    /** The steps that one thread proposes for an index. */
+    private final class Build {
+
+        private final String sql;
+        private final Duration patience;
+        private final StepSize size = new StepSize();
+        private Duration rest = Duration.ZERO;
+
+        Build(String sql, Duration patience) {
+            this.sql = sql;
+            this.patience = patience;
+        }
+
+        Optional<Failed> extendToEnd(BooleanSupplier isCancelled) {
+            while (!isCancelled.getAsBoolean()) {
+                StatementResult result = extend();
+                if (result instanceof Failed failed) {
+                    return giveUp(failed);
+                }
+                switch (IndexState.of(result)) {
+                    case UNFINISHED, FINISHED_WITH_HELPERS -> {}
+                    case FINISHED -> {
+                        return Optional.empty();
+                    }
+                    case MISSING, MISSING_WITH_HELPERS -> {
+                        cleanUpAfter(result);
+                        return Optional.of(DROPPED);
+                    }
+                }
+            }
+            return giveUp(CANCELLED);
+        }
+
+        private Optional<Failed> giveUp(Failed reason) {
+            StatementResult result = abandon();
             if (result instanceof Failed failed) {
-                return abandon(sql, patience, failed);
+                return Optional.of(failed);
             }
-            IndexState state = IndexState.of(result);
-            if (state != IndexState.UNFINISHED) {
-                return state == IndexState.FINISHED ? Optional.empty() : Optional.of(DROPPED);
+            return IndexState.of(result).isFinished() ? Optional.empty() : Optional.of(reason);
+        }
+
+        StatementResult abandon() {
+            StatementResult result = propose(Step.ABANDON);
+            cleanUpAfter(result);
+            return result;
+        }
+
+        private void cleanUpAfter(StatementResult last) {
+            try {
+                if (needsCleanup(last)) {
+                    cleanUp(CLEANUP_TIME);
+                }
+            } catch (ReplicaException e) {
+                // The outcome is known, and the leader removes the rest.
             }
+        }
+
+        void cleanUp(Duration time) {
+            Deadline end = Deadline.in(time);
+            StatementResult result;
+            do {
+                result = extend();
+            } while (needsCleanup(result) && !end.hasPassed());
+        }
+
+        private StatementResult extend() {
+            pause(rest);
+            long began = System.nanoTime();
+            StatementResult result = propose(Step.EXTEND);
             Duration took = Duration.ofNanos(System.nanoTime() - began);
             size.adapt(took);
-            pause(took.compareTo(StepSize.TIME) < 0 ? took : StepSize.TIME); // other writes get half of the time
+            // Other writes get a third of the time.
+            rest = Collections.min(List.of(took.dividedBy(2), StepSize.TIME));
+            return result;
         }
-        return abandon(sql, patience, CANCELLED);
+
+        StatementResult propose(Step step) {
+            if (stopping) {
+                throw stopped();
+            }
+            return commands.propose(new Command.BuildIndex(step, sql, size.next()), Deadline.in(patience))
+                    .get(0);
+        }
     }
 
-    private Optional<Failed> abandon(String sql, Duration patience, Failed reason) {
-        StatementResult result = propose(new Command.BuildIndex(Step.ABANDON, sql, 0), patience);
-        if (result instanceof Failed failed) {
-            return Optional.of(failed);
-        }
-        return IndexState.of(result) == IndexState.FINISHED ? Optional.empty() : Optional.of(reason);
-    }
-
-    private StatementResult propose(Command.BuildIndex step, Duration patience) {
-        if (stopping) {
-            throw stopped();
-        }
-        return commands.propose(step, Deadline.in(patience)).get(0);
+    private static boolean needsCleanup(StatementResult result) {
+        return !(result instanceof Failed) && IndexState.of(result).needsCleanup();
     }
 
     private static void pause(Duration time) {

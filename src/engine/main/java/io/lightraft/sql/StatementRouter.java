@@ -110,10 +110,12 @@ final class StatementRouter {
 
     private void autoCommit(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         ParsedStatement first = step.statements().get(0);
-        boolean onlyAnalyzes = step.statements().size() == 1 && step.mode() != Mode.ATOMIC && first.analyzes();
-        Optional<StatementResult> analyzed = onlyAnalyzes ? statistics.tryAnalyze(call, first) : Optional.empty();
-        if (analyzed.isPresent()) {
-            call.session().deliver(first, analyzed.get(), answers);
+        Optional<StatementResult> result = Optional.empty();
+        if (step.statements().size() == 1 && step.mode() != Mode.ATOMIC) {
+            result = first.analyzes() ? statistics.tryAnalyze(call, first) : builds.tryDrop(call, first);
+        }
+        if (result.isPresent()) {
+            call.session().deliver(first, result.get(), answers);
         } else {
             writes.write(call, step, answers);
         }

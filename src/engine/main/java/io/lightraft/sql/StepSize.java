@@ -1,17 +1,24 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.command.Command.BuildIndex.Size;
 import java.time.Duration;
 
-/** Chooses how many rows the next step of an index build adds, from the times of the steps before. */
+/** Chooses how much the next step of an index build does, from the times of the steps before. */
 final class StepSize {
 
-    /** How long a step's rows should take. A write waits for one step at most. */
-    static final Duration TIME = Duration.ofMillis(100);
+    /** How long a step's rows should take. With less, most of the time goes to what every step costs. */
+    static final Duration TIME = Duration.ofMillis(150);
 
     private static final int MIN_ROWS = 256;
 
     /** Bounds the time of a step whose rows turn out to be much slower than those before. */
-    private static final int MAX_ROWS = 32_768;
+    private static final int MAX_ROWS = 65_536;
+
+    /** With more, a row is merged less often, but each step and each write to the table has more indexes to look at. */
+    private static final int RUNS_PER_MERGE = 32;
+
+    /** Dropping an index is about this much faster than filling it. */
+    private static final int DROPPED_KEYS_PER_ROW = 128;
 
     private int rows = MIN_ROWS;
 
@@ -22,11 +29,16 @@ final class StepSize {
         return rows;
     }
 
+    Size next() {
+        return new Size(rows, RUNS_PER_MERGE, DROPPED_KEYS_PER_ROW * rows);
+    }
+
     void adapt(Duration lastStep) {
         long nanos = Math.max(1, lastStep.toNanos());
         // The smallest step measures it again, or a busy machine would keep the steps small.
         overheadNanos = rows == MIN_ROWS ? nanos : Math.min(overheadNanos, nanos);
         long fitting = rows * (TIME.toNanos() + overheadNanos) / nanos;
-        rows = (int) Math.max(MIN_ROWS, Math.min(fitting, Math.min(2L * rows, MAX_ROWS)));
+        int most = Math.min(rows + rows / 2, MAX_ROWS); // a step may be quick because it had little to do
+        rows = (int) Math.max(MIN_ROWS, Math.min(fitting, most));
     }
 }

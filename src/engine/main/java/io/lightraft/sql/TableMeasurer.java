@@ -2,9 +2,11 @@ package io.lightraft.sql;
 
 import io.lightraft.sql.command.Command.SetStatistics;
 import io.lightraft.sql.command.Command.SetStatistics.Row;
+import io.lightraft.sql.schema.HelperIndex;
 import io.lightraft.sql.schema.IndexDefinition;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.UnfinishedIndex;
 import io.lightraft.sql.schema.UniqueIndex.Term;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes with queries what ANALYZE would store in {@code sqlite_stat1}, so that no write waits for it. SQLite's own
@@ -37,6 +40,9 @@ final class TableMeasurer {
         List<IndexDefinition> indexes = schema.indexes(table.name());
         boolean hasRowid = schema.table(table).hasRowid();
         for (IndexDefinition index : indexes) {
+            if (isPartOfBuild(schema.find(index.name()))) {
+                continue; // no plan uses it
+            }
             String covered = index.where() == null ? from : from + " WHERE " + index.where();
             long entries = index.where() == null ? tableRows : count(covered);
             String name = index.primary() && !hasRowid ? table.name() : index.name();
@@ -46,6 +52,12 @@ final class TableMeasurer {
             rows.add(new Row(null, Long.toString(tableRows)));
         }
         return new SetStatistics(table.name(), rows);
+    }
+
+    private static boolean isPartOfBuild(@Nullable SchemaObject index) {
+        return index != null
+                && (UnfinishedIndex.of(index).isPresent()
+                        || HelperIndex.of(index).isPresent());
     }
 
     /** Returns the number of entries, and how many of them share the first term, the first two, and so on. */

@@ -7,11 +7,16 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.schema.HelperIndex;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.UnfinishedIndex;
+import io.lightraft.sql.text.AsciiCase;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -40,8 +45,8 @@ public final class Upkeep {
     private final Statistics statistics;
     private volatile @Nullable ScheduledExecutorService thread;
 
-    /** The unfinished indexes of the last round. Each step changes the definition. */
-    private List<SchemaObject> seen = List.of();
+    /** The builds of the last round: each index's name, with its helpers and itself. Each step changes a definition. */
+    private Map<String, List<SchemaObject>> seen = Map.of();
 
     private Deadline statisticsDue = Deadline.in(MIN_STATISTICS_INTERVAL);
 
@@ -80,21 +85,33 @@ public final class Upkeep {
         }
     }
 
-    /** Finishes the indexes that have not advanced since the last call. */
+    /** Finishes the builds that have not advanced since the last call. */
     void finishStalledBuilds() {
-        List<SchemaObject> before = seen;
-        seen = readers.analyzer().schema().catalog().objects().stream()
-                .filter(object -> UnfinishedIndex.of(object).isPresent())
-                .toList();
-        for (SchemaObject index : seen) {
-            if (before.contains(index)) {
-                log.info("Continuing to build the index {}", index.name());
-                builds.finish(index.sql(), ReadOptions.DEFAULT.timeout(), () -> false)
-                        .ifPresentOrElse(
-                                failure -> log.warn("The index {} was not built: {}", index.name(), failure.message()),
-                                () -> log.info("The index {} is finished", index.name()));
-            }
+        Map<String, List<SchemaObject>> before = seen;
+        seen = new TreeMap<>();
+        for (SchemaObject object : readers.analyzer().schema().catalog().objects()) {
+            HelperIndex.of(object)
+                    .map(HelperIndex::owner)
+                    .or(() -> UnfinishedIndex.of(object).map(unfinished -> object.name()))
+                    .ifPresent(name -> seen.computeIfAbsent(AsciiCase.lower(name), key -> new ArrayList<>())
+                            .add(object));
         }
+        seen.forEach((name, parts) -> {
+            if (parts.equals(before.get(name))) {
+                parts.stream()
+                        .filter(part -> HelperIndex.of(part).isEmpty())
+                        .findFirst()
+                        .ifPresentOrElse(this::finish, () -> builds.cleanUp(name, ReadOptions.DEFAULT.timeout()));
+            }
+        });
+    }
+
+    private void finish(SchemaObject index) {
+        log.info("Continuing to build the index {}", index.name());
+        builds.finish(index.sql(), ReadOptions.DEFAULT.timeout(), () -> false)
+                .ifPresentOrElse(
+                        failure -> log.warn("The index {} was not built: {}", index.name(), failure.message()),
+                        () -> log.info("The index {} is finished", index.name()));
     }
 
     void updateStatistics() throws IOException {

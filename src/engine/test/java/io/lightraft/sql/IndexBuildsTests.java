@@ -8,6 +8,7 @@ import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.schema.HelperIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IndexBuildsTests {
 
@@ -81,7 +83,7 @@ class IndexBuildsTests {
 
         assertThat(run(session, BUILD)).isEqualTo("changed 0 1024");
 
-        assertThat(progress).containsExactly("i, t, 256, 25");
+        assertThat(progress).containsExactly("i, t, 256, 12");
         assertThat(rows("PRAGMA index_builds")).isEmpty();
         assertThat(rows(INDEXES)).containsExactly("CREATE INDEX i ON t(a)");
         assertThat(run(session, "EXPLAIN QUERY PLAN SELECT id FROM t WHERE a = 5"))
@@ -135,8 +137,8 @@ class IndexBuildsTests {
         assertThat(rows(INDEXES)).isEmpty();
     }
 
-    @Test
-    void theNextLeaderFinishesWhatAStoppedNodeHasBegun() {
+    /** Leaves an unfinished index and its helper behind, as a node does that stops. */
+    private void interruptABuild() {
         midway(() -> {
             node.database.upkeep().stop();
             session.cancel();
@@ -144,6 +146,51 @@ class IndexBuildsTests {
         assertThatThrownBy(() -> run(session, BUILD)).isInstanceOf(ReplicaException.OutcomeUnknown.class);
         node.close();
         node = new SingleNode(directory, 4, Log.ROOMY);
+        assertThat(rows(INDEXES)).hasSizeGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DROP INDEX i", "drop index if exists main.[I];"})
+    void dropIndexRemovesTheHelpersToo(String drop) {
+        interruptABuild();
+
+        assertThat(run(new Session(), drop)).startsWith("changed");
+        assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"DROP INDEX temp.i", "DROP INDEX i j", "DROP TABLE i", "PRAGMA query_only = 1; DROP INDEX i"})
+    void aFailedDropCancelsNothing(String drop) {
+        interruptABuild();
+
+        assertThat(run(new Session(), drop)).contains("failed");
+        assertThat(rows("PRAGMA index_builds")).hasSize(1);
+    }
+
+    @Test
+    void aHelperCanBeDescribedButNotDropped() {
+        interruptABuild();
+        String helper = HelperIndex.name("i", 1);
+
+        assertThat(rows("PRAGMA index_info(" + helper + ")")).hasSize(2);
+        assertThat(run(new Session(), "DROP INDEX " + helper)).contains("failed", "reserved");
+    }
+
+    @Test
+    void theLeaderRemovesTheHelpersOfAnIndexThatATransactionHasDropped() {
+        interruptABuild();
+        run(new Session(), "BEGIN; DROP INDEX i; COMMIT");
+
+        node.database.upkeep().finishStalledBuilds();
+        node.database.upkeep().finishStalledBuilds();
+
+        assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @Test
+    void theNextLeaderFinishesWhatAStoppedNodeHasBegun() {
+        interruptABuild();
 
         node.database.upkeep().finishStalledBuilds();
         assertThat(rows("PRAGMA index_builds"))
@@ -239,14 +286,14 @@ class IndexBuildsTests {
         for (int i = 0; i < 100; i++) {
             size.adapt(Duration.ofMillis(300 + size.rows() / 100));
         }
-        assertThat(size.rows()).isBetween(9_000, 11_000);
+        assertThat(size.rows()).isBetween(13_500, 16_500);
 
         size.adapt(Duration.ofSeconds(4));
-        assertThat(size.rows()).isBetween(900, 1_100);
+        assertThat(size.rows()).isBetween(1_500, 1_900);
 
         for (int i = 0; i < 100; i++) {
             size.adapt(Duration.ofMillis(600 + size.rows() / 100));
         }
-        assertThat(size.rows()).as("after every step has become slower").isBetween(9_000, 11_000);
+        assertThat(size.rows()).as("after every step has become slower").isBetween(13_500, 16_500);
     }
 }

@@ -8,6 +8,7 @@ import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.StandIns;
 import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.HelperIndex;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableDefinition;
@@ -76,7 +77,8 @@ public final class SqlDump {
 
     private void write(List<String> only) throws SQLException, IOException {
         List<SchemaObject> objects = schema.objects().stream()
-                .filter(object -> !object.sql().isEmpty())
+                .filter(object ->
+                        !object.sql().isEmpty() && HelperIndex.of(object).isEmpty())
                 .toList();
         List<String> names = withShadowTables(only, objects);
         Predicate<String> wanted = name -> only.isEmpty() || names.stream().anyMatch(each -> isSameName(each, name));

@@ -8,6 +8,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.HelperIndex;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
@@ -81,7 +82,7 @@ final class SqliteImport {
     private static List<SchemaObject> objectsOfUser(SQLiteConnection source) throws SQLException {
         Set<String> shadows = ShadowTables.names(source);
         return SchemaReader.of(source).objects().stream()
-                .filter(object -> !object.isInternal())
+                .filter(object -> !object.isInternal() && HelperIndex.of(object).isEmpty())
                 .filter(object -> !(object.isStoredTable() && shadows.contains(object.name())))
                 .sorted(CREATION_ORDER)
                 .toList();

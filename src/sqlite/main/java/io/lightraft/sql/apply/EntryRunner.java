@@ -225,7 +225,7 @@ final class EntryRunner {
         } else if (command instanceof Command.Import rows) {
             return new ImportRunner(database, work, header).run(rows, from);
         } else if (command instanceof Command.BuildIndex build) {
-            IndexState state = new IndexBuildRunner(database, work, header).run(build);
+            IndexState state = new IndexBuildRunner(database, work, build, header).run();
             return CommandOutcome.answered(List.of(state.asResult()), from);
         } else if (command instanceof Command.SetStatistics statistics) {
             StatisticsTables.replace(writer, statistics);

@@ -2,70 +2,83 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.IndexTrees.Target;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.Command.BuildIndex.Size;
+import io.lightraft.sql.command.Command.BuildIndex.Step;
 import io.lightraft.sql.command.IndexState;
-import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.SqlErrors;
-import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.guard.ShadowTables;
-import io.lightraft.sql.schema.IndexColumn;
+import io.lightraft.sql.schema.Coverage;
+import io.lightraft.sql.schema.HelperIndex;
+import io.lightraft.sql.schema.HelperIndex.Run;
 import io.lightraft.sql.schema.IndexDefinition;
-import io.lightraft.sql.schema.SchemaEditor;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.SortKey;
 import io.lightraft.sql.schema.UnfinishedIndex;
-import io.lightraft.sql.schema.UniqueIndex.Term;
 import io.lightraft.sql.table.StatisticsTables;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
-import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.StringJoiner;
 
 /**
- * One attempt to apply a {@link Command.BuildIndex}, in a transaction of its own; see {@link UnfinishedIndex}.
+ * One attempt to apply a {@link Command.BuildIndex}, in a transaction of its own. The build is a merge sort, so that
+ * each page is written about once, and its state is in the schema; see {@link UnfinishedIndex}. A step does the first
+ * of these that is due:
  *
- * <p>SQLite has no statement that adds some rows to an index. So a step lends the index's b-tree to a scratch table, whose
- * columns are the index's terms, and inserts the next rows there under their own rowids. SQLite then makes the keys and
- * checks that they are unique. The scratch table is gone before the transaction ends.
+ * <ol>
+ *   <li>discard helpers that are no longer needed
+ *   <li>continue a merge of several runs into one
+ *   <li>if the runs cover the table, merge their next keys into the index
+ *   <li>begin a merge, if enough runs have the same level
+ *   <li>sort the table's next rows into a new run
+ * </ol>
  */
 final class IndexBuildRunner {
 
-    private static final String SCRATCH_TABLE = "_lightraft_build";
-    private static final String SCRATCH_INDEX = "_lightraft_build_index";
+    private static final int HALF_PERCENT = 50;
 
     private final WriteConnection writer;
     private final CommandExecutor executor;
     private final SchemaReader schema;
-    private final SchemaEditor editor;
+    private final IndexTrees trees;
     private final DecodedEntry work;
-    private final Moment moment;
+    private final Command.BuildIndex command;
+    private final Size size;
+    private final String name;
 
-    IndexBuildRunner(OpenDatabase database, DecodedEntry work, EntryHeader header) {
+    IndexBuildRunner(OpenDatabase database, DecodedEntry work, Command.BuildIndex command, EntryHeader header) {
         writer = database.writer();
         executor = database.executor();
         schema = SchemaReader.of(writer.connection());
-        editor = new SchemaEditor(writer.connection(), "main");
+        trees = new IndexTrees(writer, executor, new Moment(header.clockMillis(), header.seed()));
         this.work = work;
-        moment = new Moment(header.clockMillis(), header.seed());
+        this.command = command;
+        size = command.size();
+        name = Objects.requireNonNullElse(SqlHead.of(command.sql()).table(), "");
     }
 
     /** @throws TransactionLost if it fails. The next attempt then returns the failure, and changes nothing */
-    IndexState run(Command.BuildIndex command) throws TransactionLost, SQLException {
+    IndexState run() throws TransactionLost, SQLException {
         writer.markForReopen(); // SQLite would not notice that an edit of the schema is rolled back
         executor.start(SessionValues.NONE, 0);
         try {
-            return runStep(command);
+            return command.step() == Step.BEGIN ? begin(command.sql()) : advance();
+        } catch (TransactionLost lost) {
+            throw refuse(lost.failure);
         } catch (SQLException e) {
             if (!SqlErrors.isDeterministic(e)) {
                 throw e;
@@ -74,180 +87,257 @@ final class IndexBuildRunner {
         }
     }
 
-    private IndexState runStep(Command.BuildIndex command) throws TransactionLost, SQLException {
-        String name = SqlHead.of(command.sql()).table();
-        SchemaObject index = name == null ? null : schema.find(name);
-        Optional<UnfinishedIndex> build = UnfinishedIndex.of(index);
-        if (command.step() == Command.BuildIndex.Step.BEGIN) {
-            return begin(command.sql(), index != null, build);
-        }
-        if (index == null || index.type() != SchemaObject.Type.INDEX) {
-            return IndexState.MISSING;
-        }
-        if (build.isEmpty()) {
-            return IndexState.FINISHED;
-        }
-        if (command.step() == Command.BuildIndex.Step.EXTEND) {
-            return extend(index, build.get(), command.rows());
-        }
-        execute("DROP INDEX main." + Token.quoted(index.name()));
-        return IndexState.MISSING;
+    private TransactionLost refuse(Failed failure) {
+        work.refuse(List.of(failure));
+        return new TransactionLost(failure);
     }
 
-    private IndexState begin(String sql, boolean isNameTaken, Optional<UnfinishedIndex> running)
-            throws TransactionLost, SQLException {
+    private IndexState begin(String sql) throws TransactionLost, SQLException {
+        SchemaObject existing = schema.find(name);
+        Optional<UnfinishedIndex> running = UnfinishedIndex.of(existing);
         Optional<String> definition = SchemaText.storedIndex(sql);
         if (running.isPresent() && running.map(UnfinishedIndex::finished).equals(definition)) {
             return IndexState.UNFINISHED; // the statement was sent again
         }
-        check(sql);
-        if (isNameTaken) { // and it says IF NOT EXISTS
+        trees.check(sql);
+        if (existing != null) { // and it says IF NOT EXISTS
             return running.isPresent() ? IndexState.UNFINISHED : IndexState.FINISHED;
         }
         String violation = ShadowTables.violation(writer.connection(), sql);
         if (violation != null) {
-            throw refuse(new Failed(SqlErrors.REFUSED, violation));
+            throw refused(violation);
         }
         SchemaObject table = table(SchemaText.indexedTable(sql).orElseThrow());
         String rowid = schema.table(table).hasRowid() ? schema.rowidName(table) : null;
         if (rowid == null) {
-            throw refuse(withoutRowid(table));
+            throw refused("CREATE INDEX CONCURRENTLY needs a rowid, and " + table.name()
+                    + " is a WITHOUT ROWID table or has columns that hide it; leave out CONCURRENTLY");
         }
-        String unfinished =
-                UnfinishedIndex.empty(definition.orElseThrow(), rowid).sql();
-        check(unfinished);
-        // CREATE INDEX would scan the table, even for a condition that no row meets.
-        execute("CREATE TABLE " + SCRATCH_TABLE + "(k)");
-        execute("CREATE INDEX " + SCRATCH_INDEX + " ON " + SCRATCH_TABLE + "(k)");
-        editor.redefineIndex(
-                SCRATCH_INDEX, Objects.requireNonNull(SqlHead.of(sql).table()), table.name(), unfinished);
-        execute("DROP TABLE " + SCRATCH_TABLE);
+        trees.createEmpty(name, table.name(), definition.orElseThrow()); // for SQLite to tell its terms
+        SortKey key = SortKey.of(schema.index(table.name(), name).terms());
+        trees.redefine(
+                name,
+                name,
+                table.name(),
+                UnfinishedIndex.empty(definition.get(), rowid, key).sql(key));
         return IndexState.UNFINISHED;
     }
 
-    /** Lets SQLite check a definition, without running it. */
-    private void check(String sql) throws SQLException {
-        ((Connection) writer.connection()).prepareStatement(sql).close();
+    private IndexState advance() throws TransactionLost, SQLException {
+        SchemaObject index = schema.find(name);
+        Optional<UnfinishedIndex> build = UnfinishedIndex.of(index);
+        if (index == null || build.isEmpty()) {
+            discard(helpers());
+        } else if (command.step() == Step.ABANDON) {
+            abandon(index);
+            discard(helpers());
+        } else {
+            extend(index, build.get());
+        }
+        return state();
     }
 
-    private IndexState extend(SchemaObject index, UnfinishedIndex build, int rows)
-            throws TransactionLost, SQLException {
-        SchemaObject table = table(index.table());
-        String rowid = SqlLexer.tokens(build.rowid()).get(0).text();
-        if (schema.table(table).rowidNames().stream().noneMatch(rowid::equalsIgnoreCase)) {
-            throw refuse(withoutRowid(table)); // the table was rebuilt, with a column of that name
+    private IndexState state() throws SQLException {
+        SchemaObject index = schema.find(name);
+        if (UnfinishedIndex.of(index).isPresent()) {
+            return IndexState.UNFINISHED;
         }
-        String from = " FROM main." + Token.quoted(table.name()) + " NOT INDEXED";
-        String remaining = from + " WHERE " + build.rowid() + " >= " + build.next();
-        String afterStep = "SELECT %1$s%2$s ORDER BY %1$s LIMIT 1 OFFSET ?".formatted(build.rowid(), remaining);
-        Optional<Long> next = Queries.list(writer.connection(), afterStep, row -> row.getLong(1), rows).stream()
+        boolean hasHelpers = !helpers().isEmpty();
+        if (index != null && index.type() == SchemaObject.Type.INDEX) {
+            return hasHelpers ? IndexState.FINISHED_WITH_HELPERS : IndexState.FINISHED;
+        }
+        return hasHelpers ? IndexState.MISSING_WITH_HELPERS : IndexState.MISSING;
+    }
+
+    private void extend(SchemaObject index, UnfinishedIndex build) throws TransactionLost, SQLException {
+        Target target = target(index, build)
+                .orElseThrow(() -> refused("the index " + index.name() + " can't be finished, because its definition"
+                        + " or its table has changed; create it again"));
+        List<HelperIndex> helpers = helpers();
+        SortedRuns runs = runsFor(target, helpers);
+        List<HelperIndex> spent = helpers.stream()
+                .filter(helper -> !runs.contains(helper.index().name()))
+                .toList();
+        List<Run> due = runs.dueForMerge(size.runs());
+        if (!spent.isEmpty()) {
+            discard(spent);
+        } else if (runs.merging().isPresent()) {
+            Run merged = runs.merging().get();
+            Target into = target(merged);
+            store(merged, into, trees.add(into, runs.covering(merged.coverage()), size.rows()));
+        } else if (!runs.covering(target.coverage()).isEmpty()) {
+            fill(target, build, runs);
+        } else if (!due.isEmpty()) {
+            beginMerge(target, due);
+        } else {
+            sortNextRows(target, build, runs.nextRowid());
+        }
+    }
+
+    private void sortNextRows(Target target, UnfinishedIndex build, long first) throws TransactionLost, SQLException {
+        String table = target.index().table();
+        String rowid = target.coverage().rowid();
+        String from = " FROM main." + Token.quoted(table) + " NOT INDEXED";
+        String remaining = from + " WHERE " + rowid + " >= " + first;
+        String afterRun = "SELECT " + rowid + remaining + " ORDER BY " + rowid + " LIMIT 1 OFFSET ?";
+        Optional<Long> next = Queries.list(writer.connection(), afterRun, row -> row.getLong(1), size.rows()).stream()
                 .findFirst();
 
-        String upperLimit =
-                next.map(end -> " AND " + build.rowid() + " < " + end).orElse("");
-        String own = build.ownCondition();
-        addKeys(index, build.rowid(), remaining + upperLimit + (own == null ? "" : " AND (" + own + ")"));
+        long last = next.map(start -> start - 1).orElse(Long.MAX_VALUE);
+        Coverage range = new Coverage(0, rowid, first, last, target.coverage().own(), null);
+        String run = newHelperName();
+        trees.createRun(
+                run, table, target.key(), range, keys -> Run.sql(run, table, 0, target.key(), range.with(keys, null)));
 
-        if (next.isEmpty()) {
-            editor.redefineIndex(index.name(), index.name(), index.table(), build.finished());
+        long rowsBefore = first == Long.MIN_VALUE ? 0 : build.rows();
+        long rows = next.isPresent() ? size.rows() : writer.number("SELECT count(*)" + remaining);
+        double lowest = writer.number("SELECT min(" + rowid + ")" + from);
+        double highest = writer.number("SELECT max(" + rowid + ")" + from);
+        double share =
+                next.map(start -> (start - lowest) / (highest - lowest + 1)).orElse(1.0);
+        store(
+                target,
+                new UnfinishedIndex(
+                        build.finished(), rowsBefore + rows, (int) (HALF_PERCENT * share), build.coverage()));
+    }
+
+    private void beginMerge(Target target, List<Run> sources) throws TransactionLost, SQLException {
+        Coverage range = new Coverage(
+                0,
+                target.coverage().rowid(),
+                sources.get(0).coverage().firstRowid(),
+                sources.get(sources.size() - 1).coverage().lastRowid(),
+                target.coverage().own(),
+                target.key().start());
+        String run = newHelperName();
+        String table = target.index().table();
+        trees.createEmpty(run, table, Run.sql(run, table, sources.get(0).level() + 1, target.key(), range));
+    }
+
+    private void fill(Target target, UnfinishedIndex build, SortedRuns runs) throws TransactionLost, SQLException {
+        Coverage filled = trees.add(target, runs.sequence(), size.rows());
+        SchemaObject index = target.index();
+        if (filled.limit() == null) {
+            trees.redefine(index.name(), index.name(), index.table(), build.finished());
             StatisticsTables.forgetIndex(writer, index.name()); // they describe a part of the rows
-            return IndexState.FINISHED;
+        } else {
+            double share = filled.keys() / (Math.max(filled.keys(), runs.keys()) + 1.0);
+            int percent = HALF_PERCENT + (int) (HALF_PERCENT * share);
+            store(target, new UnfinishedIndex(build.finished(), build.rows(), percent, filled));
         }
-        double lowest = writer.number("SELECT min(" + build.rowid() + ")" + from);
-        double highest = writer.number("SELECT max(" + build.rowid() + ")" + from);
-        int percent = (int) (100 * (next.get() - lowest) / (highest - lowest + 1));
-        UnfinishedIndex extended =
-                new UnfinishedIndex(build.finished(), build.rowid(), next.get(), build.rows() + rows, percent);
-        editor.redefineIndex(index.name(), index.name(), index.table(), extended.sql());
-        return IndexState.UNFINISHED;
     }
 
-    /** @param rows the FROM and WHERE clauses that select the rows to add */
-    private void addKeys(SchemaObject index, String rowid, String rows) throws TransactionLost, SQLException {
-        IndexDefinition definition = schema.indexes(index.table()).stream()
-                .filter(candidate -> candidate.name().equals(index.name()))
-                .findFirst()
-                .orElseThrow();
-        List<IndexColumn> stored = schema.indexColumns(index.name());
-        StringJoiner columns = new StringJoiner(", ");
-        StringJoiner keys = new StringJoiner(", ");
-        StringJoiner values = new StringJoiner(", ");
-        StringJoiner order = new StringJoiner(", ");
-        for (int i = 0; i < definition.terms().size(); i++) {
-            Term term = definition.terms().get(i);
-            String sorting = " COLLATE " + Token.quoted(term.collation())
-                    + (stored.get(i).descending() ? " DESC" : "");
-            columns.add("k" + i);
-            keys.add("k" + i + sorting);
-            values.add(term.sql());
-            order.add((i + 2) + sorting); // so that each page of the index is visited once
-        }
-        execute("CREATE TABLE %s(%s)".formatted(SCRATCH_TABLE, columns));
-        execute("CREATE %sINDEX %s ON %s(%s)"
-                .formatted(definition.unique() ? "UNIQUE " : "", SCRATCH_INDEX, SCRATCH_TABLE, keys));
-        swapTrees(index.name());
-        writer.pauseUpdateListeners(/* paused= */ true);
-        Optional<Failed> failure = attempt("INSERT INTO %s(rowid, %s) SELECT %s, %s%s ORDER BY %s"
-                .formatted(SCRATCH_TABLE, columns, rowid, values, rows, order));
-        writer.pauseUpdateListeners(/* paused= */ false);
-        if (failure.isPresent()) {
-            boolean isDuplicate = SqlErrors.isConstraint(failure.get().code());
-            throw refuse(isDuplicate ? duplicate(failure.get(), index, definition) : failure.get());
-        }
-        swapTrees(index.name());
-        execute("DROP TABLE " + SCRATCH_TABLE);
+    /** Turns an index into a helper, which frees its name at once, and refuses no duplicates. */
+    private void abandon(SchemaObject index) throws SQLException {
+        String helper = newHelperName();
+        trees.redefine(
+                index.name(), helper, index.table(), SchemaText.renamedIndex(index.sql(), helper, index.table()));
+        StatisticsTables.forgetIndex(writer, index.name());
     }
 
-    private void swapTrees(String index) throws SQLException {
-        editor.swapTrees(
-                Objects.requireNonNull(schema.find(index)), Objects.requireNonNull(schema.find(SCRATCH_INDEX)));
-    }
-
-    /** Returns the failure that CREATE UNIQUE INDEX would have, which doesn't name the scratch table. */
-    private static Failed duplicate(Failed failure, SchemaObject index, IndexDefinition definition) {
-        StringJoiner columns = new StringJoiner(", ");
-        for (Term term : definition.terms()) {
-            if (term.column() == null) {
-                return new Failed(failure.code(), "UNIQUE constraint failed: index " + Token.literal(index.name()));
+    /** Drops as many helpers as a step may. DROP INDEX reads every page, so a large one is first made smaller. */
+    private void discard(List<HelperIndex> spent) throws TransactionLost, SQLException {
+        List<HelperIndex> abandonedFirst = spent.stream() // it is emptied by means of its runs
+                .sorted(Comparator.comparing(helper -> helper.asRun().isPresent()))
+                .toList();
+        long dropped = 0;
+        for (HelperIndex helper : abandonedFirst) {
+            long keys = keys(helper);
+            boolean fits = dropped + keys <= size.droppedKeys();
+            if (!fits && (dropped > 0 || shrink(helper))) {
+                return;
             }
-            columns.add(index.table() + "." + term.column().name());
-        }
-        return new Failed(failure.code(), "UNIQUE constraint failed: " + columns);
-    }
-
-    private static Failed withoutRowid(SchemaObject table) {
-        return new Failed(
-                SqlErrors.REFUSED,
-                "CREATE INDEX CONCURRENTLY needs a rowid, and " + table.name()
-                        + " is a WITHOUT ROWID table or has columns that hide it; leave out CONCURRENTLY");
-    }
-
-    private SchemaObject table(String name) throws SQLException {
-        return Objects.requireNonNull(schema.findTable(name));
-    }
-
-    private void execute(String sql) throws TransactionLost, SQLException {
-        Optional<Failed> failure = attempt(sql);
-        if (failure.isPresent()) {
-            throw refuse(failure.get());
+            trees.drop(helper.index());
+            dropped += keys;
         }
     }
 
-    private Optional<Failed> attempt(String sql) throws SQLException {
-        try {
-            return executor.repeat(new RecordedStatement(Statement.of(sql), moment)) instanceof Failed failed
-                    ? Optional.of(failed)
-                    : Optional.empty();
-        } catch (TransactionLost lost) {
-            if (lost.failure.code() == SqlErrors.FULL) {
-                throw StatementErrors.diskFull();
-            }
-            return Optional.of(lost.failure);
-        }
+    private static long keys(HelperIndex helper) {
+        return helper.asRun()
+                .map(Run::coverage)
+                .or(() -> UnfinishedIndex.of(helper.index()).map(UnfinishedIndex::coverage))
+                .map(Coverage::keys)
+                .orElse(0L);
     }
 
-    private TransactionLost refuse(Failed failure) {
-        work.refuse(List.of(failure));
-        return new TransactionLost(failure);
+    /** Removes some keys of a helper. Returns false if nothing tells which keys it has. */
+    private boolean shrink(HelperIndex helper) throws TransactionLost, SQLException {
+        Optional<Run> run = helper.asRun();
+        if (run.isPresent() && namesRowid(helper.index(), run.get().coverage())) {
+            Target target = target(run.get());
+            store(run.get(), target, trees.remove(target, List.of(run.get()), size.rows()));
+            return true;
+        }
+        Optional<UnfinishedIndex> abandoned = UnfinishedIndex.of(helper.index());
+        Optional<Target> target = abandoned.isEmpty() ? Optional.empty() : target(helper.index(), abandoned.get());
+        if (target.isEmpty()) {
+            return false;
+        }
+        List<Run> sources =
+                runsFor(target.get(), helpers()).covering(target.get().coverage());
+        if (sources.isEmpty()) {
+            return false;
+        }
+        Coverage left = trees.remove(target.get(), sources, size.rows());
+        store(target.get(), new UnfinishedIndex(abandoned.get().finished(), 0, 0, left));
+        return true;
+    }
+
+    /** Returns empty if the index's condition doesn't mean what the build takes it for. */
+    private Optional<Target> target(SchemaObject index, UnfinishedIndex build) throws SQLException {
+        IndexDefinition definition = schema.index(index.table(), index.name());
+        SortKey key = SortKey.of(definition.terms());
+        return build.sql(key).equals(index.sql()) && namesRowid(index, build.coverage())
+                ? Optional.of(new Target(index, definition, key, build.coverage(), /* isRun= */ false))
+                : Optional.empty();
+    }
+
+    private Target target(Run run) throws SQLException {
+        IndexDefinition definition =
+                schema.index(run.index().table(), run.index().name());
+        return new Target(run.index(), definition, new SortKey(definition.terms()), run.coverage(), /* isRun= */ true);
+    }
+
+    /** Whether the name in a condition still means the rowid, and not a column that the table got later. */
+    private boolean namesRowid(SchemaObject index, Coverage coverage) throws SQLException {
+        String rowid = SqlLexer.tokens(coverage.rowid()).get(0).text();
+        return schema.table(table(index.table())).rowidNames().stream().anyMatch(rowid::equalsIgnoreCase);
+    }
+
+    private void store(Target target, UnfinishedIndex state) throws SQLException {
+        SchemaObject index = target.index();
+        trees.redefine(index.name(), index.name(), index.table(), state.sql(target.key()));
+    }
+
+    private void store(Run run, Target target, Coverage coverage) throws SQLException {
+        SchemaObject index = run.index();
+        String sql = Run.sql(index.name(), index.table(), run.level(), target.key(), coverage);
+        trees.redefine(index.name(), index.name(), index.table(), sql);
+    }
+
+    private static SortedRuns runsFor(Target target, List<HelperIndex> helpers) {
+        List<Run> runs =
+                helpers.stream().flatMap(helper -> helper.asRun().stream()).toList();
+        return SortedRuns.of(runs, target.index().table(), target.key(), target.coverage());
+    }
+
+    private List<HelperIndex> helpers() throws SQLException {
+        return schema.objects().stream()
+                .flatMap(object -> HelperIndex.of(object).stream())
+                .filter(helper -> AsciiCase.lower(helper.owner()).equals(AsciiCase.lower(name)))
+                .toList();
+    }
+
+    private String newHelperName() throws SQLException {
+        long highest = helpers().stream().mapToLong(HelperIndex::number).max().orElse(0);
+        return HelperIndex.name(name, highest + 1);
+    }
+
+    private SchemaObject table(String table) throws SQLException {
+        return Objects.requireNonNull(schema.findTable(table));
+    }
+
+    private static TransactionLost refused(String reason) {
+        return new TransactionLost(new Failed(SqlErrors.REFUSED, reason));
     }
 }

@@ -161,17 +161,26 @@ public sealed interface Command {
      * a failure that has changed nothing.
      *
      * @param sql the statement without CONCURRENTLY
-     * @param rows how many rows {@link Step#EXTEND} adds
      */
-    record BuildIndex(Step step, String sql, int rows) implements Command {
+    record BuildIndex(Step step, String sql, Size size) implements Command {
 
         /** The log stores their names. */
         public enum Step {
             BEGIN,
+            /** Does the next part of the work, which ends with removing the helper indexes. */
             EXTEND,
-            /** Drops the index, unless it is finished. */
+            /** Takes the index away, unless it is finished. */
             ABANDON
         }
+
+        /**
+         * How much a step does.
+         *
+         * @param rows how many rows it sorts, adds or removes; at least 1
+         * @param runs how many runs are merged into one; at least 2
+         * @param droppedKeys how many keys the indexes that it drops may have in all
+         */
+        public record Size(int rows, int runs, int droppedKeys) {}
     }
 
     /** Replaces the planner's statistics of a table by those that one node has measured. */

@@ -155,7 +155,9 @@ public final class CommandCodec {
             writeKind(out, FORMAT_8, BUILD_INDEX);
             ValueCodec.writeText(out, build.step().name());
             ValueCodec.writeText(out, build.sql());
-            ValueCodec.writeVarint(out, build.rows());
+            ValueCodec.writeVarint(out, build.size().rows());
+            ValueCodec.writeVarint(out, build.size().runs());
+            ValueCodec.writeVarint(out, build.size().droppedKeys());
         } else if (command instanceof Command.SetStatistics statistics) {
             writeStatistics(out, statistics);
         } else {
@@ -339,7 +341,8 @@ public final class CommandCodec {
                 new Command.BuildIndex(
                         Command.BuildIndex.Step.valueOf(ValueCodec.readText(in)),
                         ValueCodec.readText(in),
-                        ValueCodec.readCount(in));
+                        new Command.BuildIndex.Size(
+                                ValueCodec.readCount(in), ValueCodec.readCount(in), ValueCodec.readCount(in)));
             case SET_STATISTICS ->
                 new Command.SetStatistics(ValueCodec.readText(in), ValueCodec.readList(in, () -> readStatistic(in)));
             case LOAD ->

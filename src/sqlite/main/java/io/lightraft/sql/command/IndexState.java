@@ -6,7 +6,19 @@ import java.util.List;
 public enum IndexState {
     MISSING,
     UNFINISHED,
-    FINISHED;
+    FINISHED,
+    /** Further steps remove the rest of the helper indexes. */
+    MISSING_WITH_HELPERS,
+    FINISHED_WITH_HELPERS;
+
+    public boolean isFinished() {
+        return this == FINISHED || this == FINISHED_WITH_HELPERS;
+    }
+
+    /** Whether the build is over, except that some of its helpers are left. */
+    public boolean needsCleanup() {
+        return this == MISSING_WITH_HELPERS || this == FINISHED_WITH_HELPERS;
+    }
 
     public StatementResult asResult() {
         return new StatementResult.Rows(List.of(new Column("state", null)), List.of(List.of(name())));

@@ -94,11 +94,27 @@ public final class SchemaEditor {
                 update("name = ?, tbl_name = ?, sql = ? WHERE type = 'index' AND name = ?", name, table, sql, index));
     }
 
-    /** Gives each of two indexes the b-tree of the other. */
-    public void swapTrees(SchemaObject one, SchemaObject other) throws SQLException {
+    /** Adds objects whose b-trees belong to others. They must be removed before anything is dropped or committed. */
+    public void addAliases(List<SchemaObject> aliases) throws SQLException {
         edit(() -> {
-            update("rootpage = ? WHERE type = 'index' AND name = ?", other.rootPage(), one.name());
-            update("rootpage = ? WHERE type = 'index' AND name = ?", one.rootPage(), other.name());
+            for (SchemaObject alias : aliases) {
+                execute(
+                        "INSERT INTO " + schemaTable + " VALUES(?, ?, ?, ?, ?)",
+                        alias.type().word(),
+                        alias.name(),
+                        alias.table(),
+                        alias.rootPage(),
+                        alias.sql());
+            }
+        });
+    }
+
+    /** Removes what {@link #addAliases} has added, and leaves the b-trees to their owners. */
+    public void removeAliases(List<SchemaObject> aliases) throws SQLException {
+        edit(() -> {
+            for (SchemaObject alias : aliases) {
+                execute("DELETE FROM " + schemaTable + " WHERE name = ?", alias.name());
+            }
         });
     }
 
@@ -131,11 +147,15 @@ public final class SchemaEditor {
     }
 
     private void update(String clauses, Object... parameters) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement("UPDATE " + schemaTable + " SET " + clauses)) {
+        execute("UPDATE " + schemaTable + " SET " + clauses, parameters);
+    }
+
+    private void execute(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
-                update.setObject(i + 1, parameters[i]);
+                statement.setObject(i + 1, parameters[i]);
             }
-            update.execute();
+            statement.execute();
         }
     }
 }

@@ -279,6 +279,15 @@ public final class SchemaReader {
         return indexes;
     }
 
+    /** Describes an index that a table is known to have. */
+    public IndexDefinition index(String table, String name) throws SQLException {
+        Row listed = pragma(Pragma.INDEX_LIST, table).stream()
+                .filter(row -> row.text("name").equals(name))
+                .findFirst()
+                .orElseThrow();
+        return index(listed, columns(table));
+    }
+
     private IndexDefinition index(Row listed, List<TableColumn> columns) throws SQLException {
         String name = listed.text("name");
         SchemaObject index = find(name);

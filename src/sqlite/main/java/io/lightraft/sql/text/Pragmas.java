@@ -61,8 +61,8 @@ final class Pragmas {
             SELECT name, tbl_name AS "table", CAST(progress AS INTEGER) AS "rows",
               CAST(substr(progress, instr(progress, ',') + 1) AS INTEGER) AS percent
             FROM (SELECT name, tbl_name, substr(sql, instr(sql, '%1$s') + length('%1$s')) AS progress
-              FROM main.sqlite_schema WHERE type = 'index' AND instr(sql, '%1$s'))
-            ORDER BY name""".formatted(SchemaText.UNFINISHED);
+              FROM main.sqlite_schema WHERE type = 'index' AND instr(sql, '%1$s') AND name NOT GLOB '%2$s*')
+            ORDER BY name""".formatted(SchemaText.UNFINISHED, SqlText.RESERVED_PREFIX);
 
     private static final Set<String> IN_THE_FILE = Set.of("user_version", "application_id");
     private static final Set<String> ON = Set.of("on", "yes", "true");

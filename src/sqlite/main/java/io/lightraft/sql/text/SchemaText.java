@@ -88,6 +88,37 @@ public final class SchemaText {
         return Optional.empty();
     }
 
+    /** Returns the definition of an index with the same terms and condition, which is not unique. */
+    public static String renamedIndex(String sql, String name, String table) {
+        Token terms = SqlLexer.tokens(sql).stream()
+                .filter(token -> token.isOther('('))
+                .findFirst()
+                .orElseThrow();
+        return "CREATE INDEX " + Token.quoted(name) + " ON " + Token.quoted(table) + sql.substring(terms.start());
+    }
+
+    /** Returns the name in a complete DROP INDEX for the main database. Empty for any other text. */
+    public static Optional<String> droppedIndex(String sql) {
+        List<Token> tokens = SqlLexer.tokens(sql).stream()
+                .filter(token -> token.kind() != Token.Kind.SEMICOLON)
+                .toList();
+        if (tokens.size() < 3 || !tokens.get(0).isWord("DROP") || !tokens.get(1).isWord("INDEX")) {
+            return Optional.empty();
+        }
+        int at = 2;
+        if (tokens.size() > at + 2
+                && tokens.get(at).isWord("IF")
+                && tokens.get(at + 1).isWord("EXISTS")) {
+            at += 2;
+        }
+        if (tokens.size() > at + 2
+                && tokens.get(at).text().equalsIgnoreCase("main")
+                && tokens.get(at + 1).isOther('.')) {
+            at += 2;
+        }
+        return at == tokens.size() - 1 ? Optional.of(tokens.get(at).text()) : Optional.empty();
+    }
+
     /** Returns a CREATE INDEX CONCURRENTLY without that word. Empty for any other text, also if an index has that name. */
     public static Optional<String> withoutConcurrently(String sql) {
         List<Token> tokens = SqlLexer.tokens(sql);

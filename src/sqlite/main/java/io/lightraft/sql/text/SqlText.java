@@ -65,6 +65,9 @@ public record SqlText(
     /** The prefix of the names that are reserved for Lightraft. */
     public static final String RESERVED_PREFIX = "_lightraft";
 
+    /** How the names of the indexes begin that CREATE INDEX CONCURRENTLY keeps on a user's table. */
+    public static final String HELPER_INDEX_PREFIX = RESERVED_PREFIX + "_index_";
+
     /** What answers {@code PRAGMA optimize}. The session's node then runs ANALYZE where it is due. */
     public static final String OPTIMIZE = "SELECT NULL AS optimize WHERE 0";
 
@@ -76,6 +79,10 @@ public record SqlText(
     private static final Set<String> CLOSED = Set.of("load_extension", "fts3_tokenizer");
 
     private static final Predicate<Token> RESERVED = name -> name.isName() && name.startsWith(RESERVED_PREFIX);
+
+    /** Tools describe each index that a table has. */
+    private static final Predicate<Token> RESERVED_IN_PRAGMA =
+            RESERVED.and(name -> !name.startsWith(HELPER_INDEX_PREFIX));
 
     /** Functions and tables that answer differently on each node. */
     private static final Predicate<Token> NODE_DEPENDENT =
@@ -206,7 +213,8 @@ public record SqlText(
         String table = head.table();
         // Nearly all statements have no special name, which one pass over the text shows.
         boolean special = TableNames.find(given, RESERVED.or(NODE_DEPENDENT)) != null;
-        Token name = special ? TableNames.find(given, RESERVED) : null;
+        Token name =
+                special ? TableNames.find(given, head.verb().equals("PRAGMA") ? RESERVED_IN_PRAGMA : RESERVED) : null;
         TransactionControl control = TransactionControl.parse(given);
         String reserved = name != null ? name.text() : table != null ? table : control.text();
         if (reserved.regionMatches(true, 0, RESERVED_PREFIX, 0, RESERVED_PREFIX.length())) {

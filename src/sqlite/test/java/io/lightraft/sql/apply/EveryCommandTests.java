@@ -62,7 +62,10 @@ class EveryCommandTests {
                 new AppliedCommand(importRow(), new StatementResult.Changed(1, 2)),
                 new AppliedCommand(new Command.FailedWrite(new IdempotencyKey("k", "h"), List.of(FAILURE)), FAILURE),
                 new AppliedCommand(
-                        new Command.BuildIndex(Command.BuildIndex.Step.BEGIN, "CREATE INDEX i ON t(a)", 0),
+                        new Command.BuildIndex(
+                                Command.BuildIndex.Step.BEGIN,
+                                "CREATE INDEX i ON t(a)",
+                                new Command.BuildIndex.Size(1, 2, 0)),
                         IndexState.UNFINISHED.asResult()),
                 new AppliedCommand(
                         new Command.SetStatistics("t", List.of(new Command.SetStatistics.Row(null, "2"))),

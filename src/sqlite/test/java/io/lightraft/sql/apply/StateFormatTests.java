@@ -189,7 +189,7 @@ class StateFormatTests {
     void format8IsWhatItWas() {
         Map<String, Command> commands = Map.of(
                 "build-index",
-                new Command.BuildIndex(Command.BuildIndex.Step.EXTEND, "i", 300),
+                new Command.BuildIndex(Command.BuildIndex.Step.EXTEND, "i", new Command.BuildIndex.Size(300, 2, 3)),
                 "set-statistics",
                 new Command.SetStatistics(
                         "t",
