@@ -5,6 +5,7 @@ import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
@@ -16,8 +17,8 @@ import java.util.Optional;
 
 /**
  * Collects the tables that some commands may write, judging by the schema before them. A command that changes the
- * schema therefore writes every table, except for the slow ones that affect no other: a new index, a new table or a
- * dropped column. Not thread-safe.
+ * schema therefore writes every table, except for the slow ones that affect no other: a table or an index that
+ * is created or dropped, and a dropped column. Not thread-safe.
  */
 public final class CommandWrites {
 
@@ -27,6 +28,8 @@ public final class CommandWrites {
 
     /** How many new statements are compiled. With more, that could take as long as waiting for them to be applied. */
     private static final int MAX_COMPILED = 200;
+
+    private static final TableSet STATISTICS = TableSet.of("sqlite_stat1", "sqlite_stat4");
 
     private final StatementAnalyzer analyzer;
     private final int generation;
@@ -86,7 +89,11 @@ public final class CommandWrites {
             addIfIsolated(text.head());
             return;
         }
-        Optional<String> narrowed = tableThatLosesColumn(text);
+        if (text.kind() == SqlText.Kind.WRITE && text.head().verb().equals("DROP")) {
+            addDropped(text.head());
+            return;
+        }
+        Optional<String> narrowed = SchemaText.tableThatLosesColumn(text);
         if (narrowed.isPresent()) {
             written = written.union(TableSet.of(narrowed.get()));
             return;
@@ -97,12 +104,18 @@ public final class CommandWrites {
         written = written.union(writes(text));
     }
 
-    /** Returns the table of an ALTER TABLE … DROP. That word is reserved, so no other form of ALTER TABLE has it. */
-    private static Optional<String> tableThatLosesColumn(SqlText text) {
-        boolean dropsColumn = text.kind() == SqlText.Kind.WRITE
-                && text.head().verb().equals("ALTER")
-                && SqlLexer.tokens(text.sql()).stream().anyMatch(token -> token.isWord("DROP"));
-        return dropsColumn ? Optional.ofNullable(text.head().table()) : Optional.empty();
+    private void addDropped(SqlHead head) {
+        String name = head.table();
+        SchemaObject index =
+                name != null && head.word().equals("INDEX") ? catalog().find(name) : null;
+        if (index != null) {
+            written = written.union(TableSet.of(index.table()));
+        } else if (head.word().equals("TABLE")) {
+            addIfIsolated(head);
+        } else {
+            addEverything();
+        }
+        written = written.union(STATISTICS);
     }
 
     /** Whether a statement begins with CREATE and the given keyword. */

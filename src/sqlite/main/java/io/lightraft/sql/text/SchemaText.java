@@ -64,6 +64,14 @@ public final class SchemaText {
         return new Index(terms, sql.substring(tokens.get(next).end(), end));
     }
 
+    /** Returns the table of an ALTER TABLE … DROP. That word is reserved, so no other form of ALTER TABLE has it. */
+    public static Optional<String> tableThatLosesColumn(SqlText text) {
+        boolean dropsColumn = text.kind() == SqlText.Kind.WRITE
+                && text.head().verb().equals("ALTER")
+                && SqlLexer.tokens(text.sql()).stream().anyMatch(token -> token.isWord("DROP"));
+        return dropsColumn ? Optional.ofNullable(text.head().table()) : Optional.empty();
+    }
+
     /** Returns the name that follows ON in a CREATE INDEX. */
     public static Optional<String> indexedTable(String sql) {
         return SqlLexer.tokens(sql).stream()

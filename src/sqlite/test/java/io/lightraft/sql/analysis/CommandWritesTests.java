@@ -41,6 +41,7 @@ class CommandWritesTests {
                         "CREATE TRIGGER a AFTER DELETE ON child BEGIN INSERT INTO Ärger SELECT 1 FROM other; END",
                         "CREATE INDEX known ON parent(a)",
                         "CREATE VIEW v AS SELECT * FROM Ärger",
+                        "ANALYZE",
                         "CREATE VIEW one AS SELECT 1",
                         "CREATE VIEW tables AS SELECT * FROM sqlite_schema",
                         "CREATE VIRTUAL TABLE search USING fts5(a, content='other')",
@@ -84,6 +85,15 @@ class CommandWritesTests {
             false | CREATE UNIQUE INDEX i ON parent(a)              | SELECT * FROM parent, child
             true  | CREATE INDEX i ON parent(a)                     | SELECT * FROM parent INDEXED BY i
             true  | DROP INDEX known                                | SELECT * FROM parent INDEXED BY known
+            false | DROP INDEX IF EXISTS main.[KNOWN]               | SELECT * FROM child, other
+            true  | DROP INDEX known                                | SELECT * FROM tables
+            true  | DROP INDEX known                                | SELECT * FROM sqlite_stat1
+            false | DROP TABLE Ärger                                | SELECT * FROM parent, other
+            true  | DROP TABLE Ärger                                | SELECT * FROM v
+            true  | DROP TABLE other                                | SELECT * FROM sqlite_sequence
+            true  | DROP TABLE other                                | SELECT * FROM sqlite_stat1
+            true  | DROP TABLE search                               | SELECT * FROM search_data
+            true  | DROP TABLE search_data                          | SELECT * FROM search
             true  | CREATE INDEX i ON parent(a)                     | SELECT * FROM tables
             true  | CREATE TABLE IF NOT EXISTS fresh AS SELECT 1    | SELECT * FROM fresh
             false | CREATE TABLE fresh AS SELECT * FROM parent      | SELECT * FROM parent
