@@ -23,6 +23,8 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.BackgroundCheckpoint;
+import io.lightraft.sql.connection.BackgroundCheckpoint.Turn;
 import io.lightraft.sql.connection.BackgroundSync;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.FileUser;
@@ -70,6 +72,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final RunningEntry running = new RunningEntry();
     private final BatchApplier applier;
     private final BackgroundSync backgroundSync;
+    private final BackgroundCheckpoint backgroundCheckpoint;
     private final StatementAnalyzer analyzer;
     private volatile Runnable onApplied = () -> {};
 
@@ -85,6 +88,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(hashes.damage());
         applier = new BatchApplier(database, hashes, gate, running);
         backgroundSync = new BackgroundSync(database.file());
+        backgroundCheckpoint = new BackgroundCheckpoint(database.file());
+        database.addUser(backgroundCheckpoint);
     }
 
     /**
@@ -319,9 +324,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public void afterResults() {
         long frames = WriteAheadLog.pendingFrames(database.writer());
-        if (frames >= WriteAheadLog.FRAMES_PER_CHECKPOINT || backgroundSync.hasFailed()) {
+        Turn turn = backgroundSync.hasFailed() ? Turn.REMAINDER : backgroundCheckpoint.startIfDue(frames, limits());
+        if (turn == Turn.REMAINDER || (turn == Turn.USUAL && frames >= WriteAheadLog.FRAMES_PER_CHECKPOINT)) {
             makeDurable();
-        } else {
+        } else if (turn == Turn.USUAL) {
             backgroundSync.startIfDue(frames);
         }
     }
@@ -455,8 +461,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public boolean makeDurable() {
         try {
-            return backgroundSync.finish(SYNC_TIMEOUT) && WriteAheadLog.checkpoint(database.writer());
-        } catch (DataAccessException | IOException e) {
+            return backgroundSync.finish(SYNC_TIMEOUT)
+                    && backgroundCheckpoint.isIdle()
+                    && WriteAheadLog.checkpoint(database.writer());
+        } catch (DataAccessException | IOException | SQLException e) {
             if (e.getCause() instanceof SQLException sql && SqlErrors.isDiskFull(sql)) {
                 return false; // the data stays in the write-ahead log, so the Raft log must keep its entries
             }
@@ -469,6 +477,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     public void close() {
         try {
             backgroundSync.close();
+            backgroundCheckpoint.finish();
             analyzer.close();
             damage().suspend();
             hashes.suspend();

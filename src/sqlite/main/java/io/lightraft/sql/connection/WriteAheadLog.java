@@ -24,6 +24,9 @@ public final class WriteAheadLog {
     /** Half of a long log. Each checkpoint stops all writes for two syncs, and copies the busiest pages once more. */
     public static final int FRAMES_PER_CHECKPOINT = 4_000;
 
+    /** From here on a checkpoint takes too long for writes to wait; see {@link BackgroundCheckpoint}. */
+    static final int FRAMES_OF_LARGE_WRITE = 4 * FRAMES_PER_CHECKPOINT;
+
     private static final int HEADER_BYTES = 32;
     private static final int FRAME_HEADER_BYTES = 24;
 
@@ -76,6 +79,15 @@ public final class WriteAheadLog {
                 .queryForObject(
                         "PRAGMA wal_checkpoint(PASSIVE)",
                         (row, number) -> row.getInt("busy") == 0 && row.getInt("log") == row.getInt("checkpointed")));
+    }
+
+    /** Checkpoints the log, and returns whether readers have let it copy at least half of that many frames. */
+    static boolean checkpointsMostOf(WriteConnection connection, long pendingFrames) throws SQLException {
+        long before = frames(connection).checkpointed;
+        connection.number("PRAGMA wal_checkpoint(PASSIVE)");
+        Frames after = frames(connection);
+        boolean wasReset = after.checkpointed < before || after.committed < pendingFrames;
+        return wasReset || after.checkpointed - before >= pendingFrames / 2;
     }
 
     /**
@@ -142,7 +154,9 @@ public final class WriteAheadLog {
 
     /** Called after each batch, outside of transactions. */
     public void afterBatch(WriteConnection writer) throws SQLException {
-        if (++batches % BATCHES_PER_CHECK != 0 || log.length() < truncateAtBytes) {
+        if (++batches % BATCHES_PER_CHECK != 0
+                || log.length() < truncateAtBytes
+                || pendingFrames(writer) >= FRAMES_OF_LARGE_WRITE) {
             return;
         }
         writer.connection().setBusyTimeout(TIMEOUT_MILLIS);

@@ -2,6 +2,7 @@ package io.lightraft.sql.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
@@ -27,6 +28,7 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.command.StatementResult.Rows;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.NodeFault;
+import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
@@ -37,6 +39,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -782,6 +785,35 @@ class SqliteStateMachineTests {
         machine.afterResults();
 
         assertThat(Files.size(file)).isGreaterThan(20_000_000);
+    }
+
+    @Test
+    void checkpointsALargeWriteWhileLaterEntriesAreAppliedAndThenResetsTheLog() throws Exception {
+        Log log = new Log(0);
+        Path wal = Path.of(file + "-wal");
+        machine.apply(List.of(log.entry("CREATE TABLE t(a)")));
+        try (Connection reader = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+            reader.setAutoCommit(false);
+            reader.createStatement().executeQuery("SELECT count(*) FROM t").close();
+            for (int i = 0; i < 35; i++) {
+                machine.apply(List.of(log.entry("INSERT INTO t VALUES(zeroblob(2000000))")));
+            }
+            machine.afterResults();
+            assertThat(machine.makeDurable())
+                    .as("while a reader needs the old pages")
+                    .isFalse();
+        }
+
+        await().pollInterval(Duration.ofMillis(20))
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> {
+                    machine.apply(List.of(log.entry("INSERT INTO t VALUES(1)")));
+                    machine.afterResults();
+                    return Files.size(wal) <= WriteAheadLog.LONG_BYTES;
+                });
+
+        assertThat(Files.size(file)).isGreaterThan(70_000_000);
+        assertThat(machine.makeDurable()).isTrue();
     }
 
     @Test
