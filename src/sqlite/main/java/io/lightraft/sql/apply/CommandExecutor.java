@@ -299,7 +299,11 @@ public final class CommandExecutor implements AutoCloseable {
         }
         counts.prepareForStatement();
         try (PreparedStatement prepared = text.prepare()) {
-            prepared.execute();
+            if (rules.keepsCountsAtSavepoints()) {
+                counts.keepDuring(prepared::execute);
+            } else {
+                prepared.execute();
+            }
             runner.undone();
             return counted();
         } catch (SQLException e) {

@@ -148,9 +148,18 @@ final class SessionCounts {
      * pending writes here, which changes both. The next entry could then see whether there was a COMMIT in between.
      */
     void runSavepointStatement(String savepoint) throws SQLException {
+        keepDuring(() -> writer.execute(savepoint));
+    }
+
+    interface SavepointStatement {
+        void run() throws SQLException;
+    }
+
+    /** See {@link #runSavepointStatement}. */
+    void keepDuring(SavepointStatement savepoint) throws SQLException {
         long changes = changes();
         long written = database.total_changes();
-        writer.execute(savepoint);
+        savepoint.run();
         if (database.total_changes() != written) {
             startFrom(rowid);
             changesBefore = changes;

@@ -248,4 +248,9 @@ public record Rules(int version) {
     public boolean hasReadLeases() {
         return areAtLeast(8);
     }
+
+    /** Whether a client's savepoint keeps last_insert_rowid() and changes(), even if a full-text index writes then. */
+    public boolean keepsCountsAtSavepoints() {
+        return areAtLeast(8);
+    }
 }
