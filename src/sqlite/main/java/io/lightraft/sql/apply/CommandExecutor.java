@@ -12,6 +12,8 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.CachedStatement;
+import io.lightraft.sql.connection.Cleanup;
+import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.function.StepBudget;
@@ -293,9 +295,7 @@ public final class CommandExecutor implements AutoCloseable {
         CachedStatement text = writer.cache().get(statement.sql());
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
             Call call = new Call(statement, text, recorded.moment(), 0, shortcuts);
-            Optional<BulkInsert> insert =
-                    shortcuts == Shortcuts.NONE ? Optional.empty() : runner.asUnreportedInsert(text);
-            return insert.isPresent() ? runUnreported(call, insert.get()) : run(call);
+            return StatementFacts.of(text).mayChangeManyRows() ? runWithBulkCache(call) : runRecorded(call);
         }
         counts.prepareForStatement();
         try (PreparedStatement prepared = text.prepare()) {
@@ -312,6 +312,46 @@ public final class CommandExecutor implements AutoCloseable {
             }
             return SqlErrors.failed(e);
         }
+    }
+
+    /** The size of the cache shows in no result: SQLite's sorter, which it also bounds, is stable. */
+    private StatementResult runWithBulkCache(Call call) throws TransactionLost, SQLException {
+        PageCache.BULK.applyTo(writer.connection());
+        Cleanup shrink = () -> PageCache.LARGE.applyTo(writer.connection());
+        try (shrink) {
+            StatementResult result = runRecorded(call);
+            StatementFacts.of(call.text).changedRows(counts.rowsAffected());
+            return result;
+        }
+    }
+
+    private StatementResult runRecorded(Call call) throws TransactionLost, SQLException {
+        boolean inserts = call.text.head().inserts();
+        boolean mayGainTime = inserts
+                ? call.shortcuts != Shortcuts.NONE
+                : call.shortcuts == Shortcuts.ALL
+                        && StatementFacts.of(call.text).mayChangeManyRows();
+        Optional<BulkWrite> bulk = mayGainTime ? runner.asUnreportedWrite(call.text) : Optional.empty();
+        if (bulk.isEmpty()) {
+            return run(call);
+        }
+        return inserts ? runUnreported(call, bulk.get()) : redoUnreported(call, bulk.get());
+    }
+
+    /** Runs an UPDATE or DELETE without the update hook. Anything but a clean success is decided by a run with it. */
+    private StatementResult redoUnreported(Call call, BulkWrite change) throws TransactionLost, SQLException {
+        prepareCounts(call);
+        StatementResult result;
+        writer.pauseUpdateListeners(/* paused= */ true);
+        try {
+            result = attempt(call, /* undoable= */ false);
+        } finally {
+            writer.pauseUpdateListeners(/* paused= */ false);
+        }
+        if (change.isExhausted(writer)) {
+            throw new Inconclusive(call.number, LARGEST_ROWID);
+        }
+        return result;
     }
 
     /** Returns the session's row count and last rowid after the last statement. */
@@ -372,7 +412,7 @@ public final class CommandExecutor implements AutoCloseable {
      * Runs an INSERT without the update hook. Anything but a clean success is undone, and decided by a run with the hook:
      * a failure may be due to a random rowid, whose row is gone.
      */
-    private StatementResult runUnreported(Call call, BulkInsert insert) throws TransactionLost, SQLException {
+    private StatementResult runUnreported(Call call, BulkWrite insert) throws TransactionLost, SQLException {
         Counts before = counts.current();
         counts.prepareForStatement();
         savepoint.begin(call.number);

@@ -2,6 +2,7 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.sql.guard.FullTextCalls;
 import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
@@ -9,9 +10,12 @@ import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What in a writer's schema makes a write do more than its text shows. */
 final class SchemaTraits {
@@ -28,11 +32,17 @@ final class SchemaTraits {
 
     private final CurrentSchema.Fact<Set<String>> ordinaryTables;
     private final CurrentSchema.Fact<Summary> summary;
+    private final CurrentSchema.Fact<Predicate<String>> passesOnWrites;
     private final CurrentSchema.Fact<FullTextCalls> fullTextCalls;
 
     SchemaTraits(CurrentSchema schema) {
         ordinaryTables = schema.fact(HashSet::new);
         summary = schema.fact(() -> summarize(schema.all()));
+        passesOnWrites = schema.fact(() -> {
+            SchemaCatalog catalog = schema.main();
+            Map<String, Boolean> known = new HashMap<>();
+            return table -> known.computeIfAbsent(table, catalog::mayPassOnWrites);
+        });
         fullTextCalls = schema.fact(() -> new FullTextCalls(schema.all()));
     }
 
@@ -48,6 +58,11 @@ final class SchemaTraits {
     boolean keepsPlain(SqlHead head) throws SQLException {
         boolean triggersMayInsert = summary.get().hasTriggers && head.inserts();
         return summary.get().isPlain && !triggersMayInsert;
+    }
+
+    /** See {@link SchemaCatalog#mayPassOnWrites}. */
+    boolean mayPassOnWrites(SchemaObject table) throws SQLException {
+        return passesOnWrites.get().test(table.name());
     }
 
     boolean mayCallChanges() throws SQLException {

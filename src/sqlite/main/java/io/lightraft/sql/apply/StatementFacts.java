@@ -9,6 +9,7 @@ import io.lightraft.sql.guard.LongTexts;
 import io.lightraft.sql.schema.AssumedSchema;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.TableList;
+import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,16 @@ import org.sqlite.SQLiteConnection;
  */
 final class StatementFacts {
 
+    /** The usual page cache holds the pages of this many rows, and of a few indexes on them. */
+    private static final int FEW_ROWS = 1_000;
+
     private final CachedStatement statement;
     private final boolean mayListTables;
     private boolean hasFailed;
+    private boolean hasChangedFewRows;
     private boolean fitsSchema;
     private @Nullable Boolean plainWrite;
-    private @Nullable Boolean bulkInsert;
+    private @Nullable Boolean bulkWrite;
     private @Nullable Boolean plainQuery;
     private @Nullable Boolean slowCalls;
     private @Nullable Boolean patches;
@@ -57,6 +62,19 @@ final class StatementFacts {
         hasFailed = true;
     }
 
+    /** Whether it is an UPDATE, a DELETE or an INSERT ... SELECT that did not change only a few rows when it last ran. */
+    boolean mayChangeManyRows() {
+        SqlHead head = statement.head();
+        return !hasChangedFewRows
+                && head.countsRows()
+                && !head.changesSchema()
+                && (!head.inserts() || mayBeBulkWrite());
+    }
+
+    void changedRows(long count) {
+        hasChangedFewRows = count <= FEW_ROWS;
+    }
+
     /** Returns the failure of a statement that was rewritten for another schema. */
     Optional<StatementResult.Failed> staleness(CurrentSchema schema) throws SQLException {
         if (fitsSchema) {
@@ -77,11 +95,11 @@ final class StatementFacts {
         return plainWrite;
     }
 
-    boolean mayBeBulkInsert() {
-        if (bulkInsert == null) {
-            bulkInsert = statement.head().inserts() && isPlainWrite() && BulkInsert.mayBe(statement.sql());
+    boolean mayBeBulkWrite() {
+        if (bulkWrite == null) {
+            bulkWrite = isPlainWrite() && BulkWrite.mayBe(statement.sql(), statement.head());
         }
-        return bulkInsert;
+        return bulkWrite;
     }
 
     /**

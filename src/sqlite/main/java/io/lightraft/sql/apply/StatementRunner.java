@@ -86,7 +86,7 @@ final class StatementRunner implements AutoCloseable {
     private final Rules rules;
     private final CurrentSchema current;
     private final SchemaTraits traits;
-    private final CurrentSchema.Fact<Map<SchemaObject, Optional<BulkInsert>>> bulkInserts;
+    private final CurrentSchema.Fact<Map<SchemaObject, Optional<BulkWrite>>> bulkWrites;
     private CommandState command = new CommandState(false, false);
     private long returnableBytes;
     /** Whether the current statement has started to execute. */
@@ -103,7 +103,7 @@ final class StatementRunner implements AutoCloseable {
         schema = new SchemaChanges(writer, rules);
         current = new CurrentSchema(writer.connection());
         traits = new SchemaTraits(current);
-        bulkInserts = current.fact(HashMap::new);
+        bulkWrites = current.fact(HashMap::new);
         errors = new StatementErrors(writer.file(), rules, budget);
         largest = rules.watchesLargestRowid() ? new LargestRowid(writer, current, rules) : null;
         functions = new DeterministicFunctions(writer.connection(), limits.maxValueBytes(), ofFunctions);
@@ -148,10 +148,10 @@ final class StatementRunner implements AutoCloseable {
         return !command.changedSchema && StatementFacts.of(text).isPlainWrite() && traits.keepsPlain(text.head());
     }
 
-    /** Returns empty unless a statement is a {@link BulkInsert} whose rows nobody needs to be told of. */
-    Optional<BulkInsert> asUnreportedInsert(CachedStatement text) throws SQLException {
+    /** Returns empty unless a statement is a {@link BulkWrite} whose rows nobody needs to be told of. */
+    Optional<BulkWrite> asUnreportedWrite(CachedStatement text) throws SQLException {
         String name = text.head().table();
-        if (name == null || largest == null || !StatementFacts.of(text).mayBeBulkInsert() || !isPlainWrite(text)) {
+        if (name == null || largest == null || !StatementFacts.of(text).mayBeBulkWrite() || !isPlainWrite(text)) {
             return Optional.empty();
         }
         SchemaObject table = current.main().find(name);
@@ -159,11 +159,14 @@ final class StatementRunner implements AutoCloseable {
         if (table == null || mayBeHidden || writer.needsRowsOf(table.name())) {
             return Optional.empty();
         }
-        Map<SchemaObject, Optional<BulkInsert>> known = bulkInserts.get();
-        if (!known.containsKey(table)) {
-            known.put(table, BulkInsert.into(table, writer));
+        if (!text.head().inserts() && traits.mayPassOnWrites(table)) {
+            return Optional.empty();
         }
-        Optional<BulkInsert> insert = known.get(table);
+        Map<SchemaObject, Optional<BulkWrite>> known = bulkWrites.get();
+        if (!known.containsKey(table)) {
+            known.put(table, BulkWrite.into(table, writer));
+        }
+        Optional<BulkWrite> insert = known.get(table);
         return insert.isPresent() && insert.get().isExhausted(writer) ? Optional.empty() : insert;
     }
 

@@ -9,6 +9,8 @@ import java.sql.SQLException;
  * other pages.
  */
 public enum PageCache {
+    /** For one statement that may change many rows. It would otherwise write the same pages of indexes again and again. */
+    BULK(65_536),
     /** For the connections that write, one at a time, and for a few readers. */
     LARGE(16_384),
     /** For the other readers. */

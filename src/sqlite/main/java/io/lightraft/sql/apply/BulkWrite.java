@@ -5,6 +5,7 @@ import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.InsertText;
+import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
@@ -12,24 +13,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An INSERT ... SELECT that only adds rows to one table. If it succeeds they are all still there, so one lookup tells
- * whether it wrote the largest rowid. The update hook tells that too, but takes longer than the inserts themselves.
+ * An INSERT ... SELECT, UPDATE or DELETE that changes each row once, in one table. If it succeeds, one lookup tells whether
+ * it wrote the largest rowid. The update hook tells that too, but can take longer than the write itself.
  *
  * @param probe finds the largest rowid; empty with AUTOINCREMENT, where that is harmless
  */
-record BulkInsert(Optional<String> probe) {
+record BulkWrite(Optional<String> probe) {
 
     /** With these, a conflict may change or delete a row, or roll back more than the statement. */
     private static final List<String> CONFLICT_WORDS = List.of("REPLACE", "CONFLICT", "ROLLBACK");
 
-    /** Whether the text of an INSERT fits. */
-    static boolean mayBe(String sql) {
-        InsertText text = InsertText.of(sql);
-        return text.values().isEmpty() && !text.oneRow() && !resolvesConflicts(sql) && !returnsRows(sql);
+    /** Whether the text of a write fits. */
+    static boolean mayBe(String sql, SqlHead head) {
+        return (!head.inserts() || selectsRows(InsertText.of(sql))) && !resolvesConflicts(sql) && !returnsRows(sql);
     }
 
-    /** Returns empty unless the table fits. The schema must have no triggers or virtual tables. */
-    static Optional<BulkInsert> into(SchemaObject found, WriteConnection writer) throws SQLException {
+    private static boolean selectsRows(InsertText insert) {
+        return insert.values().isEmpty() && !insert.oneRow();
+    }
+
+    /** Returns empty unless the table fits. The write must run no trigger, foreign key action or virtual table. */
+    static Optional<BulkWrite> into(SchemaObject found, WriteConnection writer) throws SQLException {
         if (!found.isStoredTable() || resolvesConflicts(found.sql())) {
             return Optional.empty();
         }
@@ -39,7 +43,7 @@ record BulkInsert(Optional<String> probe) {
         }
         String probe = "SELECT 1 FROM main." + Token.quoted(table.name()) + " WHERE "
                 + Token.quoted(table.rowidNames().get(0)) + " = " + Long.MAX_VALUE;
-        return Optional.of(new BulkInsert(table.hasAutoincrement() ? Optional.empty() : Optional.of(probe)));
+        return Optional.of(new BulkWrite(table.hasAutoincrement() ? Optional.empty() : Optional.of(probe)));
     }
 
     /** Whether SQLite would now pick the table's rowids at random. */

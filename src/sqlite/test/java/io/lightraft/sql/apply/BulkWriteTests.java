@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An INSERT ... SELECT in a transaction may run without the update hook. That must never show. */
-class BulkInsertTests {
+/** A write of many rows in a transaction may run without the update hook. That must never show. */
+class BulkWriteTests {
 
     private static final List<String> VERBS =
             List.of("INSERT", "INSERT OR IGNORE", "INSERT OR FAIL", "INSERT OR ROLLBACK", "REPLACE");
@@ -101,6 +101,70 @@ class BulkInsertTests {
                     .isInstanceOfSatisfying(
                             StatementResult.Failed.class,
                             failure -> assertThat(failure.code()).isEqualTo(SqlErrors.REFUSED));
+        }
+    }
+
+    @Test
+    void aReplayedUpdateReportsNoRowsUnlessATriggerOrAKeyPassesItOn() throws Exception {
+        Log.run(
+                node,
+                "CREATE TABLE plain(id INTEGER PRIMARY KEY, v)",
+                "CREATE TABLE parent(id INTEGER PRIMARY KEY, v)",
+                "CREATE TABLE child(id INTEGER PRIMARY KEY REFERENCES parent ON UPDATE CASCADE)",
+                "CREATE TABLE watched(id INTEGER PRIMARY KEY, v)",
+                "CREATE TRIGGER noop AFTER UPDATE ON watched BEGIN SELECT 1; END",
+                "INSERT INTO plain VALUES(1, 0)",
+                "INSERT INTO parent VALUES(1, 0)",
+                "INSERT INTO watched VALUES(1, 0)");
+        try (WriteConnection writer = new WriteConnection(node.file(), node.limits());
+                CommandExecutor executor = new CommandExecutor(writer)) {
+            List<String> reported = new ArrayList<>();
+            writer.onRowWritten((table, rowid) -> reported.add(table));
+            writer.begin();
+            executor.start(SessionValues.NONE, 0);
+            for (String table : List.of("plain", "parent", "watched")) {
+                executor.redo(recorded("UPDATE " + table + " SET v = 1"));
+            }
+
+            assertThat(reported).containsExactly("parent", "watched");
+            assertThat(writer.number("PRAGMA cache_size"))
+                    .as("the usual cache is back")
+                    .isEqualTo(-16_384);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"(id INTEGER PRIMARY KEY, v UNIQUE)", "(id INTEGER PRIMARY KEY AUTOINCREMENT, v)", "(id, v)"})
+    void aReplayedUpdateOrDeleteGivesWhatItsFirstRunGaveOrIsInconclusive(String definition) throws SQLException {
+        Log.run(node, "CREATE TABLE t" + definition, "INSERT INTO t VALUES(1, 1), (2, 2), (3, 3)");
+        List<String> writes =
+                new ArrayList<>(List.of("DELETE FROM t", "DELETE FROM t WHERE v > 1", "DELETE FROM t WHERE 0"));
+        for (String verb : List.of("UPDATE", "UPDATE OR IGNORE", "UPDATE OR FAIL", "UPDATE OR REPLACE")) {
+            for (String change : List.of("v = random()", "v = 9", "rowid = rowid + 9", "rowid = " + Long.MAX_VALUE)) {
+                writes.add(verb + " t SET " + change);
+                writes.add(verb + " t SET " + change + " WHERE v = 2");
+            }
+        }
+        try (WriteConnection writer = new WriteConnection(node.file(), node.limits());
+                CommandExecutor executor = new CommandExecutor(writer)) {
+            for (String sql : writes) {
+                List<Object> expected = outcome(writer, executor, sql);
+                writer.cache().clear();
+                writer.begin();
+                executor.start(new SessionValues(7L, 3, null), 0);
+                try {
+                    assertThat(List.of(
+                                    executor.redo(recorded(sql)),
+                                    executor.counts(),
+                                    writer.cache().row(CONTENT)))
+                            .as(sql)
+                            .isEqualTo(expected);
+                } catch (TransactionLost lost) {
+                    assertThat(expected.get(0)).as(sql).isInstanceOf(StatementResult.Failed.class);
+                }
+                writer.rollback();
+            }
         }
     }
 
