@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +56,49 @@ class LargeTransactionTests {
 
         assertThat(waiting.join()).startsWith("changed 1");
         assertThat(batch.run("COMMIT").rows("SELECT n FROM item WHERE id = 0")).isEqualTo("9");
+    }
+
+    @Test
+    void aLargeInsertKeepsItsKeysIfANestedTransactionGeneratesOneInItsTable() {
+        leader.time.stop();
+        Client outer = leader.client(BEGIN, "INSERT INTO part(item) SELECT id FROM item ORDER BY id");
+        Client inner = leader.client(BEGIN, "INSERT INTO part(name) VALUES('nested')");
+        CompletableFuture<String> commit = leader.start(() -> inner.ask("COMMIT"));
+        leader.advance(Duration.ofSeconds(3));
+        leader.advance(Duration.ofSeconds(3));
+
+        assertThat(commit.join()).isEqualTo(Answer.OK);
+        assertThat(outer.run("COMMIT").rows("SELECT count(*), sum(id = item), max(id) FROM part"))
+                .isEqualTo("%d:%d:%d".formatted(ROWS + 1, ROWS, ROWS + 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO copy(a) SELECT id FROM item ORDER BY id DESC",
+                "INSERT INTO copy SELECT id, id, id / 1.0 FROM item ORDER BY id % 7, id LIMIT 11000",
+                "INSERT INTO copy SELECT iif(id % 2, '1', 1.0), json_array(id), CAST(id AS TEXT) FROM item",
+                "INSERT INTO copy(b, a) SELECT DISTINCT id, x'00ff' FROM item RETURNING rowid, b",
+                "INSERT INTO copy(a) SELECT id FROM item UNION ALL SELECT '1'",
+                "INSERT INTO copy(a) SELECT * FROM (SELECT id FROM item UNION ALL SELECT '1' UNION ALL SELECT 2.0)",
+                "WITH r AS (SELECT b FROM copy UNION ALL SELECT id FROM item) INSERT INTO copy(a) SELECT * FROM r",
+                "WITH r AS (SELECT c FROM copy UNION ALL SELECT id FROM item) INSERT INTO copy(a) SELECT * FROM r",
+                "INSERT INTO copy(a, b) SELECT max(a), id FROM copy, item GROUP BY id",
+                "WITH r AS (SELECT id FROM item) INSERT INTO copy(a) SELECT sum(id) OVER (ORDER BY id DESC) FROM r",
+                "INSERT OR IGNORE INTO copy(c) SELECT id / 2 FROM item",
+                "INSERT INTO copy(c) SELECT id % 11000 FROM item"
+            })
+    void aLargeInsertWritesWhatItDoesInOtherModes(String insert) {
+        leader.create("CREATE TABLE copy(a, b TEXT, c REAL UNIQUE)", "INSERT INTO copy(rowid, a) VALUES(7, 7)");
+        String content = "SELECT group_concat(concat_ws(' ', rowid, quote(a), quote(b), quote(c))) FROM copy";
+        Client exclusive = leader.client("BEGIN IMMEDIATE");
+        List<String> expected = List.of(exclusive.ask(insert), exclusive.rows(content));
+        exclusive.run("ROLLBACK");
+
+        Client locking = leader.client(BEGIN);
+
+        assertThat(List.of(locking.ask(insert), locking.run("COMMIT").rows(content)))
+                .isEqualTo(expected);
     }
 
     @Test

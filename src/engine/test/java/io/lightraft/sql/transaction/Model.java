@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  *
  * <ul>
  * <li>Under READ COMMITTED, a statement answers as plain SQLite does on the committed rows and the transaction's own. COMMIT
- *     stores exactly those own rows, and must fail if anybody has changed one of them.
+ *     stores exactly those own rows, and must fail if anybody has changed one of them. After a soft lock has given
+ *     way, it may instead answer as a serializable one.
  * <li>A serializable transaction that writes answers as if all of it had run at its COMMIT.
  * </ul>
  */
@@ -50,20 +51,20 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
      * An open transaction.
      *
      * @param isProtected whether nobody can take its rows, so that it has no reason to conflict
-     * @param unchecked the exchanges of a serializable transaction, which are checked at its COMMIT
+     * @param exchanges those so far. A serializable transaction's are only checked at its COMMIT
      */
-    record Open(Start start, boolean isProtected, OwnWrites own, List<OwnWrites> savepoints, List<Exchange> unchecked) {
+    record Open(Start start, boolean isProtected, OwnWrites own, List<OwnWrites> savepoints, List<Exchange> exchanges) {
 
         Open with(OwnWrites writes, List<OwnWrites> newSavepoints) {
-            return new Open(start, isProtected, writes, newSavepoints, unchecked);
+            return new Open(start, isProtected, writes, newSavepoints, exchanges);
         }
 
-        Open postponing(Exchange exchange) {
-            return new Open(start, isProtected, own, savepoints, plus(unchecked, exchange));
+        Open noting(Exchange exchange) {
+            return new Open(start, isProtected, own, savepoints, plus(exchanges, exchange));
         }
 
         Open unprotected() {
-            return new Open(start, false, own, savepoints, unchecked);
+            return new Open(start, false, own, savepoints, exchanges);
         }
     }
 
@@ -98,14 +99,19 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         } else if (exchange.sql.plain().equals("ROLLBACK")) {
             return without(session);
         } else if (exchange.sql.plain().equals("COMMIT")) {
-            return checkPostponed(session).commit(session, exchange.answer);
+            boolean runsAtCommit = isSerializable(session)
+                    ? !transaction.isProtected
+                    : wasPassed(transaction) && exchange.answer.equals(Answer.OK);
+            return (runsAtCommit ? runAtCommit(session) : this).commit(session, exchange.answer);
         } else if (transaction.start == Start.AUTO_COMMIT) {
             return autoCommit(exchange);
         }
-        boolean isSerializable = setting.script.sessions().get(session) != Mode.READ_COMMITTED;
-        return isSerializable && !transaction.isProtected
-                ? with(session, transaction.postponing(exchange))
-                : run(exchange);
+        Model noted = with(session, transaction.noting(exchange));
+        return isSerializable(session) && !transaction.isProtected ? noted : noted.run(exchange);
+    }
+
+    private boolean isSerializable(int session) {
+        return setting.script.sessions().get(session) != Mode.READ_COMMITTED;
     }
 
     private Model autoCommit(Exchange exchange) {
@@ -137,15 +143,20 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     }
 
     /** One that has only read may have seen an earlier state, which {@link SerializabilityTests} checks. */
-    private Model checkPostponed(int session) {
-        List<Exchange> exchanges = open.get(session).unchecked;
-        Model model = this;
-        if (exchanges.stream().anyMatch(one -> !one.sql.isQuery() && !isSavepoint(one))) {
-            for (Exchange exchange : exchanges) {
+    private Model runAtCommit(int session) {
+        Open transaction = open.get(session);
+        Model model = with(session, new Open(transaction.start, false, OwnWrites.NONE, List.of(), List.of()));
+        if (transaction.exchanges.stream().anyMatch(one -> !one.sql.isQuery() && !isSavepoint(one))) {
+            for (Exchange exchange : transaction.exchanges) {
                 model = model.run(exchange);
             }
         }
         return model;
+    }
+
+    /** Whether a soft lock has let another transaction change its rows. Triggers then build on those at COMMIT. */
+    private boolean wasPassed(Open transaction) {
+        return setting.script.isFreeOfConflicts() && !transaction.isProtected && !isIntact(transaction.own);
     }
 
     private static boolean isSavepoint(Exchange exchange) {

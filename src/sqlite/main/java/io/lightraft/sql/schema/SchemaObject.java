@@ -7,6 +7,7 @@ import io.lightraft.sql.text.Token;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -87,5 +88,17 @@ public record SchemaObject(Type type, String name, String table, int rootPage, S
 
     public boolean isVirtualTable() {
         return type == Type.TABLE && rootPage == 0;
+    }
+
+    /** Returns the module of a virtual table, in lower case. */
+    public Optional<String> module() {
+        if (!isVirtualTable()) {
+            return Optional.empty();
+        }
+        return SqlLexer.tokens(sql).stream()
+                .dropWhile(token -> !token.isWord("USING"))
+                .skip(1)
+                .findFirst()
+                .map(token -> AsciiCase.lower(token.text()));
     }
 }

@@ -75,7 +75,42 @@ final class InsertPlanner {
             return Unrepeatable.NO_EQUAL_FORM;
         }
         return new WritePlan.Selected(
-                query.get(), source.cut(write.start, write.rows()).then("VALUES"), source.cut(upsert, tokens.size()));
+                query.get(),
+                source.cut(write.start, write.rows()).then("VALUES"),
+                source.cut(upsert, tokens.size()),
+                counting());
+    }
+
+    /** See {@link WritePlan.Selected#counting}. A row that is skipped would leave a gap, which SQLite doesn't. */
+    private Optional<SqlFragment> counting() throws SQLException {
+        if (!table.reportsRows()
+                || write.rowidColumns(table).length > 0
+                || effects.triggersAffectRowids()
+                || effects.hasEarlyTriggers()
+                || hidesConflicts()
+                || isCompound()) {
+            return Optional.empty();
+        }
+        SqlFragment insert = headWithRowid()
+                .then("SELECT *,")
+                .then(givenRowid(0))
+                .then("+ row_number() OVER () FROM (")
+                .then(source.cut(write.rows(), upsert))
+                .then(")")
+                .then(source.cut(upsert, tokens.size()));
+        return schema.accepts(insert.sql()) ? Optional.of(insert) : Optional.empty();
+    }
+
+    private boolean isCompound() {
+        return tokens.find(write.rows(), upsert, "UNION", "INTERSECT", "EXCEPT", "VALUES") < upsert;
+    }
+
+    /** Returns the INSERT up to its list of columns, which names no rowid, with the rowid added. */
+    private SqlFragment headWithRowid() {
+        String names = write.columns(table).stream()
+                .map(column -> Token.quoted(column) + ", ")
+                .collect(Collectors.joining());
+        return source.cut(0, write.afterTarget).then("(" + names + table.insertedRowid() + ")");
     }
 
     /** Returns the query of the rows, which stops once it has too many. As a subquery, a compound would convert its values. */
@@ -88,8 +123,7 @@ final class InsertPlanner {
             return Optional.of(bounded);
         }
         SqlFragment nested = with.then("SELECT * FROM (").then(query).then(") " + limit);
-        boolean isCompound = tokens.find(write.rows(), upsert, "UNION", "INTERSECT", "EXCEPT", "VALUES") < upsert;
-        return !isCompound && schema.accepts(nested.sql()) ? Optional.of(nested) : Optional.empty();
+        return !isCompound() && schema.accepts(nested.sql()) ? Optional.of(nested) : Optional.empty();
     }
 
     /** Empty if the table has no rowids. */
@@ -97,15 +131,12 @@ final class InsertPlanner {
         if (!table.definition().hasRowid()) {
             return Optional.empty();
         }
-        List<String> columns = write.columns(table);
         int[] named = write.rowidColumns(table);
         List<OwnRowid> own = new ArrayList<>();
         List<SqlFragment> texts = new ArrayList<>();
         SqlFragment head;
         if (named.length == 0) {
-            String names =
-                    columns.stream().map(column -> Token.quoted(column) + ", ").collect(Collectors.joining());
-            head = source.cut(0, write.afterTarget).then("(" + names + table.rowid() + ") VALUES");
+            head = headWithRowid().then("VALUES");
             if (hasDefaultValues()) {
                 texts.add(SqlFragment.of("(").then(givenRowid(0)).then(")"));
             }
@@ -126,10 +157,15 @@ final class InsertPlanner {
         RowTexts text = new RowTexts(head, texts, source.cut(upsert, tokens.size()));
         boolean takesRowids = !texts.isEmpty()
                 && named.length <= 1
-                && table.reportsRows()
+                && table.hasKnownNextRowid()
+                && !isFullTextCommand()
                 && !effects.triggersAffectRowids()
                 && schema.accepts(text.whole().sql());
         return Optional.of(new Numbering(table, own, takesRowids ? Optional.of(text) : Optional.empty(), isOneRow()));
+    }
+
+    private boolean isFullTextCommand() {
+        return table.isVirtual() && write.columns(table).contains(table.name());
     }
 
     private void addRow(int row, int column, List<OwnRowid> own, List<SqlFragment> texts) {
@@ -160,11 +196,14 @@ final class InsertPlanner {
 
     /** REPLACE would delete another transaction's row, and IGNORE would skip its own, with much the same answer. */
     private boolean isOneRow() {
-        boolean hidesConflicts = upsert < write.returning
+        return write.start == 0 && (rows.size() == 1 || hasDefaultValues()) && !hidesConflicts();
+    }
+
+    private boolean hidesConflicts() {
+        return upsert < write.returning
                 || write.resolution.equals("replace")
                 || write.resolution.equals("ignore")
                 || table.hidesConflicts();
-        return write.start == 0 && (rows.size() == 1 || hasDefaultValues()) && !hidesConflicts;
     }
 
     WritePlan.OwnRows ownRows() throws SQLException {

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What row locks need to know about a table, stored or virtual. Names are in lower case unless they are SQL. Immutable. */
@@ -32,6 +33,7 @@ public final class TableShape {
     private final Set<String> referringColumns = new HashSet<>();
     private final Set<String> parents = new HashSet<>();
     private final boolean isVirtual;
+    private final VirtualRowids virtualRowids;
     private final boolean hidesConflicts;
     private final String rowid;
 
@@ -49,7 +51,10 @@ public final class TableShape {
         isVirtual = object.isVirtualTable();
         hidesConflicts = object.resolvesConflictsBy("REPLACE") || object.resolvesConflictsBy("IGNORE");
         name = AsciiCase.lower(definition.name());
-        rowidNames = definition.rowidNames().stream().map(AsciiCase::lower).toList();
+        virtualRowids = VirtualRowids.of(object, definition);
+        rowidNames = Stream.concat(virtualRowids.column().stream(), definition.rowidNames().stream())
+                .map(AsciiCase::lower)
+                .toList();
         collations = isVirtual ? List.of() : TableText.of(definition.sql()).collations();
         Optional<String> alias = rowidNames.stream()
                 .filter(TableDefinition.ROWID_ALIASES::contains)
@@ -91,7 +96,10 @@ public final class TableShape {
         }
         keysQuery = ofRow(keys);
         rowQuery = ofRow(storedColumns().stream().map(Token::quoted).toList());
-        lastRowidQuery = lastRowidQuery(definition, rowid);
+        lastRowidQuery = virtualRowids
+                .source()
+                .map(shadow -> "SELECT coalesce(max(rowid), 0) FROM main." + Token.quoted(shadow))
+                .orElseGet(() -> lastRowidQuery(definition, rowid));
     }
 
     private UniqueIndex primaryIndex() {
@@ -278,6 +286,16 @@ public final class TableShape {
     /** Returns a name for the rowid that needs no quotes. */
     String rowid() {
         return rowid;
+    }
+
+    /** Returns the name under which an INSERT sets the rowid, as SQL. */
+    String insertedRowid() {
+        return virtualRowids.column().map(Token::quoted).orElse(rowid);
+    }
+
+    /** Whether the {@link #lastRowidQuery} tells which rowid a new row would get. */
+    boolean hasKnownNextRowid() {
+        return reportsRows() || (hasRowLocks() && virtualRowids.source().isPresent());
     }
 
     List<String> rowidNames() {

@@ -29,6 +29,9 @@ public final class WriteEffects {
     private final Set<String> withChangedKeys = new HashSet<>();
     private final Set<String> writtenByTriggers = new HashSet<>();
     private final Set<String> numberedByTriggers = new HashSet<>();
+    /** The virtual tables in which what its triggers write depends on the rows that are there. */
+    private final Set<String> unstableVirtual = new HashSet<>();
+
     private Optional<Set<String>> onlyColumns = Optional.empty();
     private boolean passesOn;
     private boolean hasEarlyTriggers;
@@ -100,7 +103,12 @@ public final class WriteEffects {
         return writtenByTriggers;
     }
 
-    /** Returns the tables into which its triggers insert rows whose rowids SQLite chooses. */
+    /** Whether a table is virtual, and its triggers only copy rows into it, as those of a full-text index do. */
+    public boolean keepsIndexIn(TableShape table) {
+        return table.isVirtual() && !unstableVirtual.contains(table.name());
+    }
+
+    /** Returns the stored tables into which its triggers insert rows whose rowids SQLite chooses. */
     public Set<String> numberedByTriggers() {
         return numberedByTriggers;
     }
@@ -162,10 +170,13 @@ public final class WriteEffects {
             if (!assigned.isEmpty()) {
                 add(new Change(write.table, Verb.UPDATE, assigned, resolution, cause));
             }
-            if (cause == Cause.TRIGGER
-                    && schema.table(write.table)
-                            .filter(write::mayGenerateRowids)
-                            .isPresent()) {
+            TableShape ofTrigger =
+                    cause == Cause.TRIGGER ? schema.table(write.table).orElse(null) : null;
+            if (ofTrigger != null && ofTrigger.isVirtual()) {
+                if (write.mayGenerateRowids(ofTrigger) || write.mayUseOldValues(ofTrigger)) {
+                    unstableVirtual.add(write.table);
+                }
+            } else if (ofTrigger != null && write.mayGenerateRowids(ofTrigger)) {
                 numberedByTriggers.add(write.table);
             }
             boolean truncates = write.verb == Verb.DELETE && write.where() == write.returning;

@@ -77,8 +77,14 @@ public record WritePlan(
         }
     }
 
-    /** An INSERT whose rows come from a query. That runs first, and the INSERT is planned again with its rows. */
-    public record Selected(SqlFragment query, SqlFragment before, SqlFragment after) implements Method {
+    /**
+     * An INSERT whose rows come from a query. That runs first, and the INSERT is planned again with its rows.
+     *
+     * @param counting for too many rows, if it leaves all their rowids to SQLite: the INSERT with one more value, after
+     *     which it numbers them
+     */
+    public record Selected(SqlFragment query, SqlFragment before, SqlFragment after, Optional<SqlFragment> counting)
+            implements Method {
         public Statement ofRows(List<List<@Nullable Object>> rows, List<@Nullable Object> given) {
             List<@Nullable Object> values = new ArrayList<>(given);
             List<SqlFragment> texts = new ArrayList<>();

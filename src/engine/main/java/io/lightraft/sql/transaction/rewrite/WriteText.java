@@ -148,7 +148,7 @@ final class WriteText {
 
     /** Whether it is an INSERT that has no value for the rowid, or a NULL that may be that value. */
     boolean mayGenerateRowids(TableShape shape) {
-        if (verb != Verb.INSERT || !shape.reportsRows()) {
+        if (verb != Verb.INSERT || !(shape.reportsRows() || shape.isVirtual())) {
             return false;
         }
         int[] named = rowidColumns(shape);
@@ -159,6 +159,15 @@ final class WriteText {
             return tokens.names(rows(), upsert()).contains("null");
         }
         return rows.stream().anyMatch(row -> tokens.areAt(valueAt(row, named[0]), "NULL"));
+    }
+
+    /** Whether it is an UPDATE in a trigger whose new values may depend on the old ones in its own table. */
+    boolean mayUseOldValues(TableShape shape) {
+        long named = IntStream.range(set(), where())
+                .filter(at -> tokens.isName(at) && shape.storedColumns().contains(tokens.name(at)))
+                .filter(at -> !tokens.get(at - 1).isOther('.') || !tokens.isAnyAt(at - 2, "NEW", "OLD"))
+                .count();
+        return verb == Verb.UPDATE && named > assigned().size();
     }
 
     int upsert() {

@@ -8,9 +8,11 @@ import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.Numbering;
+import io.lightraft.sql.transaction.rewrite.SqlFragment;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +26,9 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
     private record Insert(Numbering numbering, List<@Nullable Object> values) {
         /** Without row locks, nothing but the answer could show that a replay has met another transaction's row. */
         boolean takesRowid() {
-            return numbering.isOneRow() && numbering.text().isPresent();
+            return numbering.isOneRow()
+                    && numbering.text().isPresent()
+                    && numbering.table().reportsRows();
         }
 
         String table() {
@@ -41,7 +45,19 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
         if (insert.text().isEmpty()) {
             return Optional.empty();
         }
-        TableShape table = insert.table();
+        return insert.after(lastTaken(insert.table()), values);
+    }
+
+    /** With row locks: gives a {@link WritePlan.Selected#counting} INSERT its rowids. Empty if they might run out. */
+    Optional<Statement> count(TableShape table, SqlFragment counting, List<@Nullable Object> given)
+            throws SQLException {
+        long last = lastTaken(table);
+        List<@Nullable Object> values = new ArrayList<>(given);
+        values.add(last);
+        return last < Long.MAX_VALUE / 2 ? Optional.of(counting.bind(values)) : Optional.empty();
+    }
+
+    private long lastTaken(TableShape table) throws SQLException {
         String name = table.definition().name();
         long last = record.rowids().highestTaken(name, lastRowid(table));
         if (record.isReplayable()) { // otherwise no trigger commits first
@@ -52,7 +68,7 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
                 && record.locker().isTaken(LockKey.ofRow(table.name(), last + 1), LockMode.UPDATE)) {
             last++;
         }
-        return insert.after(last, values);
+        return last;
     }
 
     /** Without row locks: whether SQLite chooses rowids for a statement that can't be reserved. */

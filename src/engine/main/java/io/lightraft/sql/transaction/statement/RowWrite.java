@@ -192,8 +192,30 @@ final class RowWrite {
             return runForResult(plan, statement);
         }
         return found.rows().size() > WritePlan.MAX_LISTED_ROWS
-                ? runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS)
+                ? selectMany(plan, selected, statement, values)
                 : runInstead(selected.ofRows(found.rows(), values), plan, statement);
+    }
+
+    /** Its rowids must not depend on those that others commit, if its guard gives way. */
+    private Outcome selectMany(
+            WritePlan plan, WritePlan.Selected selected, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (selected.counting().isEmpty()) {
+            return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
+        }
+        Optional<Outcome> blocked = guard(plan, Unrepeatable.TOO_MANY_ROWS);
+        if (blocked.isPresent()) {
+            return blocked.get();
+        }
+        TransactionConnection connection = workspace.with(attempt.neededSteps());
+        Form form = new GeneratedRowids(record, connection)
+                .count(
+                        plan.numbering().orElseThrow().table(),
+                        selected.counting().get(),
+                        values)
+                .map(Form::counted)
+                .orElse(Form.asWritten(statement, Unrepeatable.TOO_MANY_ROWS));
+        return finish(Trial.run(attempt, connection, plan, form));
     }
 
     /** Runs a statement that has the results of the original's queries as its values. */
@@ -364,6 +386,7 @@ final class RowWrite {
     private Set<String> numberedBySqlite(Trial trial) {
         WritePlan plan = trial.plan();
         boolean lacksRowids = trial.form().flaw().isPresent()
+                && trial.form().numbered().isEmpty()
                 && plan.method() != Unrepeatable.TOO_LONG
                 && plan.numbering()
                         .filter(rowids -> rowids.own().contains(new Numbering.Absent()))
@@ -443,7 +466,7 @@ final class RowWrite {
         WriteEffects effects = plan.effects();
         boolean isAsWritten = trial.flaw().isPresent();
         Set<String> names = isAsWritten ? effects.written() : effects.writtenByTriggers();
-        if (names.isEmpty() || (!isAsWritten && onlyStamps(trial, own))) {
+        if (names.isEmpty() || (!isAsWritten && triggersFollowOwnRows(trial, own))) {
             return;
         }
         StatementPlanner planner = record.planner(trial.run().connection());
@@ -469,14 +492,20 @@ final class RowWrite {
         record.addUnstable(rows, tables);
     }
 
-    /** A trigger that only sets columns of the statement's own rows does the same in each replay. */
-    private static boolean onlyStamps(Trial trial, Optional<TableShape> own) {
+    /** Triggers that only set columns of the statement's own rows, or index them, do the same in each replay. */
+    private boolean triggersFollowOwnRows(Trial trial, Optional<TableShape> own) throws SQLException {
         WriteEffects effects = trial.plan().effects();
-        return effects.writtenByTriggers().equals(Set.of(trial.plan().table()))
-                && !effects.triggersRead()
-                && own.filter(table -> trial.touched().countIn(table)
-                                == trial.run().after().rowsAffected())
-                        .isPresent();
+        StatementPlanner planner = record.planner(trial.run().connection());
+        for (String name : effects.writtenByTriggers()) {
+            Optional<TableShape> follower = name.equals(trial.plan().table())
+                    ? own.filter(table -> trial.touched().countIn(table)
+                            == trial.run().after().rowsAffected())
+                    : planner.table(name).filter(effects::keepsIndexIn);
+            if (follower.isEmpty()) {
+                return false;
+            }
+        }
+        return !effects.triggersRead();
     }
 
     /** The locks name the rows of the first run. If a replay may change others, only the update hook can tell which. */

@@ -77,6 +77,13 @@ record Trial(
                     Optional.empty());
         }
 
+        /** An INSERT that is replayed with its query, but has its rowids. */
+        static Form counted(Statement insert) {
+            Numbering.Numbered numbered = new Numbering.Numbered(insert, List.of(), List.of());
+            return new Form(
+                    insert, 0, Optional.empty(), Optional.of(numbered), Optional.of(Unrepeatable.TOO_MANY_ROWS));
+        }
+
         static Form asWritten(Statement statement, Unrepeatable why) {
             return new Form(statement, 0, Optional.empty(), Optional.empty(), Optional.of(why));
         }

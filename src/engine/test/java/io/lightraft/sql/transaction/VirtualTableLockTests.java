@@ -1,0 +1,117 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** READ COMMITTED transactions that write different rows of a virtual table neither wait for each other nor fail. */
+class VirtualTableLockTests {
+
+    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+
+    @TempDir
+    Path directory;
+
+    private ScriptedLeader leader;
+
+    @BeforeEach
+    void open() {
+        leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            fts5(v)                | INSERT INTO t VALUES(?)
+            fts5(v)                | INSERT INTO t(rowid, v) VALUES(NULL, ?)
+            fts4(v)                | INSERT INTO t(v) VALUES(?)
+            fts3(v)                | INSERT INTO t(docid, v) VALUES(NULL, ?)
+            rtree_i32(id, v, high) | INSERT INTO t VALUES(NULL, ?, 99)
+            rtree_i32(id, v, high) | INSERT INTO t(v, high) VALUES(?, 99)
+            """)
+    void eachInsertKeepsItsGeneratedRowidWhoeverCommitsFirst(String module, String insert) {
+        leader.create("CREATE VIRTUAL TABLE t USING " + module, insert.replace("?", "10"));
+        Client first = leader.client(BEGIN, insert.replace("?", "20"));
+        Client second = leader.client(BEGIN, insert.replace("?", "30"));
+
+        assertThat(second.rows("SELECT last_insert_rowid()")).isEqualTo("3");
+        assertThat(second.commit()).isEqualTo(Answer.OK);
+        assertThat(first.commit()).isEqualTo(Answer.OK);
+        assertThat(first.rows("SELECT rowid FROM t ORDER BY v")).isEqualTo("1 2 3");
+    }
+
+    @Test
+    void aCommandToAFullTextIndexIsGivenNoRowid() {
+        leader.create("CREATE VIRTUAL TABLE t USING fts5(v)", "INSERT INTO t VALUES('a')");
+        Client client = leader.client(BEGIN, "INSERT INTO t(t) VALUES('optimize')", "INSERT INTO t VALUES('b')");
+
+        assertThat(client.commit()).isEqualTo(Answer.OK);
+        assertThat(client.rows("SELECT rowid FROM t")).isEqualTo("1 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            fts5(v, content=note, content_rowid=id) | rowid
+            fts4(content=note, v)                   | docid
+            """)
+    void aSearchInAnIndexThatATriggerKeepsHoldsNobodyUp(String module, String rowid) {
+        leader.create(
+                "CREATE TABLE note(id INTEGER PRIMARY KEY, v)",
+                "CREATE VIRTUAL TABLE t USING " + module,
+                "CREATE TRIGGER added AFTER INSERT ON note BEGIN INSERT INTO t(" + rowid
+                        + ", v) VALUES(new.id, new.v); END");
+        String search = "SELECT rowid FROM t WHERE t MATCH 'word' ORDER BY rowid";
+        Client first = leader.client(BEGIN, "INSERT INTO note(v) VALUES('word')");
+        Client second = leader.client(BEGIN, "INSERT INTO note(v) VALUES('word')");
+
+        assertThat(first.rows(search)).isEqualTo("1");
+        assertThat(second.rows(search)).isEqualTo("2");
+        assertThat(second.commit()).isEqualTo(Answer.OK);
+        assertThat(first.rows(search)).isEqualTo("1 2");
+        assertThat(first.commit()).isEqualTo(Answer.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UPDATE t SET v = new.v WHERE rowid = new.id | false
+            UPDATE t SET v = v + 1 WHERE rowid = 1      | true
+            UPDATE t SET v = t.v + 1 WHERE rowid = 1    | true
+            INSERT INTO t(v) VALUES(new.v)              | true
+            """)
+    void aReadTakesAGuardOnlyIfATriggerHasBuiltOnOtherRows(String trigger, boolean guards) {
+        leader.create(
+                "CREATE TABLE note(id INTEGER PRIMARY KEY, v)",
+                "CREATE VIRTUAL TABLE t USING fts5(v)",
+                "INSERT INTO t VALUES(0)",
+                "CREATE TRIGGER added AFTER INSERT ON note BEGIN " + trigger + "; END");
+        Client client = leader.client(BEGIN, "INSERT INTO note(v) VALUES(7)");
+        int locks = leader.server.rowLocks().size();
+
+        client.rows("SELECT v FROM t");
+
+        assertThat(leader.server.rowLocks().size() > locks).isEqualTo(guards);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fts3", "fts4", "fts5"})
+    void aSavepointAfterAFullTextWriteIsNoConflict(String module) {
+        leader.create("CREATE VIRTUAL TABLE t USING " + module + "(v)", "CREATE TABLE n(v)", "INSERT INTO n VALUES(0)");
+        Client client = leader.client(BEGIN, "INSERT INTO t(rowid, v) VALUES(301, 'word')");
+        leader.client("INSERT INTO n VALUES(5)");
+
+        client.run("SAVEPOINT s", "UPDATE n SET v = v + 1 WHERE rowid = 1");
+
+        assertThat(client.commit()).isEqualTo(Answer.OK);
+    }
+}
