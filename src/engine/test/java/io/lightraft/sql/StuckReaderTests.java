@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +41,7 @@ class StuckReaderTests {
     private SingleNode node;
     private final Session session = new Session();
     private final CountDownLatch release = new CountDownLatch(1);
+    private final AtomicInteger blockedCalls = new AtomicInteger();
 
     @BeforeEach
     void open() {
@@ -65,6 +67,7 @@ class StuckReaderTests {
             @Override
             protected void xFunc() throws SQLException {
                 try {
+                    blockedCalls.incrementAndGet();
                     release.await();
                 } catch (InterruptedException e) {
                     throw new SQLException(e);
@@ -83,17 +86,26 @@ class StuckReaderTests {
         return sink.lines;
     }
 
-    private List<String> stuckQuery() throws IOException {
-        blockNextReader();
-        return answer("SELECT json_patch(a, a) FROM t", SHORT);
+    private List<String> stuckQuery() {
+        return stuckQuery("SELECT json_patch(a, a) FROM t");
+    }
+
+    /** On a busy machine a query may time out before it reaches the function. It is repeated then. */
+    private List<String> stuckQuery(String sql) {
+        int before = blockedCalls.get();
+        return await().pollInSameThread()
+                .until(
+                        () -> {
+                            blockNextReader();
+                            return answer(sql, SHORT);
+                        },
+                        lines -> blockedCalls.get() > before);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"SELECT \"JSON_PATCH\"/**/(a, a) FROM t", "SELECT p FROM outer_view"})
     void answersAtTheDeadlineAndReportsTheQuery(String sql) throws IOException {
-        blockNextReader();
-
-        assertThat(answer(sql, SHORT)).containsExactly("failed 9 query timeout");
+        assertThat(stuckQuery(sql)).containsExactly("failed 9 query timeout");
         await().until(() -> node.watchdog.stuckCount() == 1);
         assertThat(answer("SELECT a FROM t", LONG)).contains("row [old]");
     }
@@ -103,7 +115,10 @@ class StuckReaderTests {
         blockNextReader();
         answer("BEGIN READONLY", LONG);
 
-        assertThat(answer("SELECT p FROM outer_view", SHORT)).containsExactly("failed 9 query timeout");
+        List<String> stuck = await().pollInSameThread()
+                .until(() -> answer("SELECT p FROM outer_view", SHORT), lines -> blockedCalls.get() > 0);
+
+        assertThat(stuck).containsExactly("failed 9 query timeout");
         assertThat(answer("SELECT a FROM t", LONG)).singleElement().asString().startsWith("failed");
         answer("ROLLBACK", LONG);
         assertThat(answer("SELECT a FROM t", LONG)).contains("row [old]");

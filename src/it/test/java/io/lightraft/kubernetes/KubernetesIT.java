@@ -14,6 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionEvaluationListener;
+import org.awaitility.core.EvaluatedCondition;
+import org.awaitility.core.TimeoutEvent;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -230,6 +233,7 @@ class KubernetesIT {
     private static long until(String what, Duration patience, Condition condition) {
         long start = System.nanoTime();
         await(what)
+                .conditionEvaluationListener(new PrintsPodsOnTimeout())
                 .atMost(patience)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(100))
@@ -246,6 +250,16 @@ class KubernetesIT {
                     }
                 });
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+    }
+
+    private static final class PrintsPodsOnTimeout implements ConditionEvaluationListener<Object> {
+        @Override
+        public void conditionEvaluated(EvaluatedCondition<Object> condition) {}
+
+        @Override
+        public void onTimeout(TimeoutEvent event) {
+            PODS_BY_INDEX.forEach(pod -> System.out.println("The log of pod " + pod.index + ":\n" + pod.said()));
+        }
     }
 
     private static void print(String what, long millis) {

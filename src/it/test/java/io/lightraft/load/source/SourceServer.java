@@ -99,11 +99,13 @@ public final class SourceServer {
     private static Process start(Path directory, String words, String lastArgument) throws IOException {
         List<String> command = new ArrayList<>(Stream.of(words.split(" ")).toList());
         command.add(lastArgument);
-        return new ProcessBuilder(command)
+        ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start();
+                .redirectOutput(directory.resolve("log").toFile());
+        // A MariaDB that starts deletes the temporary tables that it finds, even those of other servers.
+        builder.environment().put("TMPDIR", directory.toString());
+        return builder.start();
     }
 
     private static void finish(Process setup, Path directory) throws IOException, InterruptedException {
