@@ -69,11 +69,16 @@ final class HeavyWrites {
                         trial.results());
             }
             transaction.close(); // releases the write lock now, as the failure may need an entry of its own
-            return failed(call, write, trial.results(), last, concurrent);
+            return failed(call, write, trial.results(), last, concurrent && !hasRunWithLock(write, trial));
         } finally {
             session.setCanceller(null);
             transaction.close();
         }
+    }
+
+    /** A single statement that has taken the write lock has seen the latest state. */
+    private static boolean hasRunWithLock(Command.Write write, TransactionReply trial) {
+        return trial.locked() && write.statements().size() == 1;
     }
 
     /**

@@ -13,6 +13,7 @@ import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.transaction.protocol.WriteOutcome;
+import io.lightraft.sql.transaction.statement.Rehearsal;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -102,7 +103,10 @@ final class Writes {
         }
         // Inserts keep the lock, and with it SQLite's order of rowids.
         boolean concurrent = step.key() == null && step.statements().stream().allMatch(Writes::updatesOrDeletes);
-        return heavy.run(call, write, concurrent);
+        boolean isRehearsed = maySkipEntry
+                && commands.rules().hasSchemaLocks()
+                && Rehearsal.isPossibleFor(step.statements().get(0).text());
+        return heavy.run(call, write, concurrent || isRehearsed);
     }
 
     /** Whether a statement can't be part of an entry, or takes so long to prepare that one node should try it first. */

@@ -59,12 +59,12 @@ final class OverdueTransactions {
     /** Since when nodes have been unreachable. It is kept only while somebody waits. */
     private final Map<NodeId, Long> goneSinceNanos = new HashMap<>();
 
-    OverdueTransactions(LeaderServices leader, TransactionLimits limits, long minFreeBytes) {
+    OverdueTransactions(LeaderServices leader, TransactionLimits limits) {
         replicator = leader.replicator();
         machine = leader.machine();
         writer = leader.writer();
         this.limits = limits;
-        this.minFreeBytes = minFreeBytes;
+        minFreeBytes = leader.minFreeBytes();
     }
 
     synchronized void endAmong(Collection<ServedTransaction> open, long nowNanos) {

@@ -191,8 +191,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 appenders,
                 machine,
                 limits.recordedBytes(),
-                Duration.ofMillis(limits.contendedIdleMillis() / 2));
-        overdue = new OverdueTransactions(services, limits, minFreeBytes);
+                Duration.ofMillis(limits.contendedIdleMillis() / 2),
+                minFreeBytes);
+        overdue = new OverdueTransactions(services, limits);
     }
 
     /** See {@link Pacing.Active#count}. */

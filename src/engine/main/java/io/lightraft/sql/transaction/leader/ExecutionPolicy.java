@@ -18,6 +18,7 @@ import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.statement.Finding;
+import io.lightraft.sql.transaction.statement.Rehearsal;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -42,7 +43,11 @@ final class ExecutionPolicy {
         /** After a replay, unless the transaction was the last to run there. */
         ON_SHARED_WRITER,
         /** On a reader, with copies of the tables that the transaction has written. */
-        ON_COPIES
+        ON_COPIES,
+        /** On a reader, as a {@link Rehearsal}. */
+        AS_QUERY,
+        /** It was rehearsed, and first runs when its entry is applied. */
+        ONLY_FROM_LOG
     }
 
     /** The transaction takes the write lock first. */
@@ -90,6 +95,14 @@ final class ExecutionPolicy {
         } else if (text.control().isBegin()) { // no other BEGIN is sent to the leader
             return state instanceof Exclusive ? Run.NOWHERE : escalate(state, LockReason.BEGIN_IMMEDIATE);
         }
+        if (finding == Finding.REHEARSED && state instanceof Exclusive) {
+            return Run.ONLY_FROM_LOG;
+        } else if (record.isOneStatement()
+                && record.recordsReads()
+                && !(state instanceof Exclusive)
+                && Rehearsal.isPossibleFor(text)) {
+            return finding == Finding.NONE ? Run.AS_QUERY : new Escalate(LockReason.HEAVY_WRITE);
+        }
         boolean readsSnapshot = record.recordsReads() && !writes(text) && !(state instanceof Optimistic);
         if (state instanceof Exclusive || readsSnapshot) {
             return Run.ON_OWN_CONNECTION;
@@ -110,10 +123,11 @@ final class ExecutionPolicy {
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
             case TOO_SLOW ->
                 record.locksRows() && isPlainSelect(text) ? Run.ON_COPIES : new Escalate(LockReason.SLOW_STATEMENT);
-            case NOT_COPYABLE -> new Escalate(LockReason.SLOW_STATEMENT);
+            case NOT_COPYABLE, LARGE_AND_ALONE -> new Escalate(LockReason.SLOW_STATEMENT);
             case REPLAY_TOO_LONG -> new Escalate(LockReason.REPLAY_BUDGET);
             case NOT_REPLAYABLE -> new Escalate(LockReason.UNREPEATABLE_WRITE);
             case TOO_MANY_ROWS -> new Escalate(LockReason.TOO_MANY_ROWS);
+            case REHEARSED, NOT_REHEARSED -> new Escalate(LockReason.HEAVY_WRITE);
             case NO_TABLE_TO_LOCK -> new Escalate(LockReason.FOR_UPDATE);
         };
     }

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.leader;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
@@ -32,4 +33,11 @@ public record LeaderServices(
         Executor appenders,
         SqliteStateMachine machine,
         long maxLoggedBytes,
-        Duration maxIdleHold) {}
+        Duration maxIdleHold,
+        long minFreeBytes) {
+
+    /** Returns how much may be written to the database's disk before writes are refused. */
+    long spareDiskBytes() {
+        return Disks.freeBytesBeside(machine.file()) - minFreeBytes;
+    }
+}

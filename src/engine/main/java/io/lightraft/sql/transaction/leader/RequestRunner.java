@@ -56,6 +56,9 @@ public final class RequestRunner {
     /** When its last statement ended. Empty before the first, and once the COMMIT has begun. Guarded by {@link #turn}. */
     private OptionalLong idleSinceNanos = OptionalLong.empty();
 
+    /** Whether its COMMIT is on its way, which would have to replay it if it lent the write lock. Guarded by {@link #turn}. */
+    private boolean commitsNext;
+
     public RequestRunner(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
         this.leader = leader;
@@ -66,6 +69,7 @@ public final class RequestRunner {
     public TransactionReply run(TransactionRequest request) {
         turn.lock();
         try {
+            commitsNext = request.options().purpose() == Purpose.AUTO_COMMIT;
             return runAndConfirm(request);
         } finally {
             if (request.options().locking() != Locking.RENEW) {
@@ -91,7 +95,9 @@ public final class RequestRunner {
                 if (idle.compareTo(maxGuardTime) > 0) {
                     transaction.locker().suspendGuardsAfter(0);
                 }
-                writer.lendLockIfDue(idle);
+                if (!commitsNext || idle.compareTo(leader.maxIdleHold()) >= 0) {
+                    writer.lendLockIfDue(idle);
+                }
             }
         } catch (TransactionEndedException e) {
             // It holds nothing any more.
@@ -228,6 +234,9 @@ public final class RequestRunner {
         }
         if (request.options().purpose() == Purpose.HEAVY_WRITE) {
             actAsEntry(request.command());
+        }
+        if (request.options().purpose() != Purpose.INTERACTIVE && statements.isAtLast()) {
+            record.expectOneStatement();
         }
         try {
             new StatementLoop(writer, statements, request, deadline).run();

@@ -25,9 +25,12 @@ import io.lightraft.sql.transaction.statement.Finding;
 import io.lightraft.sql.transaction.statement.KeyedLockingRead;
 import io.lightraft.sql.transaction.statement.Outcome;
 import io.lightraft.sql.transaction.statement.ReadOnCopies;
+import io.lightraft.sql.transaction.statement.Rehearsal;
 import io.lightraft.sql.transaction.statement.Workspace;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class StatementLoop {
     /** NOWAIT still waits this long for the write lock, which most holders need only for one statement. */
     private static final Duration MIN_WRITER_WAIT = Duration.ofMillis(250);
+
+    /** Enough for short transactions to leave a table. Those who come after them wait meanwhile. */
+    private static final Duration TABLE_WAIT = Duration.ofMillis(250);
 
     /** Others wait for a turn on the shared writer, so it ends with the statement that exceeds this. */
     private static final long TURN_STEPS = ReplayBudget.STEPS / 4;
@@ -53,6 +59,7 @@ final class StatementLoop {
     private final Attempt.Logging logging;
     private final SchemaLocks schemaLocks;
     private final Purpose purpose;
+    private final Duration workTime;
 
     /** The count of the transaction's locks before the next statement. */
     private int firstLockMark;
@@ -62,6 +69,9 @@ final class StatementLoop {
 
     /** Whether the next statement has had its turn at the {@link SchemaLocks}. */
     private boolean hasSchemaLocks;
+
+    /** Whether it has taken the write lock for the next attempt. */
+    private boolean hasJustTakenLock;
 
     /** The lock that the last attempt did not get; null once it was waited for. */
     private Outcome.@Nullable Blocked obstacle;
@@ -80,6 +90,7 @@ final class StatementLoop {
         this.deadline = new WaitDeadline(deadline, request.options().timeoutScope(), request.work());
         lastRace = deadline;
         purpose = request.options().purpose();
+        workTime = request.work();
         schemaLocks = new SchemaLocks(transaction, leader);
         boolean isOneWrite =
                 statements.hasNext() && statements.isAtLast() && ExecutionPolicy.writes(statements.nextText());
@@ -147,7 +158,10 @@ final class StatementLoop {
             }
             return;
         }
-        writer.lendLockIfDue(Duration.ZERO);
+        if (!hasJustTakenLock) { // otherwise it would never run while others keep writing
+            writer.lendLockIfDue(Duration.ZERO);
+        }
+        hasJustTakenLock = false;
         Decision decision = statements.decide();
         if (!hasSchemaLocks && schemaLocks.areDueFor(statements.nextText())) {
             takeSchemaLocks();
@@ -202,6 +216,7 @@ final class StatementLoop {
             throws SQLException, TransactionLost, TransactionEndedException {
         if (decision instanceof Escalate escalate) {
             writer.takeLock(escalate.reason(), until);
+            hasJustTakenLock = true;
         } else if (decision instanceof ExecutionPolicy.Refuse refuse) {
             answer(refuse.failure());
         } else if (decision == Run.NOWHERE) {
@@ -212,6 +227,14 @@ final class StatementLoop {
             runOnReader(until);
         } else if (decision == Run.ON_COPIES) {
             runOnCopies(until);
+        } else if (decision == Run.AS_QUERY) {
+            writer.freshness().await(deadline.get());
+            accept(transaction.onCommittedState(reader ->
+                    timed(new Rehearsal(statements.nextText(), reader, workTime, leader::spareDiskBytes)::run)));
+        } else if (decision == Run.ONLY_FROM_LOG) {
+            accept(transaction.onOwnConnection(connection -> new Attempt(
+                            record, Workspace.own(connection, /* hasWriteLock= */ true), nextRequest())
+                    .keepRehearsed()));
         } else if (decision == Run.ON_SHARED_WRITER) {
             if (ExecutionPolicy.writes(statements.nextText()) || !record.locksRows()) {
                 writer.freshness().awaitForWrite(deadline.get());
@@ -309,7 +332,7 @@ final class StatementLoop {
         return new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark);
     }
 
-    private void accept(Outcome outcome) throws TransactionLost, TransactionEndedException {
+    private void accept(Outcome outcome) throws SQLException, TransactionLost, TransactionEndedException {
         transaction.checkSize();
         if (outcome instanceof Outcome.Done done) {
             answer(done.result());
@@ -317,6 +340,17 @@ final class StatementLoop {
             statements.found(unfit.finding());
         } else if (outcome instanceof Outcome.Blocked blocked) {
             obstacle = blocked;
+        } else if (outcome instanceof Outcome.PrefersTable preferred) {
+            Duration brief = Collections.min(
+                    List.of(TABLE_WAIT, deadline.get().remaining().dividedBy(2)));
+            new LockWaits(transaction, leader)
+                    .acquireIfPossible(
+                            preferred.table(), statements.nextText().sql(), RequestDeadline.in(brief, leader.time()));
+            if (transaction.state().writeLock().isEmpty() && leader.stats().isLocked()) {
+                transaction
+                        .locker()
+                        .releaseAfter(lockMark); // the holder of the write lock may be unable to wait for it
+            }
         } else if (outcome instanceof Outcome.LostRace race) {
             if (lastRace.hasPassed()) {
                 giveUp(LockWaits.timedOut(race.avoided()));

@@ -116,6 +116,8 @@ public final class TransactionRecord {
     private Counts sessionCounts = log.end().counts();
     private Replays replays = Replays.ANYWHERE;
     private boolean followsClock;
+    private boolean isOneStatement;
+    private boolean hasWaitedForTable;
     private long replayNanos;
     private @Nullable RollbackRecovery recovery;
 
@@ -243,13 +245,45 @@ public final class TransactionRecord {
     /** Runs a statement for the log, which must then be added or undone. */
     public Execution write(TransactionConnection connection, RecordedStatement write)
             throws SQLException, TransactionLost {
+        return measure(
+                connection,
+                write,
+                () -> recovery == null ? connection.write(write) : recovery.write(connection, write, session));
+    }
+
+    private interface Run {
+        StatementResult run() throws SQLException, TransactionLost;
+    }
+
+    private Execution measure(TransactionConnection connection, RecordedStatement write, Run how)
+            throws SQLException, TransactionLost {
         Counts before = logCounts();
         connection.continueFrom(before);
         WorkLimit work = connection.measureWork();
-        StatementResult result =
-                recovery == null ? connection.write(write) : recovery.write(connection, write, session);
+        StatementResult result = how.run();
         return new Execution(
                 connection, write, before, result, connection.counts(), work.usedSteps(), work.usedLimit());
+    }
+
+    /**
+     * Runs the first write on the transaction's own connection with the shortcuts of a replay, which can't tell how a
+     * statement has failed. It is then rolled back, and the result is empty.
+     */
+    public Optional<Execution> tryFirstWrite(TransactionConnection connection, RecordedStatement write)
+            throws SQLException {
+        if (log.end().statements() > 0) {
+            return Optional.empty();
+        }
+        try {
+            Execution run = measure(connection, write, () -> connection.redo(write));
+            if (!run.hasFailed()) {
+                return Optional.of(run);
+            }
+        } catch (TransactionLost inconclusive) {
+            // An ordinary run reports the failure.
+        }
+        connection.restart(session);
+        return Optional.empty();
     }
 
     public Execution read(TransactionConnection connection, RecordedStatement query)
@@ -373,6 +407,23 @@ public final class TransactionRecord {
      */
     public void followClock() {
         followsClock = true;
+    }
+
+    /** Notes that the COMMIT follows the first statement at once. */
+    public void expectOneStatement() {
+        isOneStatement = true;
+    }
+
+    /** Returns true the first time, so that a write waits only once for a table that it can do without. */
+    public boolean takeChanceToWaitForTable() {
+        boolean isFirst = !hasWaitedForTable;
+        hasWaitedForTable = true;
+        return isFirst;
+    }
+
+    /** See {@link #expectOneStatement}. */
+    public boolean isOneStatement() {
+        return isOneStatement;
     }
 
     /** Called before a replay. */
@@ -605,8 +656,13 @@ public final class TransactionRecord {
 
     /** Returns the locks with which its COMMIT waits for the guards of others. */
     public LockSet commitLocks() {
+        return commitLocksOf(writtenTables);
+    }
+
+    /** Like {@link #commitLocks}, for some tables. */
+    public static LockSet commitLocksOf(Set<String> tables) {
         LockSet locks = new LockSet();
-        writtenTables.forEach(table -> locks.add(LockKey.ofContent(table), LockMode.COMMIT));
+        tables.forEach(table -> locks.add(LockKey.ofContent(table), LockMode.COMMIT));
         return locks;
     }
 

@@ -32,6 +32,7 @@ public final class WriteLocks {
     private final RowHashes hashes;
     private final boolean enforcesForeignKeys;
     private final LockSet locks = new LockSet();
+    private boolean needsHashes = true;
 
     /** Prepares to compare the state after the write with the committed one. */
     public WriteLocks(
@@ -47,6 +48,11 @@ public final class WriteLocks {
         this.committed = committed;
         this.hashes = hashes;
         this.enforcesForeignKeys = enforcesForeignKeys;
+    }
+
+    /** Saves reading each changed row, for the only write of a transaction that is never replayed. */
+    public void skipHashes() {
+        needsHashes = false;
     }
 
     /** Locks rows of the statement's own table that the update hook may have missed: it has changed them, or only met them. */
@@ -169,7 +175,7 @@ public final class WriteLocks {
     private void addExisting(TableShape table, RowId row, Change change, boolean isNamed)
             throws SQLException, TransactionEndedException {
         LockKey key = table.lockOf(row);
-        if (!hashes.contains(key)) {
+        if ((needsHashes || isNamed) && !hashes.contains(key)) {
             List<@Nullable Object> before = committed.row(table.rowQuery(), row.key());
             if (before.isEmpty() && !isNamed) { // an earlier trigger has inserted it
                 addKeysIfSet(table, row);

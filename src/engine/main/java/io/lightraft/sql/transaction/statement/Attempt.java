@@ -102,6 +102,23 @@ public final class Attempt {
         }
     }
 
+    /** Records a statement whose {@link Rehearsal} has succeeded, without running it. It needs the write lock. */
+    public Outcome keepRehearsed() throws SQLException, TransactionEndedException {
+        TransactionConnection connection = workspace.any();
+        record.inheritRowid(connection);
+        record.makeUnreplayable();
+        Execution unrun = withoutRunning(connection, now(request.statement));
+        keepBarrier(unrun);
+        return new Done(unrun.result());
+    }
+
+    /** Returns what a statement gives that succeeds, and changes neither rows nor counts. */
+    private Execution withoutRunning(TransactionConnection connection, RecordedStatement statement) {
+        Counts counts = record.logCounts();
+        StatementResult result = new StatementResult.Changed(counts.rowsAffected(), counts.rowid());
+        return new Execution(connection, statement, counts, result, counts, 0, 0);
+    }
+
     /** What a client has seen of its writes must be what gets committed. So their replays may no longer differ. */
     Optional<Outcome> stabilizeInputs() throws SQLException, TransactionEndedException {
         if (record.unstable().isEmpty() || !record.isReplayable()) {
@@ -237,19 +254,11 @@ public final class Attempt {
         if (savepoint.isEmpty() && control.kind() != TransactionControl.Kind.SAVEPOINT) {
             return new Done(new StatementResult.Failed(SqlErrors.ERROR, "no such savepoint: " + control.text()));
         }
-        Counts counts = record.logCounts();
         RecordedStatement statement = now(request.statement);
         // The shared writer may lack the savepoint, but SQLite must check the syntax of a new one.
         Execution run = workspace.hasWriteLock() || control.kind() == TransactionControl.Kind.SAVEPOINT
                 ? record.write(workspace.any(), statement)
-                : new Execution(
-                        workspace.any(),
-                        statement,
-                        counts,
-                        new StatementResult.Changed(counts.rowsAffected(), counts.rowid()),
-                        counts,
-                        0,
-                        0);
+                : withoutRunning(workspace.any(), statement);
         if (run.hasFailed()) {
             return new Done(run.result());
         } else if (control.kind() == TransactionControl.Kind.ROLLBACK_TO) {
@@ -278,6 +287,14 @@ public final class Attempt {
 
     StatementPlanner planner() throws SQLException, TransactionEndedException {
         return record.planner(workspace.any());
+    }
+
+    /**
+     * Whether an UPDATE or DELETE keeps the write lock until it is in the log. Nothing replays it then, and nobody can
+     * change its rows.
+     */
+    boolean commitsWithLock(WritePlan write) {
+        return record.isOneStatement() && workspace.hasWriteLock() && !write.inserts();
     }
 
     boolean logsEverything() {
@@ -393,7 +410,7 @@ public final class Attempt {
     }
 
     /** The parts of a statement share its time, but not its random numbers. */
-    private RecordedStatement now(Statement statement) {
+    RecordedStatement now(Statement statement) {
         return Execution.at(clockMillis, statement);
     }
 

@@ -15,8 +15,14 @@ public enum Finding {
     REPLAY_TOO_LONG,
     /** Its transaction could not be replayed afterwards. */
     NOT_REPLAYABLE,
+    /** It is a large write that commits at once, for which the write lock saves hashes and a replay. */
+    LARGE_AND_ALONE,
     /** It writes more rows than may be locked. */
     TOO_MANY_ROWS,
+    /** Its {@link Rehearsal} has shown all that a run on the leader would. */
+    REHEARSED,
+    /** Its {@link Rehearsal} has left a doubt, which only a run can settle. */
+    NOT_REHEARSED,
     /** It has FOR UPDATE, but no table. */
     NO_TABLE_TO_LOCK
 }

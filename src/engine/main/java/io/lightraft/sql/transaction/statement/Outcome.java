@@ -22,4 +22,7 @@ public sealed interface Outcome {
 
     /** It can't run where it was attempted. */
     record Unfit(Finding finding) implements Outcome {}
+
+    /** It has not run, and would be faster with a lock on its whole table. That is worth only a short wait. */
+    record PrefersTable(LockSet table) implements Outcome {}
 }

@@ -173,6 +173,13 @@ final class RowWrite {
     private Outcome searchMany(
             WritePlan plan, WritePlan.Searched searched, Statement statement, List<@Nullable Object> values)
             throws SQLException, TransactionLost, TransactionEndedException {
+        if (record.isOneStatement() && !workspace.hasWriteLock()) {
+            return new Outcome.Unfit(Finding.LARGE_AND_ALONE);
+        }
+        boolean mayDependOnOrder = plan.effects().passesOn() || plan.effects().maySetKeysOf(plan.table());
+        if (attempt.commitsWithLock(plan) && !mayDependOnOrder) {
+            return runAlone(plan, statement);
+        }
         if (searched.largeSearch().isPresent()
                 && attempt.read(searched.largeSearch().get().bind(values), searched.columns())
                                 .result()
@@ -182,6 +189,33 @@ final class RowWrite {
             return finish(tryWithAllSteps(plan, Form.of(searched.ofRowids(rowids, values), count)));
         }
         return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
+    }
+
+    /**
+     * Runs a large write that is all of its transaction. If nobody else has a lock in its table, it need not learn which
+     * rows it changes, which takes longer than changing them.
+     */
+    private Outcome runAlone(WritePlan plan, Statement statement)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        LockSet table = new LockSet().add(LockKey.ofTable(plan.table()), LockMode.UPDATE);
+        if (locks.tryAcquire(table).isEmpty()) {
+            Optional<Outcome> blocked = awaitGuards(plan);
+            if (blocked.isPresent()) {
+                return blocked.get();
+            }
+            Optional<Execution> run = record.tryFirstWrite(workspace.any(), attempt.now(statement));
+            if (run.isPresent()) {
+                locks.hold(table);
+                record.makeUnreplayable();
+                record.setSessionCounts(run.get().after());
+                attempt.keep(
+                        run.get(), Footprint.ofRows(attempt.analysis(), plan, Optional.empty()), Optional.of(plan));
+                return new Outcome.Done(run.get().result());
+            }
+        } else if (record.takeChanceToWaitForTable()) {
+            return new Outcome.PrefersTable(table);
+        }
+        return finish(tryWithAllSteps(plan, Form.asWritten(statement, Unrepeatable.TOO_MANY_ROWS)));
     }
 
     private Outcome select(
@@ -267,7 +301,8 @@ final class RowWrite {
         boolean isLogged = trial.hasWritten() || attempt.logsEverything();
         boolean isTooLarge = trial.touched().areTooMany()
                 || !record.locker().hasRoomFor(trial.locks().size());
-        boolean endsReplays = isTooLarge || (isLogged && !trial.hasWritten());
+        boolean lacksHashes = trial.hasWritten() && attempt.commitsWithLock(trial.plan());
+        boolean endsReplays = isTooLarge || lacksHashes || (isLogged && !trial.hasWritten());
         if (endsReplays && !workspace.hasWriteLock()) {
             undo();
             return new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.NOT_REPLAYABLE);
@@ -275,6 +310,9 @@ final class RowWrite {
         boolean isReplayed = isLogged && !endsReplays && record.isReplayable();
         Set<String> used = isReplayed ? definitionsUsed(trial) : Set.of();
         Optional<Outcome> obstacle = lock(trial, used, /* needsGuards= */ isReplayed);
+        if (obstacle.isEmpty() && lacksHashes && !isTooLarge) {
+            obstacle = awaitGuards(trial.plan());
+        }
         if (obstacle.isPresent()) {
             undo();
             return obstacle.get();
@@ -338,6 +376,13 @@ final class RowWrite {
             return Optional.empty();
         }
         LockSet tables = LockSet.ofTables(unlocked, LockMode.USE);
+        locks.hold(tables);
+        return locks.acquire(tables);
+    }
+
+    /** Waits for the guards of others now, as its COMMIT can no longer give up the write lock to do so. */
+    private Optional<Outcome> awaitGuards(WritePlan plan) {
+        LockSet tables = TransactionRecord.commitLocksOf(plan.effects().written());
         locks.hold(tables);
         return locks.acquire(tables);
     }

@@ -99,8 +99,11 @@ final class StatementLocks {
 
     /** Releases what the statement has taken in any of its attempts, and doesn't keep. */
     void settle() {
-        if (locksBefore > request.lockMark()
-                || acquired > kept.stream().mapToInt(LockSet::size).sum()) {
+        int surplus = acquired;
+        for (LockSet locks : kept) {
+            surplus -= locks.size();
+        }
+        if (locksBefore > request.lockMark() || surplus > 0) {
             locker.releaseAfter(request.lockMark(), kept.toArray(LockSet[]::new));
         }
     }

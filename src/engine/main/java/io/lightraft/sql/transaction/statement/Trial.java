@@ -117,6 +117,9 @@ record Trial(
         }
         try (CommittedRows committed = record.committedRows()) {
             WriteLocks locks = record.locksOf(plan, connection, committed).addOwnRows(named, touched);
+            if (attempt.commitsWithLock(plan)) {
+                locks.skipHashes();
+            }
             if (hasWritten) {
                 if (ownRows.isEmpty() || hasMissedRows(plan, run, touched, record.planner(connection))) {
                     locks.addUnknownRows(plan.table());
