@@ -8,11 +8,9 @@ import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlTexts;
-import io.lightraft.sql.text.TextCache;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +27,11 @@ final class QuickStatements {
     /** A larger result is better streamed. */
     private static final long MAX_BYTES = 64 << 10;
 
-    /** How many runs of a query get no attempt after one that was given up. Its next values may find fewer rows. */
-    private static final int SKIPPED_RUNS = 100;
-
     private final Reads reads;
     private final ReaderPool readers;
     private final SessionTransactions transactions;
     private final RequestLog requests;
-    private final TextCache<AtomicInteger> runsToSkip = new TextCache<>();
+    private final LargeQueries largeQueries = new LargeQueries();
 
     QuickStatements(Reads reads, ReaderPool readers, SessionTransactions transactions, RequestLog requests) {
         this.reads = reads;
@@ -83,17 +78,18 @@ final class QuickStatements {
         if (query.locks()
                 || query.optimizes()
                 || (open != null && !transactions.readsLocally(open, startNanos))
-                || isSkipped(query.text())
+                || largeQueries.skips(query.text().sql())
                 || !reads.mayReadAtOnce(session, options, query)) {
             return false;
         }
         QuickResult result = readers.tryRead(session, query.statement(), MAX_TIME, MAX_BYTES);
         if (!(result instanceof QuickResult.Rows rows)) {
             if (result == QuickResult.None.NOT_SMALL) {
-                runsToSkip.put(query.text().sql(), new AtomicInteger(SKIPPED_RUNS));
+                largeQueries.gaveUp(query.text().sql());
             }
             return false;
         }
+        largeQueries.succeeded(query.text().sql());
         sink.columns(rows.columns());
         for (@Nullable Object[] row : rows.rows()) {
             sink.row(row);
@@ -105,10 +101,5 @@ final class QuickStatements {
         }
         requests.addQuery(session, query, endNanos - startNanos, rows.rows().size());
         return true;
-    }
-
-    private boolean isSkipped(SqlText query) {
-        AtomicInteger left = runsToSkip.get(query.sql());
-        return left != null && left.get() > 0 && left.getAndDecrement() > 0;
     }
 }
