@@ -64,6 +64,28 @@ class CommitWithoutReplayTests {
         }
     }
 
+    @Test
+    void itStaysOutOfTheLogWhileTheCommitBeforeItIsOverdue() {
+        try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
+            leader.time.stop();
+            leader.client(BEGIN, "UPDATE parent SET n = 3 WHERE id = 3", "COMMIT");
+            Client first = leader.client(BEGIN, "UPDATE parent SET n = 1 WHERE id = 1");
+            Client second = leader.client(BEGIN, "UPDATE parent SET n = 2 WHERE id = 2");
+            leader.log.pauseApplying(true);
+            CompletableFuture<String> overdue = leader.enqueue(() -> first.ask("COMMIT"));
+            leader.awaitUntil(() -> leader.log.unappliedCount() == 1);
+            leader.advance(Duration.ofSeconds(1));
+            int lockRequests = leader.log.lockRequests();
+
+            CompletableFuture<String> later = leader.enqueue(() -> second.ask("COMMIT"));
+
+            // The lock is granted only when all earlier entries are applied.
+            leader.awaitUntil(() -> leader.log.lockRequests() > lockRequests);
+            leader.log.pauseApplying(false);
+            assertThat(List.of(overdue.join(), later.join())).containsOnly(Answer.OK);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             SELECT n FROM parent WHERE id = 1 FOR UPDATE | UPDATE parent SET n = 9 WHERE id = 1

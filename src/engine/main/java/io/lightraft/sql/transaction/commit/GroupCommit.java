@@ -83,7 +83,7 @@ public final class GroupCommit {
     }
 
     /** A group that is in the log, but not applied yet. */
-    private record InFlight(WriteLock<List<StatementResult>> lock, int members) {}
+    private record InFlight(WriteLock<List<StatementResult>> lock, int members, long appendedNanos) {}
 
     /**
      * How a group gets the write lock.
@@ -220,8 +220,13 @@ public final class GroupCommit {
         return Optional.of(new Start(
                 Optional.ofNullable(inFlight.peekLast())
                         .map(InFlight::lock)
-                        .filter(lock -> noneNeedsCheck(lock.term())),
+                        .filter(lock -> !mayBeStuck() && noneNeedsCheck(lock.term())),
                 waiting.getLast().deadline));
+    }
+
+    /** A COMMIT behind entries that never commit has an unknown outcome. One that still waits can be rolled back. */
+    private synchronized boolean mayBeStuck() {
+        return pacing.isOverdue(time.nanoTime() - inFlight.getFirst().appendedNanos);
     }
 
     private void refused(@Nullable Throwable failure) {
@@ -301,7 +306,7 @@ public final class GroupCommit {
     private synchronized void noteAppending(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
         if (group.stream().allMatch(passed -> passed.record().isCoveredByLocks())) {
             coverage.extend(group.size());
-            inFlight.add(new InFlight(lock, group.size()));
+            inFlight.add(new InFlight(lock, group.size(), time.nanoTime()));
         } else {
             coverage.reset();
             inFlight.clear();

@@ -13,6 +13,8 @@ public final class Pacing {
 
     private static final long MAX_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
+    private static final int FEW_ROUNDS = 3;
+
     /** Rounds that take this much longer than the fastest are queueing for a processor or a disk. */
     private static final double CONGESTED_SLOWDOWN = 1.5;
 
@@ -49,6 +51,11 @@ public final class Pacing {
     /** Whether rounds slow each other down. Otherwise they mostly wait for the network, and each COMMIT can have its own. */
     boolean isCongested() {
         return usualNanos > CONGESTED_SLOWDOWN * fastestNanos;
+    }
+
+    /** Whether a round that has taken this long so far may be stuck. */
+    boolean isOverdue(long nanos) {
+        return lastSize > 0 && nanos > FEW_ROUNDS * Math.max(usualNanos, (double) lastNanos);
     }
 
     /** Notes how many transactions a round has served, and how long it took. */
@@ -99,7 +106,7 @@ public final class Pacing {
         if (!isCongested() || isLargeEnough(waiting, inFlight)) {
             return 0;
         }
-        long affordableNanos = Math.min(Math.max(3 * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);
+        long affordableNanos = Math.min(Math.max(FEW_ROUNDS * lastNanos, ranNanos / 4), MAX_DELAY_NANOS);
         return Math.max(0, affordableNanos - waitedNanos);
     }
 
