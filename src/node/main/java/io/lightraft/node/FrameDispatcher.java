@@ -88,8 +88,6 @@ final class FrameDispatcher<R> {
         }
         if (message instanceof Message.RequestPreVote request) {
             core.failover.otherCampaigns(request);
-        } else if (message instanceof Message.HeartbeatResponse response) {
-            core.output.heartbeats.received(response);
         }
         core.health.received(message);
         if (message instanceof Message.InstallSnapshot install) {

@@ -3,7 +3,6 @@ package io.lightraft.node;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.read.LinearizableReads;
-import io.lightraft.node.read.ReadHeartbeats;
 import io.lightraft.node.snapshot.FollowerCatchUp;
 import io.lightraft.raft.api.Message;
 import io.lightraft.raft.api.ReadState;
@@ -12,7 +11,6 @@ import io.lightraft.raft.api.Ready;
 /** Passes the output of the consensus core to the parts of the replica that act on it. Owned by the raft loop. */
 final class ReadyDispatcher {
 
-    final ReadHeartbeats heartbeats = new ReadHeartbeats(this::send);
     private final LinearizableReads reads;
     private final ReadLeases leases;
     private final NodeHealth health;
@@ -31,7 +29,6 @@ final class ReadyDispatcher {
     void handOut(Ready output) {
         leases.publish(output.messages());
         for (ReadState state : output.readStates()) {
-            heartbeats.confirmed();
             reads.confirmed(state.context(), state.index());
         }
         for (Message message : output.messages()) {
@@ -43,15 +40,9 @@ final class ReadyDispatcher {
                 effects.apply(apply);
             } else if (message instanceof Message.InstallSnapshot install) {
                 catchUp.send(install);
-            } else if (message instanceof Message.Heartbeat heartbeat) {
-                heartbeats.send(heartbeat);
             } else {
-                send(message);
+                effects.send(message.to(), leases.frameOf(message));
             }
         }
-    }
-
-    private void send(Message message) {
-        effects.send(message.to(), leases.frameOf(message));
     }
 }

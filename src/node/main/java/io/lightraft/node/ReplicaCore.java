@@ -96,7 +96,7 @@ public final class ReplicaCore<R> {
     private final RulesUpgrade upgrade;
     private final ComparisonSchedule comparisons;
     final LeaderFailover failover;
-    final ReadyDispatcher output;
+    private final ReadyDispatcher output;
     private final LongSupplier wallClockMillis;
     final FrameDispatcher<R> frames = new FrameDispatcher<>(this);
 
@@ -439,7 +439,6 @@ public final class ReplicaCore<R> {
         catchUp.tick();
         raft.tick();
         reads.tick();
-        output.heartbeats.tick();
         membership.tick(nowMillis, tickCount % RESEND_TICKS == 0);
         if (tickCount % RESEND_TICKS == 0) {
             proposals.resendIfStuck();
