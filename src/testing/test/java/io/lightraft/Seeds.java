@@ -14,11 +14,12 @@ public final class Seeds {
     }
 
     /**
-     * Returns the seeds from 1 to {@code all}, or the first 4 % of them. {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE}
-     * selects others.
+     * Returns the seeds from 1 to {@code all}, or the first 4 % of them. {@code -Dseeds.percent} chooses another share,
+     * and {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE} other seeds.
      */
     public static long[] upTo(int all) {
-        int last = Boolean.getBoolean("thorough") ? all : (all + 24) / 25;
+        int percent = Integer.getInteger("seeds.percent", Boolean.getBoolean("thorough") ? 100 : 4);
+        int last = (all * percent + 99) / 100;
         String[] range = System.getProperty("seeds", "1-" + last).split("-");
         return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
                 .toArray();

@@ -37,7 +37,7 @@ class GeneratedTransactionTests {
     void aloneATransactionEqualsPlainSqlite(Subject subject) throws SQLException {
         List<Mode> modes =
                 List.of(Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.READ_COMMITTED, Mode.DEFERRED, Mode.IMMEDIATE);
-        playSeeds(subject, 10, seed -> List.of(modes.get((int) ((seed - 1) % modes.size()))));
+        playSeeds(subject, 20, seed -> List.of(modes.get((int) ((seed - 1) % modes.size()))));
     }
 
     @ParameterizedTest
