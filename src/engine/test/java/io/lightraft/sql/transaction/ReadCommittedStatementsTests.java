@@ -171,6 +171,13 @@ class ReadCommittedStatementsTests {
                 "UPDATE OR FAIL team SET score = score * 40; SELECT changes()",
                 "INSERT INTO ranking VALUES('a', 1)",
                 "UPDATE pair SET n = 1 WHERE a = 1",
+                "WITH pair AS (SELECT 1 a, 1 b, 9 n) DELETE FROM pair WHERE n = 9",
+                "WITH x AS (SELECT 1), [Pair](a, b, n) AS MATERIALIZED (VALUES(1, 1, 9)) UPDATE pair SET n = n + (SELECT 1)",
+                "WITH pair AS NOT MATERIALIZED (SELECT 1 a, 1 b) UPDATE pair SET n = 1 FROM team WHERE team.id = b",
+                "WITH team AS (SELECT 1 id, 1 rowid, 99 score) UPDATE team SET code = 'x' WHERE score > 25",
+                "WITH team AS (SELECT 'a' id, 'b' rowid FROM player) SELECT id FROM team FOR UPDATE",
+                "INSERT INTO team(code) VALUES('new') ON CONFLICT DO UPDATE SET score = 1 RETURNING id",
+                "INSERT INTO team(code) VALUES('c1') ON CONFLICT DO UPDATE SET score = excluded.id; SELECT last_insert_rowid()",
                 "INSERT INTO search VALUES('a')",
                 "INSERT INTO guarded(n) VALUES(1)",
                 "DELETE FROM note WHERE id = 1; SELECT rowid FROM audit"

@@ -122,6 +122,15 @@ public final class Tokens {
                 : 0;
     }
 
+    /** Whether a WITH clause at any depth defines a name, in lower case, and so hides a table of that name from queries. */
+    public boolean definesCommonTable(String name) {
+        return IntStream.range(0, size())
+                .filter(at -> isName(at) && name(at).equals(name))
+                .map(at -> get(at + 1).isOther('(') ? after(at + 1) : at + 1)
+                .anyMatch(
+                        as -> areAt(as, "AS") && (get(as + 1).isOther('(') || isAnyAt(as + 1, "MATERIALIZED", "NOT")));
+    }
+
     /** Whether a range reads a table: with SELECT, or as in {@code x IN name}. */
     public boolean hasSubquery(int from, int to) {
         return IntStream.range(from, to)

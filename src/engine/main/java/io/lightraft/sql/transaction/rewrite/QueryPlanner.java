@@ -146,8 +146,8 @@ final class QueryPlanner {
             int alias = tokens.after(isFunction ? name + 1 : name);
             alias += tokens.areAt(alias, "AS") ? 1 : 0;
             boolean hasAlias = alias < next && !tokens.isAnyAt(alias, AFTER_TABLE);
-            Optional<TableShape> table =
-                    tokens.isName(name) && !isFunction ? schema.table(tokens.name(name)) : Optional.empty();
+            boolean isStored = tokens.isName(name) && !isFunction && !tokens.definesCommonTable(tokens.name(name));
+            Optional<TableShape> table = isStored ? schema.table(tokens.name(name)) : Optional.empty();
             items.add(
                     new Item(tokens.name(hasAlias ? alias : name), table.filter(TableShape::hasRowLocks), isFunction));
             at = next + 1;

@@ -92,6 +92,8 @@ final class WritePlanner {
         int from = tokens.find(set, where, "FROM");
         if (!table().hasRowLocks()) {
             return Unrepeatable.UNKNOWN_ROWS;
+        } else if (tokens.definesCommonTable(write.table)) {
+            return Unrepeatable.NO_EQUAL_FORM; // a search would read that instead of the table
         } else if (from < where) {
             return joined(from);
         } else if (table().isVirtual() && tokens.names(set, where).contains(write.table)) {
