@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -138,7 +139,7 @@ public final class WriteEffects {
         return mayFailPartly;
     }
 
-    /** Whether a trigger would notice that an INSERT was given its rowid, or may take that rowid itself. */
+    /** Whether a trigger would notice that an INSERT was given its rowid, or may change which rowid is next. */
     boolean triggersAffectRowids() {
         return triggersAffectRowids;
     }
@@ -264,17 +265,16 @@ public final class WriteEffects {
             }
         }
 
-        /** Whether a BEFORE INSERT trigger uses nothing but the new row's given values, as one that validates them does. */
-        private boolean onlyChecksValues(Tokens trigger, int on) throws SQLException {
-            Set<String> names = trigger.names(on, trigger.size());
-            boolean usesTables = !Collections.disjoint(names, Set.of("from", "insert", "replace", "update"))
-                    || IntStream.range(on, trigger.size())
-                            .anyMatch(at -> trigger.areAt(at, "IN")
-                                    && !trigger.get(at + 1).isOther('('));
-            return !usesTables
-                    && schema.table(target)
-                            .filter(table -> !table.mayShowRowid(names))
-                            .isPresent();
+        /** In a BEFORE INSERT trigger, a rowid that is left to SQLite reads as -1. */
+        private boolean mayReadNewRowid(Tokens trigger, int on) throws SQLException {
+            Set<String> columns = IntStream.range(on, trigger.size())
+                    .filter(at -> trigger.name(at).equals("new")
+                            && trigger.get(at + 1).isOther('.'))
+                    .mapToObj(at -> trigger.name(at + 2))
+                    .collect(Collectors.toSet());
+            return schema.table(target)
+                    .map(table -> table.mayShowRowid(columns))
+                    .orElse(true);
         }
 
         private void addTrigger(Change change, SourceText trigger) throws SQLException {
@@ -298,9 +298,8 @@ public final class WriteEffects {
             mayFailPartly |= tokens.names(on, end).contains("fail");
             boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
             hasEarlyTriggers |= !isAfter;
-            if (!isAfter && change.verb == Verb.INSERT && change.table.equals(target)) {
-                triggersAffectRowids |= !onlyChecksValues(tokens, on);
-            }
+            boolean precedesRowid = !isAfter && change.verb == Verb.INSERT && change.table.equals(target);
+            triggersAffectRowids |= precedesRowid && mayReadNewRowid(tokens, on);
             int at = 1
                     + tokens.find(
                             on,
@@ -314,6 +313,7 @@ public final class WriteEffects {
                 String statement = trigger.cut(at, semicolon).sql();
                 if (SqlHead.of(statement).countsRows()) {
                     add(new WriteText(statement), change.resolution, Cause.TRIGGER);
+                    triggersAffectRowids |= precedesRowid && writtenByTriggers.contains(target);
                 }
                 at = semicolon + 1;
             }

@@ -84,7 +84,7 @@ final class RowWrite {
         }
         WritePlan.Method method = record.hasTemporary(plan.table()) ? Unrepeatable.NO_EQUAL_FORM : plan.method();
         if (method instanceof Unrepeatable why) {
-            return runGuarded(plan, statement, why);
+            return runGuardedWithRowid(plan, statement, values, why);
         } else if (method instanceof WritePlan.Searched searched) {
             return search(plan, searched, statement, values);
         } else if (method instanceof WritePlan.Computed computed) {
@@ -102,8 +102,32 @@ final class RowWrite {
     /** Runs a statement as it was written. It takes its guards first, as it may be too slow to run twice. */
     private Outcome runGuarded(WritePlan plan, Statement statement, Unrepeatable why)
             throws SQLException, TransactionLost, TransactionEndedException {
+        return runGuarded(plan, connection -> Form.asWritten(statement, why), why);
+    }
+
+    private Outcome runGuarded(WritePlan plan, FormSource form, Unrepeatable why)
+            throws SQLException, TransactionLost, TransactionEndedException {
         Optional<Outcome> blocked = guard(plan, why);
-        return blocked.isPresent() ? blocked.get() : finish(tryWithAllSteps(plan, Form.asWritten(statement, why)));
+        if (blocked.isPresent()) {
+            return blocked.get();
+        }
+        TransactionConnection connection = workspace.with(attempt.neededSteps());
+        return finish(Trial.run(attempt, connection, plan, form.on(connection)));
+    }
+
+    /** An INSERT of one row gets its rowid, which then stays if the guard gives way. More rows could leave gaps. */
+    private Outcome runGuardedWithRowid(
+            WritePlan plan, Statement statement, List<@Nullable Object> values, Unrepeatable why)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        Optional<Numbering> numbering = plan.numbering().filter(row -> row.own().size() == 1 && row.generates(values));
+        if (numbering.isEmpty() || record.hasTemporary(plan.table())) {
+            return runGuarded(plan, statement, why);
+        }
+        FormSource form = connection -> new GeneratedRowids(record, connection)
+                .number(numbering.get(), values)
+                .map(insert -> Form.guarded(insert, why))
+                .orElse(Form.asWritten(statement, why));
+        return runGuarded(plan, form, why);
     }
 
     /** Runs a statement as it was written that is expected to fail, or to find no row. */
@@ -237,19 +261,14 @@ final class RowWrite {
         if (selected.counting().isEmpty()) {
             return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
         }
-        Optional<Outcome> blocked = guard(plan, Unrepeatable.TOO_MANY_ROWS);
-        if (blocked.isPresent()) {
-            return blocked.get();
-        }
-        TransactionConnection connection = workspace.with(attempt.neededSteps());
-        Form form = new GeneratedRowids(record, connection)
+        FormSource form = connection -> new GeneratedRowids(record, connection)
                 .count(
                         plan.numbering().orElseThrow().table(),
                         selected.counting().get(),
                         values)
                 .map(Form::counted)
                 .orElse(Form.asWritten(statement, Unrepeatable.TOO_MANY_ROWS));
-        return finish(Trial.run(attempt, connection, plan, form));
+        return runGuarded(plan, form, Unrepeatable.TOO_MANY_ROWS);
     }
 
     /** Runs a statement that has the results of the original's queries as its values. */

@@ -79,9 +79,11 @@ record Trial(
 
         /** An INSERT that is replayed with its query, but has its rowids. */
         static Form counted(Statement insert) {
-            Numbering.Numbered numbered = new Numbering.Numbered(insert, List.of(), List.of());
-            return new Form(
-                    insert, 0, Optional.empty(), Optional.of(numbered), Optional.of(Unrepeatable.TOO_MANY_ROWS));
+            return guarded(new Numbering.Numbered(insert, List.of(), List.of()), Unrepeatable.TOO_MANY_ROWS);
+        }
+
+        static Form guarded(Numbering.Numbered insert, Unrepeatable why) {
+            return new Form(insert.statement(), 0, Optional.empty(), Optional.of(insert), Optional.of(why));
         }
 
         static Form asWritten(Statement statement, Unrepeatable why) {
