@@ -38,7 +38,8 @@ public record Conflict(String cause, String statement) {
     public static Conflict ofLockedRow(String table) {
         return new Conflict(
                 "a locked row of " + Token.quoted(table)
-                        + " was changed by a client that doesn't use READ COMMITTED, or by a change of the schema",
+                        + " was changed by a client that doesn't use READ COMMITTED, by a change of the schema, or by"
+                        + " a write whose table lock gave way in a deadlock",
                 "");
     }
 
