@@ -58,18 +58,21 @@ class LargeTransactionTests {
         assertThat(batch.run("COMMIT").rows("SELECT n FROM item WHERE id = 0")).isEqualTo("9");
     }
 
-    @Test
-    void aLargeInsertKeepsItsKeysIfANestedTransactionGeneratesOneInItsTable() {
+    @ParameterizedTest
+    @ValueSource(ints = {3_000, 9_000, ROWS})
+    void aLargeInsertKeepsItsKeysIfANestedTransactionGeneratesOneInItsTable(int rows) {
+        leader.create("CREATE TABLE wide(id INTEGER PRIMARY KEY, item, a, b, c, d, e)");
         leader.time.stop();
-        Client outer = leader.client(BEGIN, "INSERT INTO part(item) SELECT id FROM item ORDER BY id");
-        Client inner = leader.client(BEGIN, "INSERT INTO part(name) VALUES('nested')");
+        Client outer = leader.client(
+                BEGIN, "INSERT INTO wide(item, a, b, c, d, e) SELECT id, n, n, n, n, n FROM item LIMIT " + rows);
+        Client inner = leader.client(BEGIN, "INSERT INTO wide(a) VALUES('nested')");
         CompletableFuture<String> commit = leader.start(() -> inner.ask("COMMIT"));
         leader.advance(Duration.ofSeconds(3));
         leader.advance(Duration.ofSeconds(3));
 
         assertThat(commit.join()).isEqualTo(Answer.OK);
-        assertThat(outer.run("COMMIT").rows("SELECT count(*), sum(id = item), max(id) FROM part"))
-                .isEqualTo("%d:%d:%d".formatted(ROWS + 1, ROWS, ROWS + 1));
+        assertThat(outer.run("COMMIT").rows("SELECT count(*), sum(id = item), max(id) FROM wide"))
+                .isEqualTo("%d:%d:%d".formatted(rows + 1, rows, rows + 1));
     }
 
     @ParameterizedTest

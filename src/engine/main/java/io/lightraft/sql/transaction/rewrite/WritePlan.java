@@ -80,7 +80,7 @@ public record WritePlan(
     /**
      * An INSERT whose rows come from a query. That runs first, and the INSERT is planned again with its rows.
      *
-     * @param counting for too many rows, if it leaves all their rowids to SQLite: the INSERT with one more value, after
+     * @param counting for rows that can't be listed, if it leaves all their rowids to SQLite: the INSERT with one more value, after
      *     which it numbers them
      */
     public record Selected(SqlFragment query, SqlFragment before, SqlFragment after, Optional<SqlFragment> counting)

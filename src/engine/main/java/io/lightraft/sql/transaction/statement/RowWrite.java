@@ -170,9 +170,11 @@ final class RowWrite {
                 || found.rows().isEmpty()) {
             return runForResult(plan, statement);
         }
-        return found.rows().size() == 1
-                ? runInstead(computed.ofRow(found.rows().get(0), values), plan, statement)
-                : runGuarded(plan, statement, Unrepeatable.SUBQUERY_IN_SET);
+        if (found.rows().size() > 1) {
+            return runGuarded(plan, statement, Unrepeatable.SUBQUERY_IN_SET);
+        }
+        Statement withResults = computed.ofRow(found.rows().get(0), values);
+        return canRunInstead(withResults) ? run(withResults) : runGuarded(plan, statement, Unrepeatable.NO_EQUAL_FORM);
     }
 
     private Outcome search(
@@ -249,37 +251,40 @@ final class RowWrite {
                 || found.rows().isEmpty()) {
             return runForResult(plan, statement);
         }
-        return found.rows().size() > WritePlan.MAX_LISTED_ROWS
-                ? selectMany(plan, selected, statement, values)
-                : runInstead(selected.ofRows(found.rows(), values), plan, statement);
+        if (found.rows().size() > WritePlan.MAX_LISTED_ROWS) {
+            return selectGuarded(plan, statement, selected.counting(), values, Unrepeatable.TOO_MANY_ROWS);
+        }
+        Statement withResults = selected.ofRows(found.rows(), values);
+        return canRunInstead(withResults)
+                ? run(withResults)
+                : selectGuarded(plan, statement, selected.counting(), values, Unrepeatable.NO_EQUAL_FORM);
     }
 
     /** Its rowids must not depend on those that others commit, if its guard gives way. */
-    private Outcome selectMany(
-            WritePlan plan, WritePlan.Selected selected, Statement statement, List<@Nullable Object> values)
+    private Outcome selectGuarded(
+            WritePlan plan,
+            Statement statement,
+            Optional<SqlFragment> counting,
+            List<@Nullable Object> values,
+            Unrepeatable why)
             throws SQLException, TransactionLost, TransactionEndedException {
-        if (selected.counting().isEmpty()) {
-            return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
+        if (counting.isEmpty()) {
+            return runGuarded(plan, statement, why);
         }
         FormSource form = connection -> new GeneratedRowids(record, connection)
-                .count(
-                        plan.numbering().orElseThrow().table(),
-                        selected.counting().get(),
-                        values)
-                .map(Form::counted)
-                .orElse(Form.asWritten(statement, Unrepeatable.TOO_MANY_ROWS));
-        return runGuarded(plan, form, Unrepeatable.TOO_MANY_ROWS);
+                .count(plan.numbering().orElseThrow().table(), counting.get(), values)
+                .map(insert -> Form.counted(insert, why))
+                .orElse(Form.asWritten(statement, why));
+        return runGuarded(plan, form, why);
     }
 
-    /** Runs a statement that has the results of the original's queries as its values. */
-    private Outcome runInstead(Statement withResults, WritePlan plan, Statement statement)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        boolean isEqual = SqlFragment.areExact(withResults.positional())
+    /** Whether a statement that has the results of the original's queries as its values can take its place. */
+    private boolean canRunInstead(Statement withResults) throws SQLException, TransactionEndedException {
+        return SqlFragment.areExact(withResults.positional())
                 && attempt.planner()
                         .write(withResults.sql())
                         .filter(other -> other.method() != Unrepeatable.TOO_LONG)
                         .isPresent();
-        return isEqual ? run(withResults) : runGuarded(plan, statement, Unrepeatable.NO_EQUAL_FORM);
     }
 
     private Trial tryWithAllSteps(WritePlan plan, Form form)

@@ -78,8 +78,8 @@ record Trial(
         }
 
         /** An INSERT that is replayed with its query, but has its rowids. */
-        static Form counted(Statement insert) {
-            return guarded(new Numbering.Numbered(insert, List.of(), List.of()), Unrepeatable.TOO_MANY_ROWS);
+        static Form counted(Statement insert, Unrepeatable why) {
+            return guarded(new Numbering.Numbered(insert, List.of(), List.of()), why);
         }
 
         static Form guarded(Numbering.Numbered insert, Unrepeatable why) {
