@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Plans statements with the help of one connection, and keeps the plans in a {@link Cache}. */
@@ -32,6 +33,10 @@ public final class StatementPlanner {
 
     /** The tokens of a longer write would take too much memory. */
     private static final int MAX_REWRITTEN_CHARS = 128 << 10;
+
+    /** The functions that may treat a JSON argument differently from the same text. */
+    private static final Pattern JSON_CONSUMER = Pattern.compile(
+            "jsonb?_(?!(valid|type|extract|array_length|error_position)\\b)|subtype", Pattern.CASE_INSENSITIVE);
 
     /** The plans for one version of the schema, which connections share. Thread-safe. */
     public static final class Cache {
@@ -112,6 +117,11 @@ public final class StatementPlanner {
             }
         }
         return false;
+    }
+
+    /** Whether some SQL could tell JSON from the same text. */
+    static boolean mayConsumeJson(String sql) {
+        return JSON_CONSUMER.matcher(sql).find();
     }
 
     /** Plans a SELECT, or any statement with locking clauses. Empty if it can only lock whole tables. */

@@ -232,11 +232,6 @@ public final class TableShape {
         return hidesConflicts;
     }
 
-    /** Whether a check or a generated column could tell JSON from the same text. */
-    boolean usesJson() {
-        return AsciiCase.contains(definition.sql(), "json_") || AsciiCase.contains(definition.sql(), "jsonb_");
-    }
-
     public List<ForeignKey> foreignKeys() {
         return foreignKeys;
     }

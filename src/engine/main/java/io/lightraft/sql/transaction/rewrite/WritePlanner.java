@@ -183,7 +183,7 @@ final class WritePlanner {
 
     private Method computed(SqlFragment rows) throws SQLException {
         int where = write.where();
-        if ((effects.passesOn() || table().usesJson()) && schema.mayMakeJson(tokens, write.set(), where)) {
+        if (write.passesJsonOn(table(), effects) && schema.mayMakeJson(tokens, write.set(), where)) {
             return Unrepeatable.NO_EQUAL_FORM;
         }
         int firstValue = source.parameterCount() + table().keyWidth();

@@ -178,6 +178,13 @@ final class WriteText {
                         && (tokens.get(at + 2).isOther('(') || tokens.areAt(at + 2, "DO")));
     }
 
+    /** Whether a trigger, the table's definition or a later clause could tell a new JSON value from the same text. */
+    boolean passesJsonOn(TableShape shape, WriteEffects effects) {
+        return effects.passesOn()
+                || StatementPlanner.mayConsumeJson(shape.definition().sql())
+                || StatementPlanner.mayConsumeJson(source.cut(upsert(), order()).sql());
+    }
+
     /** Returns the columns that an UPDATE or a DO UPDATE sets, in lower case. */
     Set<String> assigned() {
         Set<String> columns = new HashSet<>();
