@@ -42,7 +42,8 @@ class LargeTransactionTests {
                 "UPDATE item SET n = 1 WHERE n = 0",
                 "DELETE FROM item WHERE n = 0",
                 "INSERT INTO part(item) SELECT id FROM item WHERE n = 0",
-                "UPDATE item SET n = (SELECT count(*) + 1 FROM other) WHERE n = 0"
+                "UPDATE item SET n = (SELECT count(*) + 1 FROM other) WHERE n = 0",
+                "UPDATE item SET n = one FROM (SELECT 1 AS one) WHERE n = 0"
             })
     void afterALargeWriteItWaitsForARowAndCommits(String write) {
         leader.client("INSERT INTO item VALUES(0, 7)");
@@ -102,6 +103,15 @@ class LargeTransactionTests {
 
         assertThat(List.of(locking.ask(insert), locking.run("COMMIT").rows(content)))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void anUpdateWhoseValuesAreTooLargeToListIsRecordedAsItWasWritten() {
+        Client batch =
+                leader.client(BEGIN, "UPDATE item SET n = (SELECT zeroblob(5000) WHERE id > 0) WHERE id <= 5000");
+
+        assertThat(batch.run("COMMIT").rows("SELECT sum(length(n)) FROM item WHERE id <= 5000"))
+                .isEqualTo("25000000");
     }
 
     @Test

@@ -143,6 +143,11 @@ enum PlantedTransactionBug {
             "tokens.hasSubquery(set, where)",
             "false",
             "transaction.RowLockTests#replays"),
+    RETURNED_VALUES_ARE_NOT_RECORDED(
+            "transaction/statement/RowWrite.java",
+            "returned.ofRows(changed.rows(), values)",
+            "statement",
+            "transaction.RowLockTests#replays"),
     A_TABLE_OF_TRIGGERS_IS_READ_WITHOUT_A_GUARD(
             "transaction/statement/Attempt.java",
             "record.unstable().isEmpty()",

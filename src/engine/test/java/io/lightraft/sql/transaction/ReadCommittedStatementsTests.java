@@ -165,6 +165,16 @@ class ReadCommittedStatementsTests {
                 "UPDATE team SET score = oid FROM (SELECT 7 AS oid)",
                 "UPDATE team SET score = 0 FROM player RIGHT JOIN note USING(id) WHERE team.id = 3",
                 "UPDATE note SET body = edits FROM team WHERE team.id = note.id",
+                "UPDATE note SET body = (SELECT sum(edits) FROM note) || (SELECT count(*) FROM audit) RETURNING *",
+                "UPDATE team SET score = (SELECT sum(score) FROM ranking) WHERE code > 'c1'",
+                "UPDATE team AS t SET (score) = (SELECT count(*) || '' FROM player WHERE team = t.id) RETURNING id, score",
+                "UPDATE team SET score = 1, score = p.id FROM player p JOIN pair ON b = p.id WHERE p.id = team.id",
+                "UPDATE team SET score = 400 * id + (SELECT count(*) FROM player)",
+                "UPDATE OR IGNORE team SET score = 400 * id + (SELECT count(*) FROM player)",
+                "UPDATE team SET score = (SELECT 1) + id RETURNING abs(-9223372036854775806 - score)",
+                "UPDATE player SET team = (SELECT max(id) FROM team) - id; UPDATE player SET team = (SELECT 9) + id",
+                "UPDATE note SET body = (SELECT CAST(x'ff' AS TEXT)) || id RETURNING hex(body)",
+                "WITH v(i, x) AS (VALUES(1, 1.0), (2, x'00')) UPDATE note SET body = x FROM v WHERE i = id; SELECT changes()",
                 "REPLACE INTO team VALUES(5, 'c3', 0)",
                 "INSERT INTO team VALUES(5, 'c3', 0) ON CONFLICT DO UPDATE SET score = 1",
                 "INSERT OR IGNORE INTO team VALUES(3, 'a', 0), (4, 'b', 0)",
@@ -184,6 +194,24 @@ class ReadCommittedStatementsTests {
             })
     void theseAreReplayedWithoutTheWriteLockToo(String statements) {
         theseNeedNoDatabaseLock(statements);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ranked", "main.ranked", "(ranked)", "team, 'Ranked'", "team JOIN ranked", "places"})
+    void aSubqueryThatReadsTheUpdatedTableSeesItsRowsInTheSameOrder(String source) {
+        for (String setup : List.of(
+                "CREATE TABLE ranked(place, points)",
+                "CREATE INDEX by_place ON ranked(place)",
+                "CREATE VIEW places AS SELECT * FROM ranked",
+                "INSERT INTO ranked VALUES(3, 1), (2, 1), (1, 1)")) {
+            compare(Statement.of(setup));
+        }
+        begin();
+
+        compare(Statement.of("UPDATE ranked AS r SET points = (SELECT sum(points) FROM " + source
+                + " WHERE place <= r.place) WHERE place > 0"));
+
+        compare(Statement.of("SELECT * FROM ranked"));
     }
 
     @ParameterizedTest

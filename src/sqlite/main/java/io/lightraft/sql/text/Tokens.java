@@ -131,6 +131,14 @@ public final class Tokens {
                         as -> areAt(as, "AS") && (get(as + 1).isOther('(') || isAnyAt(as + 1, "MATERIALIZED", "NOT")));
     }
 
+    /** Whether a token is in a place where a query could name a table of the main schema that it reads. */
+    public boolean mayBeTable(int at) {
+        Token before = get(at - 1);
+        boolean followsSchema = before.isOther('.') && name(at - 2).equals("main");
+        boolean beginsItem = isAnyAt(at - 1, "FROM", "JOIN", "IN") || before.isOther(',') || before.isOther('(');
+        return isName(at) && (followsSchema || beginsItem) && !get(at + 1).isOther('.');
+    }
+
     /** Whether a range reads a table: with SELECT, or as in {@code x IN name}. */
     public boolean hasSubquery(int from, int to) {
         return IntStream.range(from, to)

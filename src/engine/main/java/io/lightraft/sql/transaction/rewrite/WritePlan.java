@@ -27,7 +27,7 @@ public record WritePlan(
     /** The most rows that are listed in a rewritten statement. */
     public static final int MAX_LISTED_ROWS = 10_000;
 
-    public sealed interface Method permits Unrepeatable, Keyed, Searched, Computed, Selected, Values {}
+    public sealed interface Method permits Unrepeatable, Keyed, Searched, Computed, Returned, Selected, Values {}
 
     /** An UPDATE or DELETE with a whole unique key, which is recorded as it is. */
     public record Keyed() implements Method {}
@@ -68,12 +68,29 @@ public record WritePlan(
      *
      * @param query selects the key and the new values, of at most two rows
      * @param update takes the statement's values, followed by a row of the query
+     * @param ofSeveral how it runs if it finds more
      */
-    public record Computed(SqlFragment query, SqlFragment update) implements Method {
+    public record Computed(SqlFragment query, SqlFragment update, Method ofSeveral) implements Method {
         public Statement ofRow(List<@Nullable Object> row, List<@Nullable Object> given) {
             List<@Nullable Object> values = new ArrayList<>(given);
             values.addAll(row);
             return update.bind(values);
+        }
+    }
+
+    /**
+     * An UPDATE whose new values come from other tables. A variant that returns them runs first and is undone, and it is
+     * recorded with those.
+     *
+     * @param count selects about how many rows it changes, and stops after more than {@link #MAX_LISTED_ROWS}
+     * @param probe returns the rowid and the new values of each row
+     * @param otherwise why it takes guards if it can't be recorded like that
+     */
+    public record Returned(
+            SqlFragment count, SqlFragment probe, SqlFragment before, SqlFragment after, Unrepeatable otherwise)
+            implements Method {
+        public Statement ofRows(List<List<@Nullable Object>> rows, List<@Nullable Object> given) {
+            return withRows(before, rows, after, given);
         }
     }
 
@@ -86,13 +103,18 @@ public record WritePlan(
     public record Selected(SqlFragment query, SqlFragment before, SqlFragment after, Optional<SqlFragment> counting)
             implements Method {
         public Statement ofRows(List<List<@Nullable Object>> rows, List<@Nullable Object> given) {
-            List<@Nullable Object> values = new ArrayList<>(given);
-            List<SqlFragment> texts = new ArrayList<>();
-            for (List<@Nullable Object> row : rows) {
-                texts.add(SqlFragment.row(row, values));
-            }
-            return before.then(SqlFragment.join(", ", texts)).then(after).bind(values);
+            return withRows(before, rows, after, given);
         }
+    }
+
+    private static Statement withRows(
+            SqlFragment before, List<List<@Nullable Object>> rows, SqlFragment after, List<@Nullable Object> given) {
+        List<@Nullable Object> values = new ArrayList<>(given);
+        List<SqlFragment> texts = new ArrayList<>();
+        for (List<@Nullable Object> row : rows) {
+            texts.add(SqlFragment.row(row, values));
+        }
+        return before.then(SqlFragment.join(", ", texts)).then(after).bind(values);
     }
 
     /**

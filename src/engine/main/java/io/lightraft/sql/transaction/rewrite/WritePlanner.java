@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
 import io.lightraft.sql.transaction.rewrite.WritePlan.Method;
 import java.sql.SQLException;
@@ -9,11 +10,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Makes the {@link WritePlan} of one statement. */
 final class WritePlanner {
 
     private static final List<String> COUNT_FUNCTIONS = List.of("last_insert_rowid", "changes");
+
+    /** The alias of the rows in a {@link WritePlan.Returned}. */
+    private static final String NEW_VALUES = Token.quoted("new values");
 
     private final StatementPlanner schema;
     private final WriteText write;
@@ -117,18 +123,18 @@ final class WritePlanner {
     private Method joined(int from) throws SQLException {
         int where = write.where();
         boolean hasOneTable = tokens.findComma(from, where) == where && tokens.find(from, where, "JOIN") == where;
-        // With FROM, SQLite computes all new values before the first trigger runs.
-        if (!hasOneTable || effects.passesOn() || write.order() < tokens.size()) {
-            return Unrepeatable.JOIN;
-        }
         SqlFragment own = SqlFragment.of("FROM").then(source.cut(write.target, write.set()));
         SqlFragment both = own.then(",").then(source.cut(from + 1, where));
-        if (!setsOwnValues(from, own, both)) {
-            return Unrepeatable.JOIN;
+        SqlFragment rows = both.then(source.cut(where, write.returning));
+        // With FROM, SQLite computes all new values before the first trigger runs.
+        if (!hasOneTable || effects.passesOn() || write.order() < tokens.size() || !setsOwnValues(from, own, both)) {
+            return returned(rows, Unrepeatable.JOIN);
         }
-        String key = table().keyList(tokens.name(write.afterTarget - 1));
-        return searched(
-                SqlFragment.of("SELECT DISTINCT " + key).then(both).then(source.cut(where, write.returning)), from);
+        return searched(SqlFragment.of("SELECT DISTINCT " + qualifiedKey()).then(rows), from);
+    }
+
+    private String qualifiedKey() {
+        return table().keyList(tokens.name(write.afterTarget - 1));
     }
 
     /** Whether the SET clause, which ends at that position, means the same without the other table. */
@@ -183,15 +189,18 @@ final class WritePlanner {
 
     private Method computed(SqlFragment rows) throws SQLException {
         int where = write.where();
-        if (write.passesJsonOn(table(), effects) && schema.mayMakeJson(tokens, write.set(), where)) {
+        if (needsJsonValues()) {
             return Unrepeatable.NO_EQUAL_FORM;
         }
+        // RETURNING may change the order of the rows, which such a subquery could notice.
+        Method ofSeveral =
+                mayReadOwnTable() ? Unrepeatable.SUBQUERY_IN_SET : returned(rows, Unrepeatable.SUBQUERY_IN_SET);
         int firstValue = source.parameterCount() + table().keyWidth();
         SqlFragment results = SqlFragment.of("SELECT " + table().keyList(""));
         List<SqlFragment> assignments = new ArrayList<>();
         for (int at = write.set() + 1; at < where; at = tokens.findComma(at, where) + 1) {
             if (!tokens.isName(at)) {
-                return Unrepeatable.SUBQUERY_IN_SET; // a list of columns
+                return ofSeveral; // a list of columns
             }
             // The plus keeps an affinity from converting the value on its way out.
             results = results.then(", +(")
@@ -206,7 +215,59 @@ final class WritePlanner {
                 .then("WHERE")
                 .then(table().hasKey(source.parameterCount()))
                 .then(source.cut(write.returning, write.order()));
-        return schema.accepts(query.sql()) ? new WritePlan.Computed(query, update) : Unrepeatable.NO_EQUAL_FORM;
+        return schema.accepts(query.sql())
+                ? new WritePlan.Computed(query, update, ofSeveral)
+                : Unrepeatable.NO_EQUAL_FORM;
+    }
+
+    private boolean needsJsonValues() {
+        return write.passesJsonOn(table(), effects) && schema.mayMakeJson(tokens, 0, write.where());
+    }
+
+    /** Whether a subquery in WITH or SET may read the table, or a view of it. */
+    private boolean mayReadOwnTable() {
+        String names = IntStream.concat(IntStream.range(0, write.start), IntStream.range(write.set(), write.where()))
+                .filter(tokens::mayBeTable)
+                .mapToObj(at -> Token.quoted(tokens.name(at)))
+                .collect(Collectors.joining(" "));
+        return StatementPlanner.tablesNamedIn(names, schema.catalog()).contains(write.table);
+    }
+
+    /** @param rows the FROM and WHERE of a query for its rows */
+    private Method returned(SqlFragment rows, Unrepeatable otherwise) throws SQLException {
+        if (!dependsOnlyOnNewValues()) {
+            return otherwise;
+        }
+        List<String> columns =
+                write.assigned().stream().sorted().map(Token::quoted).toList();
+        String assignments = IntStream.range(0, columns.size())
+                .mapToObj(i -> columns.get(i) + " = " + NEW_VALUES + ".column" + (i + 2))
+                .collect(Collectors.joining(", "));
+        SqlFragment count = SqlFragment.of("SELECT count(*) FROM (")
+                .then(limited(SqlFragment.of("SELECT 1").then(rows), WritePlan.MAX_LISTED_ROWS))
+                .then(")");
+        SqlFragment probe = source.cut(0, write.returning)
+                .then("RETURNING " + table().rowid() + ", " + String.join(", ", columns))
+                .then(source.cut(write.order(), tokens.size()));
+        SqlFragment before = source.cut(write.start, write.afterTarget).then("SET " + assignments + " FROM (VALUES");
+        SqlFragment after = SqlFragment.of(
+                        ") AS " + NEW_VALUES + " WHERE " + qualifiedKey() + " = " + NEW_VALUES + ".column1")
+                .then(source.cut(write.returning, write.order()));
+        return schema.accepts(count.sql()) && schema.accepts(probe.sql())
+                ? new WritePlan.Returned(count, probe, before, after, otherwise)
+                : otherwise;
+    }
+
+    /** Whether all that an UPDATE does follows from the rows that it returns: it skips none, and their order can't fail it. */
+    private boolean dependsOnlyOnNewValues() {
+        return table().reportsRows()
+                && write.resolution.isEmpty()
+                && !table().hidesConflicts()
+                && !table().mayChangeUniqueKey(write.assigned())
+                && !effects.hasEarlyTriggers()
+                && !effects.mayFailPartly()
+                && !effects.mayRollBack()
+                && !needsJsonValues();
     }
 
     /** A statement needs a search if the update hook doesn't report its row, or only the row's new rowid. */

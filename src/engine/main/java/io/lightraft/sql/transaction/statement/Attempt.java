@@ -297,6 +297,11 @@ public final class Attempt {
         return record.isOneStatement() && workspace.hasWriteLock() && !write.inserts();
     }
 
+    /** Whether a replay has to repeat what the statement reads; see {@link #checked}. */
+    boolean needsChecks() {
+        return needsChecks;
+    }
+
     boolean logsEverything() {
         return request.logging == Logging.EVERY_STATEMENT;
     }

@@ -14,6 +14,7 @@ import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
+import io.lightraft.sql.transaction.replay.ExpectedResult;
 import io.lightraft.sql.transaction.replay.Footprint;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.replay.UnstableWrites;
@@ -39,11 +40,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an INSERT, UPDATE or DELETE by its {@link WritePlan}, locks what it has touched, and records it. */
 final class RowWrite {
     private static final TableSet SEQUENCES = TableSet.of("sqlite_sequence");
+
+    /** An UPDATE's new values go into the log only while its transaction stays below this size, far from any limit. */
+    private static final long MAX_BYTES_WITH_NEW_VALUES = 1 << 20;
 
     /** The rowids in a form depend on the rows that the connection has. */
     private interface FormSource {
@@ -83,12 +88,19 @@ final class RowWrite {
             return run(plan.withCounts().get().bind(values));
         }
         WritePlan.Method method = record.hasTemporary(plan.table()) ? Unrepeatable.NO_EQUAL_FORM : plan.method();
+        return runBy(method, plan, statement, values);
+    }
+
+    private Outcome runBy(WritePlan.Method method, WritePlan plan, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
         if (method instanceof Unrepeatable why) {
             return runGuardedWithRowid(plan, statement, values, why);
         } else if (method instanceof WritePlan.Searched searched) {
             return search(plan, searched, statement, values);
         } else if (method instanceof WritePlan.Computed computed) {
             return compute(plan, computed, statement, values);
+        } else if (method instanceof WritePlan.Returned returned) {
+            return runWithNewValues(plan, returned, statement, values);
         } else if (method instanceof WritePlan.Selected selected) {
             return select(plan, selected, statement, values);
         } else if (method instanceof WritePlan.Values insert) {
@@ -171,10 +183,45 @@ final class RowWrite {
             return runForResult(plan, statement);
         }
         if (found.rows().size() > 1) {
-            return runGuarded(plan, statement, Unrepeatable.SUBQUERY_IN_SET);
+            return runBy(computed.ofSeveral(), plan, statement, values);
         }
         Statement withResults = computed.ofRow(found.rows().get(0), values);
         return canRunInstead(withResults) ? run(withResults) : runGuarded(plan, statement, Unrepeatable.NO_EQUAL_FORM);
+    }
+
+    private Outcome runWithNewValues(
+            WritePlan plan, WritePlan.Returned returned, Statement statement, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        boolean isReplayed = record.isReplayable() && !attempt.commitsWithLock(plan);
+        if (!isReplayed || attempt.needsChecks() || !findsFewRows(returned, values)) {
+            return runGuarded(plan, statement, returned.otherwise());
+        }
+        StatementResult result = attempt.probe(
+                workspace.with(attempt.neededSteps()),
+                returned.probe().bind(values),
+                ThreadLocalRandom.current().nextLong());
+        if (!(result instanceof StatementResult.Rows changed) || changed.rows().isEmpty()) {
+            return runForResult(plan, statement);
+        } else if (record.loggedBytes() + ExpectedResult.bytes(changed) > MAX_BYTES_WITH_NEW_VALUES
+                || !changed.rows().stream().allMatch(SqlFragment::areExact)) {
+            return runGuarded(plan, statement, returned.otherwise());
+        }
+        TableShape table = attempt.planner().table(plan.table()).orElseThrow();
+        List<RowId> rows = changed.rows().stream().map(table::row).toList();
+        Form form = Form.ofSearch(returned.ofRows(changed.rows(), values), rows);
+        Trial trial = tryWithFewSteps(plan, connection -> form);
+        if (!trial.run().hasFailed()) {
+            return finish(trial);
+        }
+        undo(); // it may exceed a limit that the original doesn't
+        return runForResult(plan, statement);
+    }
+
+    private boolean findsFewRows(WritePlan.Returned returned, List<@Nullable Object> values)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return attempt.read(returned.count().bind(values)).result() instanceof StatementResult.Rows found
+                && found.rows().get(0).get(0) instanceof Long count
+                && count <= WritePlan.MAX_LISTED_ROWS;
     }
 
     private Outcome search(
