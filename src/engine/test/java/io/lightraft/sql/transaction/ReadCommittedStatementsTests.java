@@ -197,21 +197,48 @@ class ReadCommittedStatementsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ranked", "main.ranked", "(ranked)", "team, 'Ranked'", "team JOIN ranked", "places"})
+    @ValueSource(
+            strings = {"ranked", "main.ranked", "(ranked)", "team, 'Ranked'", "team JOIN ranked", "places", "words"})
     void aSubqueryThatReadsTheUpdatedTableSeesItsRowsInTheSameOrder(String source) {
         for (String setup : List.of(
                 "CREATE TABLE ranked(place, points)",
                 "CREATE INDEX by_place ON ranked(place)",
                 "CREATE VIEW places AS SELECT * FROM ranked",
+                "CREATE VIRTUAL TABLE words USING fts5(place, points, content = ranked)",
                 "INSERT INTO ranked VALUES(3, 1), (2, 1), (1, 1)")) {
-            compare(Statement.of(setup));
+            client.run(setup);
+            plain.ask(setup);
         }
         begin();
+        compare(Statement.of("INSERT INTO audit VALUES(1)")); // so that both have the same last rowid
 
         compare(Statement.of("UPDATE ranked AS r SET points = (SELECT sum(points) FROM " + source
                 + " WHERE place <= r.place) WHERE place > 0"));
 
         compare(Statement.of("SELECT * FROM ranked"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE source SET copy = list, n = (SELECT 1) RETURNING json_array(copy)",
+                "UPDATE source SET copy = list, n = (SELECT 1) WHERE id = 1 RETURNING json_array(copy)",
+                "INSERT INTO audit SELECT list FROM source RETURNING json_array(what)",
+                "INSERT INTO indexed_json SELECT json_array(id) FROM source WHERE true ON CONFLICT DO NOTHING"
+            })
+    void jsonStaysJsonFromAGeneratedColumnAndIntoAnIndex(String sql) {
+        for (String setup : List.of(
+                "CREATE TABLE source(id INTEGER PRIMARY KEY, n, copy, list AS (json_array(id)))",
+                "CREATE TABLE indexed_json(value)",
+                "CREATE UNIQUE INDEX quoted ON indexed_json(json_quote(value))",
+                "INSERT INTO indexed_json VALUES('[1]')")) {
+            client.run(setup);
+            plain.ask(setup);
+        }
+        begin();
+        compare(Statement.of("INSERT INTO source(id) VALUES(1), (2)"));
+
+        compare(Statement.of(sql));
     }
 
     @ParameterizedTest

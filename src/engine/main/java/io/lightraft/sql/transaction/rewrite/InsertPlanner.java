@@ -70,7 +70,7 @@ final class InsertPlanner {
 
     private WritePlan.Method selected() throws SQLException {
         Optional<SqlFragment> query = boundedQuery();
-        if (query.isEmpty() || (write.passesJsonOn(table, effects) && schema.mayMakeJson(tokens, 0, upsert))) {
+        if (query.isEmpty() || (write.passesJsonOn(effects, schema) && schema.mayMakeJson(tokens, 0, upsert))) {
             return Unrepeatable.NO_EQUAL_FORM;
         }
         return new WritePlan.Selected(

@@ -4,6 +4,7 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.ForUpdate;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Plans statements with the help of one connection, and keeps the plans in a {@link Cache}. */
 public final class StatementPlanner {
@@ -104,7 +106,7 @@ public final class StatementPlanner {
     }
 
     /** Whether a range of a statement may compute JSON. Bound as a parameter, that would be mere text to JSON functions. */
-    boolean mayMakeJson(Tokens tokens, int from, int to) {
+    boolean mayMakeJson(Tokens tokens, int from, int to) throws SQLException {
         for (int at = from; at < to; at++) {
             Token token = tokens.get(at);
             SchemaObject object = token.isName() ? cache.catalog.find(token.text()) : null;
@@ -116,7 +118,30 @@ public final class StatementPlanner {
                 return true;
             }
         }
+        return mayReadVirtualColumn(tokens, from, to);
+    }
+
+    private boolean mayReadVirtualColumn(Tokens tokens, int from, int to) throws SQLException {
+        Set<String> names = tokens.names(from, to);
+        boolean hasStar =
+                IntStream.range(from, to).anyMatch(at -> tokens.get(at).isOther('*'));
+        for (String name : names) {
+            boolean isRead = table(name).stream()
+                    .flatMap(table -> table.definition().columns().stream())
+                    .filter(column -> column.kind() == TableColumn.Kind.VIRTUAL)
+                    .anyMatch(column -> hasStar || names.contains(AsciiCase.lower(column.name())));
+            if (isRead) {
+                return true;
+            }
+        }
         return false;
+    }
+
+    /** Whether a table's constraints, generated columns or indexes could tell JSON from the same text. */
+    boolean mayConsumeJsonIn(String table) {
+        return cache.catalog.objects().stream()
+                .filter(object -> object.type() != SchemaObject.Type.TRIGGER)
+                .anyMatch(object -> AsciiCase.lower(object.table()).equals(table) && mayConsumeJson(object.sql()));
     }
 
     /** Whether some SQL could tell JSON from the same text. */

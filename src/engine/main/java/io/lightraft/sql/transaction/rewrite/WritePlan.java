@@ -97,8 +97,8 @@ public record WritePlan(
     /**
      * An INSERT whose rows come from a query. That runs first, and the INSERT is planned again with its rows.
      *
-     * @param counting for rows that can't be listed, if it leaves all their rowids to SQLite: the INSERT with one more value, after
-     *     which it numbers them
+     * @param counting for rows that can't be listed, if it leaves all their rowids to SQLite: the INSERT with one
+     *     more value, after which it numbers them
      */
     public record Selected(SqlFragment query, SqlFragment before, SqlFragment after, Optional<SqlFragment> counting)
             implements Method {

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.schema.TableDefinition;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
 import io.lightraft.sql.transaction.rewrite.WritePlan.Method;
@@ -220,17 +221,19 @@ final class WritePlanner {
                 : Unrepeatable.NO_EQUAL_FORM;
     }
 
-    private boolean needsJsonValues() {
-        return write.passesJsonOn(table(), effects) && schema.mayMakeJson(tokens, 0, write.where());
+    private boolean needsJsonValues() throws SQLException {
+        return write.passesJsonOn(effects, schema) && schema.mayMakeJson(tokens, 0, write.where());
     }
 
-    /** Whether a subquery in WITH or SET may read the table, or a view of it. */
+    /** Whether a subquery in WITH or SET may read the table, also through a view or a virtual table. */
     private boolean mayReadOwnTable() {
         String names = IntStream.concat(IntStream.range(0, write.start), IntStream.range(write.set(), write.where()))
                 .filter(tokens::mayBeTable)
                 .mapToObj(at -> Token.quoted(tokens.name(at)))
                 .collect(Collectors.joining(" "));
-        return StatementPlanner.tablesNamedIn(names, schema.catalog()).contains(write.table);
+        return StatementPlanner.objectsNamedIn(names, schema.catalog()).stream()
+                .anyMatch(object -> object.isVirtualTable()
+                        || AsciiCase.lower(object.name()).equals(write.table));
     }
 
     /** @param rows the FROM and WHERE of a query for its rows */
@@ -259,7 +262,7 @@ final class WritePlanner {
     }
 
     /** Whether all that an UPDATE does follows from the rows that it returns: it skips none, and their order can't fail it. */
-    private boolean dependsOnlyOnNewValues() {
+    private boolean dependsOnlyOnNewValues() throws SQLException {
         return table().reportsRows()
                 && write.resolution.isEmpty()
                 && !table().hidesConflicts()

@@ -179,9 +179,9 @@ final class WriteText {
     }
 
     /** Whether a trigger, the table's definition or a later clause could tell a new JSON value from the same text. */
-    boolean passesJsonOn(TableShape shape, WriteEffects effects) {
+    boolean passesJsonOn(WriteEffects effects, StatementPlanner schema) {
         return effects.passesOn()
-                || StatementPlanner.mayConsumeJson(shape.definition().sql())
+                || schema.mayConsumeJsonIn(table)
                 || StatementPlanner.mayConsumeJson(source.cut(upsert(), order()).sql());
     }
 
