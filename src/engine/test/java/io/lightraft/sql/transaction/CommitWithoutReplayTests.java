@@ -45,6 +45,7 @@ class CommitWithoutReplayTests {
     @Test
     void itDoesNotWaitUntilTheCommitBeforeItIsApplied() {
         try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
+            leader.time.stop(); // otherwise the first one may become overdue
             List<Client> clients = List.of(
                     leader.client(BEGIN, "UPDATE parent SET n = 1 WHERE id = 1"),
                     leader.client(BEGIN, "UPDATE parent SET n = 2 WHERE id = 2"),
