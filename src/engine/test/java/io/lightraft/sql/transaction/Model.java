@@ -30,6 +30,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     private static final Pattern ENDED =
             Pattern.compile("failed (DEADLOCK|SQLITE_BUSY_SNAPSHOT|(?!SQLITE_CONSTRAINT).*rolled back).*");
     private static final Pattern SAVEPOINT = Pattern.compile("(SAVEPOINT|ROLLBACK TO|RELEASE) s");
+    private static final Pattern NO_EFFECT = Pattern.compile("failed .*|changed 0|\\[]");
     private static final String VIOLATION = "failed SQLITE_CONSTRAINT_FOREIGNKEY";
 
     /** What stays the same during a script. */
@@ -99,6 +100,9 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         } else if (exchange.sql.plain().equals("ROLLBACK")) {
             return without(session);
         } else if (exchange.sql.plain().equals("COMMIT")) {
+            if (exchange.answer.equals(Answer.OK) && !isSerializable(session) && hasNewChildren(transaction)) {
+                return repeatWrites(session).commit(session, exchange.answer);
+            }
             boolean runsAtCommit = isSerializable(session)
                     ? !transaction.isProtected
                     : wasPassed(transaction) && exchange.answer.equals(Answer.OK);
@@ -157,6 +161,24 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     /** Whether a soft lock has let another transaction change its rows. Triggers then build on those at COMMIT. */
     private boolean wasPassed(Open transaction) {
         return setting.script.isFreeOfConflicts() && !transaction.isProtected && !isIntact(transaction.own);
+    }
+
+    /** Whether another mode has referred to a key that it has removed. A cascade then reaches that row at COMMIT. */
+    private boolean hasNewChildren(Open transaction) {
+        return !setting.script.isFreeOfConflicts()
+                && isIntact(transaction.own)
+                && setting.reference.violatesForeignKeys(transaction.own.over(committed));
+    }
+
+    /** Runs the statements again that have changed rows, which must give the same answers. */
+    private Model repeatWrites(int session) {
+        Open transaction = open.get(session);
+        Model model = with(session, new Open(transaction.start, false, OwnWrites.NONE, List.of(), List.of()));
+        for (Exchange exchange : transaction.exchanges) {
+            boolean hadNoEffect = exchange.sql.isQuery() || NO_EFFECT.matcher(exchange.answer).matches();
+            model = hadNoEffect ? model : model.run(exchange);
+        }
+        return model;
     }
 
     private static boolean isSavepoint(Exchange exchange) {
