@@ -9,6 +9,7 @@ import io.lightraft.app.meter.FeedMeters;
 import io.lightraft.app.meter.LeaseMeters;
 import io.lightraft.app.meter.ReplicaMeters;
 import io.lightraft.app.meter.StorageMeters;
+import io.lightraft.app.meter.ThreadMeters;
 import io.lightraft.app.meter.TransactionMeters;
 import io.lightraft.app.meter.TransportMeters;
 import io.lightraft.backup.save.ContinuousBackup;
@@ -55,6 +56,7 @@ import org.springframework.util.unit.DataSize;
     AdminConfiguration.class,
     ReplicaMeters.class,
     ClientMeters.class,
+    ThreadMeters.class,
     TransactionMeters.class
 })
 class ManagementConfiguration {
