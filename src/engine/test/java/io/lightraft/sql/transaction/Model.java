@@ -175,7 +175,8 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         Open transaction = open.get(session);
         Model model = with(session, new Open(transaction.start, false, OwnWrites.NONE, List.of(), List.of()));
         for (Exchange exchange : transaction.exchanges) {
-            boolean hadNoEffect = exchange.sql.isQuery() || NO_EFFECT.matcher(exchange.answer).matches();
+            boolean hadNoEffect =
+                    exchange.sql.isQuery() || NO_EFFECT.matcher(exchange.answer).matches();
             model = hadNoEffect ? model : model.run(exchange);
         }
         return model;
