@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A first statement that has only waited for a lock, however long, goes to the next leader. */
 class HandoverOfWaitersTests {
@@ -58,17 +59,40 @@ class HandoverOfWaitersTests {
                 ScriptedLeader successor = leader("successor")) {
             first.time.stop();
             first.client(beginOfHolder, UPDATE);
-            ClientTransaction waiter =
-                    new ClientTransaction(new Handover(first, successor, notice), SessionValues.NONE, () -> "");
-            waiter.lockRows(RowLocking.ON);
-            Deadline deadline = new Deadline(first.time.nanoTime() + TIMEOUT.toNanos());
 
-            TransactionReply reply = waiter.run(List.of(Statement.of(UPDATE)), true, deadline, TIMEOUT);
-
-            assertThat(reply.status()).isEqualTo(Status.OPEN);
-            assertThat(reply.results()).singleElement().isInstanceOf(StatementResult.Changed.class);
-            assertThat(successor.server.openTransactions()).isOne();
+            assertThatSuccessorRunsIt(new Handover(first, successor, notice, first::start));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Notice.class)
+    void theSuccessorRunsItIfItNeverGotItsTurnToWrite(Notice notice) {
+        try (ScriptedLeader first = leader("first");
+                ScriptedLeader successor = leader("successor")) {
+            first.time.stop();
+            assertThat(first.machine.writeGate().enter(TIMEOUT)).isTrue();
+            try {
+                assertThatSuccessorRunsIt(new Handover(first, successor, notice, request -> {
+                    CompletableFuture<String> answer = CompletableFuture.supplyAsync(request);
+                    first.awaitUntil(() -> !first.time.waitingThreads().isEmpty());
+                    return answer;
+                }));
+            } finally {
+                first.machine.writeGate().leave();
+            }
+        }
+    }
+
+    private static void assertThatSuccessorRunsIt(Handover handover) {
+        ClientTransaction waiter = new ClientTransaction(handover, SessionValues.NONE, () -> "");
+        waiter.lockRows(RowLocking.ON);
+        Deadline deadline = new Deadline(handover.time().nanoTime() + TIMEOUT.toNanos());
+
+        TransactionReply reply = waiter.run(List.of(Statement.of(UPDATE)), true, deadline, TIMEOUT);
+
+        assertThat(reply.status()).isEqualTo(Status.OPEN);
+        assertThat(reply.results()).singleElement().isInstanceOf(StatementResult.Changed.class);
+        assertThat(handover.successor.server.openTransactions()).isOne();
     }
 
     private ScriptedLeader leader(String name) {
@@ -77,15 +101,22 @@ class HandoverOfWaitersTests {
         return leader;
     }
 
+    /** Sends a request to the first leader, and returns once it waits there. */
+    private interface Starter {
+        CompletableFuture<String> start(Supplier<String> request);
+    }
+
     /** The first leader hands over after a request has waited there for some seconds. */
     private static final class Handover implements TransactionEnvironment {
 
         private final ScriptedLeader first;
         private final ScriptedLeader successor;
         private final Notice notice;
+        private final Starter starter;
         private NodeId leader = FIRST;
 
-        Handover(ScriptedLeader first, ScriptedLeader successor, Notice notice) {
+        Handover(ScriptedLeader first, ScriptedLeader successor, Notice notice, Starter starter) {
+            this.starter = starter;
             this.first = first;
             this.successor = successor;
             this.notice = notice;
@@ -100,7 +131,7 @@ class HandoverOfWaitersTests {
             }
             CompletableFuture<TransactionReply> reply = new CompletableFuture<>();
             CompletableFuture<String> unused =
-                    first.start(() -> String.valueOf(reply.complete(first.server.handle(FIRST, request))));
+                    starter.start(() -> String.valueOf(reply.complete(first.server.handle(FIRST, request))));
             first.time.advance(Duration.ofSeconds(4));
             leader = NodeId.of(1);
             if (notice != Notice.BEFORE_THE_END) {

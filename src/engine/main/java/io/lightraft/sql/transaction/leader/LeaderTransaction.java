@@ -426,7 +426,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             checkNotEnded();
         } finally {
             waitEndNanos = leader.time().nanoTime();
-            if (isForOthers(begun) && begun.reason != WaitReason.SHARED_WRITER) { // that wait has ended with its turn
+            if (isForOthers(begun) && begun.reason != WaitReason.SHARED_WRITER) { // that ended when it left the queue
                 blockedUntilNanos = OptionalLong.of(waitEndNanos);
             }
             wait = null;
@@ -522,8 +522,13 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         return Optional.ofNullable(wait);
     }
 
-    void beginTurn() {
+    /** Ends its wait for the shared writer, with a turn or without. */
+    void leaveWriterQueue() {
         blockedUntilNanos = OptionalLong.of(leader.time().nanoTime());
+    }
+
+    void beginTurn() {
+        leaveWriterQueue();
         hasTurn = true;
     }
 

@@ -51,6 +51,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             transaction.await(WaitReason.SHARED_WRITER, task.done(), deadline.remaining());
         } catch (ReplicaException.Busy | TransactionEndedException e) {
             if (task.withdraw()) {
+                transaction.leaveWriterQueue();
                 throw e;
             }
         } finally {
