@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The frames that wait for one stream's sender. Many threads add, one at a time removes. Bounded by count and by bytes. */
 final class FrameQueue {
 
-    /** For this long after a write, frames that can wait are held back. It covers a commit between zones. */
-    private static final int GATHER_MILLIS = 10;
+    /** How long a frame that can wait is held back. Usually the next entries come sooner. */
+    private static final int GATHER_MILLIS = 2;
 
     /** About how much a frame's line takes besides its payload, and each entry or command in it. */
     private static final long BYTES_PER_FRAME = 100;
@@ -75,14 +75,6 @@ final class FrameQueue {
             notifyAll();
         }
         return Outcome.QUEUED;
-    }
-
-    /** Stops holding back the frames that are queued. */
-    synchronized void hurry() {
-        if (!frames.isEmpty() && !urgent) {
-            urgent = true;
-            notifyAll();
-        }
     }
 
     /** Lets new frames leave the sender asleep, until {@link #endQuiet}, because the caller will try to write them. */

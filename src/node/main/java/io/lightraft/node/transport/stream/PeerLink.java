@@ -92,7 +92,6 @@ public final class PeerLink {
     /** Notes that the peer has asked for something on behalf of a client. */
     public void asked() {
         askedAt = System.nanoTime();
-        sender(Lane.BULK).hurry();
     }
 
     /** Runs an action, and then writes the control frames that it has sent to the peer on this thread, if possible. */

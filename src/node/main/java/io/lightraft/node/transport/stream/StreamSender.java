@@ -101,11 +101,6 @@ final class StreamSender {
         }
     }
 
-    /** Sends the frames that were allowed to wait. */
-    void hurry() {
-        queue.hurry();
-    }
-
     /**
      * Runs an action, and then writes the frames that it has queued on the same thread: waking the sender would cost more
      * than the write. The caller may block if the peer doesn't read, until {@link #cancelIfBlocked} ends the stream.
