@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.node.api.PendingCache;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReadPoint.Pending;
 import io.lightraft.sql.analysis.CommandWrites;
@@ -15,11 +16,8 @@ import io.lightraft.sql.table.CommandParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -40,16 +38,10 @@ final class PendingWrites {
     private final ReaderPool readers;
     private final StatementAnalyzer analyzer;
 
-    /** An entry that is not committed can be replaced by one of another term. */
-    private record EntryId(long index, long term) {}
-
     /** What each entry writes in one generation of the schema. */
-    private record Known(int generation, NavigableMap<EntryId, CommandWrites> writesByEntry) {
+    private record Known(int generation, PendingCache<CommandWrites> writesByEntry) {
         Known(int generation) {
-            this(
-                    generation,
-                    new ConcurrentSkipListMap<>(
-                            Comparator.comparingLong(EntryId::index).thenComparingLong(EntryId::term)));
+            this(generation, new PendingCache<>());
         }
     }
 
@@ -94,11 +86,11 @@ final class PendingWrites {
         Known now = known;
         CommandWrites all = new CommandWrites(analyzer, generation);
         for (Pending entry : pending) {
-            CommandWrites writes = now.writesByEntry.get(new EntryId(entry.index(), entry.term()));
-            if (writes == null || now.generation != generation) {
+            Optional<CommandWrites> writes = now.writesByEntry.find(entry);
+            if (writes.isEmpty() || now.generation != generation) {
                 return Optional.empty();
             }
-            all.add(writes);
+            all.add(writes.get());
             if (all.tables().isAll()) {
                 break;
             }
@@ -118,12 +110,11 @@ final class PendingWrites {
         if (generation != known.generation) {
             known = new Known(generation);
         }
-        NavigableMap<EntryId, CommandWrites> writesByEntry = known.writesByEntry;
-        writesByEntry.headMap(new EntryId(pending.get(0).index(), 0)).clear();
+        PendingCache<CommandWrites> writesByEntry = known.writesByEntry;
+        writesByEntry.forgetBefore(pending.get(0).index());
         CommandWrites all = new CommandWrites(analyzer, generation);
         for (Pending entry : pending) {
-            all.add(writesByEntry.computeIfAbsent(
-                    new EntryId(entry.index(), entry.term()), id -> writes(entry.command(), reader, generation)));
+            all.add(writesByEntry.computeIfAbsent(entry, unknown -> writes(unknown.command(), reader, generation)));
             if (all.tables().isAll()) {
                 break;
             }

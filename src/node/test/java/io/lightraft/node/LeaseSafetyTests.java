@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.node.LeasedCluster.Fault;
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.LeaseMode;
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.read.LeasedReads;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.Message;
@@ -16,9 +17,13 @@ import io.lightraft.raft.confchange.ConfChange;
 import io.lightraft.raft.confchange.ConfChange.Change;
 import io.lightraft.raft.confchange.ConfChange.Kind;
 import io.lightraft.raft.confchange.ConfChange.Transition;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -285,5 +290,53 @@ class LeaseSafetyTests {
         OptionalLong index = paused.readIndex();
 
         assertThat(index).as(StaleReadChecker.STALE).isEmpty();
+    }
+
+    @Test
+    void aHolderExaminesAnEntryThatReplacesAnUncommittedOne() {
+        LeasedCluster five = new LeasedCluster(5);
+        Node leader = five.node(0);
+        Node successor = five.node(1);
+        Node holder = five.node(2);
+        for (Node other : List.of(successor, five.node(3), five.node(4))) {
+            five.drop(leader, other, APPENDS);
+        }
+        List<CompletableFuture<String>> lost = List.of(five.startWrite(leader), five.startWrite(leader));
+        five.run(10);
+        assertThat(lost).noneMatch(CompletableFuture::isDone);
+        leader.crash();
+        five.run(2);
+        five.elect(successor);
+        five.run(1_000);
+        assertThat(five.holdsLease(holder)).isTrue();
+        five.delay(successor, holder, carrying(Message.Committed.class).or(carrying(Message.Heartbeat.class)), 50);
+
+        five.write(successor);
+    }
+
+    @Test
+    void aLeaderThatIsPausedInATurnAnswersNoLaterReadFromItsLease() {
+        CompletableFuture<Long> read = new CompletableFuture<>();
+        Queue<Runnable> afterReadingClock = new ArrayDeque<>();
+        LongSupplier clock = () -> {
+            long reading = a.clock();
+            Optional.ofNullable(afterReadingClock.poll()).ifPresent(Runnable::run);
+            return reading;
+        };
+        EventLoop loop = new EventLoop(Integer.MAX_VALUE, clock, () -> "stopped");
+        loop.drive(a.core);
+        afterReadingClock.add(() -> {
+            long pausedAt = cluster.now();
+            replaceLeaderBy(b);
+            a.wallClockAheadMillis = pausedAt - cluster.now(); // set back, so that it can't end the lease
+            loop.post("read", () -> {
+                a.core.readIndex(read, LoopDeadline.NEVER);
+                loop.post("end", loop::end);
+            });
+        });
+
+        loop.run();
+
+        assertThat(read).as(StaleReadChecker.STALE).isNotDone();
     }
 }

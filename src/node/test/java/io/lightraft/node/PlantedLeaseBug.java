@@ -60,6 +60,16 @@ enum PlantedLeaseBug {
             "node/lease/ReadLease.java",
             "now.millisUntil(end) > 0",
             "this != NONE"),
+    AN_UNCOMMITTED_ENTRY_IS_KNOWN_BY_ITS_INDEX_ALONE(
+            "aHolderExaminesAnEntryThatReplacesAnUncommittedOne",
+            "node/api/PendingCache.java",
+            ".thenComparingLong(EntryId::term)",
+            ""),
+    THE_LOOP_READS_THE_CLOCK_BEFORE_IT_TAKES_ITS_EVENTS(
+            "aLeaderThatIsPausedInATurnAnswersNoLaterReadFromItsLease",
+            "node/EventLoop.java",
+            "long nowMillis = clock.getAsLong();",
+            "long nowMillis = clock.getAsLong(); takeQueued();"),
     A_START_DOES_NOT_SET_THE_TIMER(
             "aVoterThatHasRestartedAssumesALease", "node/lease/ReadLeases.java", "timer.raise(startWaitMillis);", ""),
     SENDING_A_STAMP_DOES_NOT_SET_THE_TIMER(

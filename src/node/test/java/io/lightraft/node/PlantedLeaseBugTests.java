@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.lang.reflect.Method;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -40,21 +39,6 @@ class PlantedLeaseBugTests {
 
         assertThatThrownBy(() -> LongStream.rangeClosed(1, MAX_SEEDS).forEach(mutant::episodeWithLeases))
                 .hasMessageContaining(StaleReadChecker.STALE);
-    }
-
-    @Tag("thorough")
-    @Test
-    void aLoopThatReadsTheClockBeforeItTakesItsEventsIsFound() throws ReflectiveOperationException {
-        Class<?> tests = MutantLoader.of(
-                        "node/EventLoop.java",
-                        "long nowMillis = clock.getAsLong();",
-                        "long nowMillis = clock.getAsLong(); takeQueued();")
-                .loadClass(EventLoopTests.class.getName());
-        Object instance = ReflectionSupport.newInstance(tests);
-        ReflectionSupport.invokeMethod(tests.getDeclaredMethod("driveAnIdleCore"), instance);
-        Method test = tests.getDeclaredMethod("anEventSeesATimeThatWasReadAfterItArrived");
-
-        assertThatThrownBy(() -> ReflectionSupport.invokeMethod(test, instance)).isInstanceOf(AssertionError.class);
     }
 
     private static MutantLoader mutant(PlantedLeaseBug bug) {

@@ -1,8 +1,11 @@
 package io.lightraft.node;
 
+import io.lightraft.node.api.PendingCache;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.read.LeasedReads;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -13,6 +16,9 @@ final class StaleReadChecker {
 
     /** The term of each command that some node has applied, by its index. */
     private final NavigableMap<Long, Long> shown = new TreeMap<>();
+
+    /** What each node's readers know of its entries. An entry's term stands for the tables that it writes. */
+    private final Map<Long, PendingCache<Long>> known = new HashMap<>();
 
     void shown(long index, long term) {
         shown.put(index, term);
@@ -27,9 +33,12 @@ final class StaleReadChecker {
     }
 
     private boolean check(long node, long appliedIndex, List<ReadPoint.Pending> pending) {
+        PendingCache<Long> cache = known.computeIfAbsent(node, id -> new PendingCache<>());
+        Map<Long, Long> expected = new HashMap<>();
+        pending.forEach(entry -> expected.put(entry.index(), cache.computeIfAbsent(entry, ReadPoint.Pending::term)));
         shown.tailMap(appliedIndex, false)
                 .forEach((index, term) -> SimulationInvariants.check(
-                        pending.stream().anyMatch(entry -> entry.index() == index && entry.term() == term),
+                        term.equals(expected.get(index)),
                         STALE,
                         node,
                         appliedIndex,

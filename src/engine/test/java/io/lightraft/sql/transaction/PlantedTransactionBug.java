@@ -68,11 +68,6 @@ enum PlantedTransactionBug {
             "!holds(state, writer)",
             "state instanceof Reading && !holds(state, writer)",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
-    AN_UNCOMMITTED_ENTRY_IS_KNOWN_BY_ITS_INDEX_ALONE(
-            "PendingWrites.java",
-            ".thenComparingLong(EntryId::term)",
-            "",
-            "PendingWritesTests#anEntryThatReplacesAnUncommittedOneIsJudgedByItself"),
     A_DEPOSED_LEADER_SHOWS_DATA(
             "transaction/leader/Freshness.java",
             "level = Level.ASSUMED;",
