@@ -76,7 +76,10 @@ final class LocalTransactions {
                 answers.nothing();
             } else {
                 open.readsAskLeader |= !followersGetLeases.getAsBoolean();
-                return query(call, step, answers);
+                if (!query(call, step, answers)) {
+                    return false;
+                }
+                open.client.markReadLocally();
             }
             return true;
         } finally {

@@ -37,12 +37,8 @@ final class StaleReadChecker {
         Map<Long, Long> expected = new HashMap<>();
         pending.forEach(entry -> expected.put(entry.index(), cache.computeIfAbsent(entry, ReadPoint.Pending::term)));
         shown.tailMap(appliedIndex, false)
-                .forEach((index, term) -> SimulationInvariants.check(
-                        term.equals(expected.get(index)),
-                        STALE,
-                        node,
-                        appliedIndex,
-                        index));
+                .forEach((index, term) ->
+                        SimulationInvariants.check(term.equals(expected.get(index)), STALE, node, appliedIndex, index));
         return true;
     }
 }

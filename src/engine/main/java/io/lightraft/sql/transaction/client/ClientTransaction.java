@@ -14,6 +14,7 @@ import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Confirmation;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Kind;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Nesting;
@@ -76,6 +77,7 @@ public final class ClientTransaction {
     private boolean concurrent;
     private RowLocking rowLocking = RowLocking.OFF;
     private Nesting nesting = Nesting.NONE;
+    private Confirmation confirmation = Confirmation.NONE;
     /** The term of the transaction's first write; 0 while it only reads. */
     private long term;
 
@@ -126,6 +128,11 @@ public final class ClientTransaction {
     /** Tells the leader that another transaction may be waiting for this one, so that a handover doesn't hold it back. */
     public void markNested() {
         nesting = Nesting.NESTED;
+    }
+
+    /** Tells the leader that the transaction has already had a read point, so that it needs no heartbeats for another. */
+    public void markReadLocally() {
+        confirmation = Confirmation.BY_LOCAL_READ;
     }
 
     public boolean isLeased() {
@@ -324,7 +331,8 @@ public final class ClientTransaction {
                 timeoutScope,
                 TransactionRequest.Delivery.WHOLE,
                 rowLocking,
-                nesting);
+                nesting,
+                confirmation);
     }
 
     /** Sends a later request, which only the node that has the transaction can run. */

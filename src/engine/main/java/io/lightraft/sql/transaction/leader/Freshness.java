@@ -83,14 +83,28 @@ final class Freshness {
      * proves that this node led. So right after another commit, the heartbeats are left to {@link #confirmBeforeShowing}.
      */
     void awaitForWrite(RequestDeadline deadline) throws TransactionEndedException {
-        if (level == Level.UNKNOWN
-                && !usesLeases()
-                && leader.groups()
-                        .wasJustConfirmed(leader.replicator().leadership().term())) {
+        if (mayOmitHeartbeats()) {
             awaitLeader(leader.replicator().awaitCommitted(deadline.remaining()), deadline);
             doubt();
         }
         await(deadline);
+    }
+
+    /**
+     * Counts a linearizable read on the session's node as this transaction's round of heartbeats. That node knows no leader
+     * from before its read, and this one has committed in its own term, so it has all that the read had to see.
+     */
+    void acceptLocalRead() {
+        if (mayOmitHeartbeats()) {
+            level = Level.CONFIRMED;
+        }
+    }
+
+    private boolean mayOmitHeartbeats() {
+        return level == Level.UNKNOWN
+                && !usesLeases()
+                && leader.groups()
+                        .wasJustConfirmed(leader.replicator().leadership().term());
     }
 
     /** Whether the client must not see these results yet: rows, failures and counts of 0 all tell what the data is. */

@@ -22,6 +22,7 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Confirmation;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
@@ -111,6 +112,9 @@ public final class RequestRunner {
     private TransactionReply runAndConfirm(TransactionRequest request) {
         RequestStatements statements = new RequestStatements(request.command(), transaction);
         RequestDeadline deadline = RequestDeadline.in(request.timeout(), leader.time());
+        if (request.sequence() == 1 && request.options().confirmation() == Confirmation.BY_LOCAL_READ) {
+            freshness.acceptLocalRead();
+        }
         TransactionReply reply = replyTo(() -> runStatements(request, statements, deadline), statements.results());
         try {
             // A deadline of its own, as the statements may have run for longer than the request may wait.

@@ -73,6 +73,13 @@ public record TransactionRequest(
         NESTED
     }
 
+    /** Whether a majority has confirmed a leader since a transaction began. */
+    public enum Confirmation {
+        NONE,
+        /** It has run a linearizable query on its session's node. */
+        BY_LOCAL_READ
+    }
+
     /** What a request's timeout limits. */
     public enum TimeoutScope {
         WAITS,
@@ -101,7 +108,8 @@ public record TransactionRequest(
             TimeoutScope timeoutScope,
             Delivery delivery,
             RowLocking rowLocking,
-            Nesting nesting) {
+            Nesting nesting,
+            Confirmation confirmation) {
         static final Options NONE = new Options(
                 false,
                 Locking.AS_NEEDED,
@@ -110,7 +118,8 @@ public record TransactionRequest(
                 TimeoutScope.WAITS,
                 Delivery.WHOLE,
                 RowLocking.OFF,
-                Nesting.NONE);
+                Nesting.NONE,
+                Confirmation.NONE);
 
         public Options {
             purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
@@ -118,10 +127,20 @@ public record TransactionRequest(
             delivery = Objects.requireNonNullElse(delivery, Delivery.WHOLE);
             rowLocking = Objects.requireNonNullElse(rowLocking, RowLocking.OFF);
             nesting = Objects.requireNonNullElse(nesting, Nesting.NONE);
+            confirmation = Objects.requireNonNullElse(confirmation, Confirmation.NONE);
         }
 
         public Options inPages() {
-            return new Options(concurrent, locking, client, purpose, timeoutScope, Delivery.PAGES, rowLocking, nesting);
+            return new Options(
+                    concurrent,
+                    locking,
+                    client,
+                    purpose,
+                    timeoutScope,
+                    Delivery.PAGES,
+                    rowLocking,
+                    nesting,
+                    confirmation);
         }
     }
 
