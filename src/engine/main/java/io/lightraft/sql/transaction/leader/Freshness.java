@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.leader;
 
+import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.LeaseMode;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.outcome.EndReason;
@@ -150,7 +151,9 @@ final class Freshness {
             Thread.currentThread().interrupt();
             throw EndReason.LEADER_STOPPING.exception();
         }
-        if (!leader.replicator().leadership().leadsIn(transaction.term())) {
+        Leadership now = leader.replicator().leadership();
+        long term = transaction.term(); // it has none if its first statement has only waited
+        if (term == TransactionState.NO_TERM ? !now.isLeader() : !now.leadsIn(term)) {
             throw EndReason.LEADER_CHANGED.exception();
         }
     }

@@ -117,9 +117,10 @@ final class StatementLoop {
         } catch (ReplicaException e) {
             transaction.locker().releaseAfter(firstLockMark);
             throw e;
-        }
-        if (seesNewCommits && !onlyReads && record.isEmpty()) {
-            writer.freshness().doubt();
+        } finally {
+            if (seesNewCommits && !onlyReads && record.isEmpty()) {
+                writer.freshness().doubt();
+            }
         }
     }
 
