@@ -66,6 +66,13 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         T run(TransactionConnection connection) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
+    /** Where its statement stands with the shared writer, which its own thread waits for. */
+    private enum Turn {
+        NONE,
+        QUEUED,
+        RUNNING
+    }
+
     private final UUID id;
     private final String client;
     private final LeaderServices leader;
@@ -93,8 +100,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private volatile long waitEndNanos;
     private volatile String statement = "";
 
-    /** Whether its statement is running on the shared writer, which its own thread waits for. */
-    private volatile boolean hasTurn;
+    private volatile Turn turn = Turn.NONE;
 
     /** When it last stopped waiting for other transactions. */
     private volatile OptionalLong blockedUntilNanos = OptionalLong.empty();
@@ -426,7 +432,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             checkNotEnded();
         } finally {
             waitEndNanos = leader.time().nanoTime();
-            if (isForOthers(begun) && begun.reason != WaitReason.SHARED_WRITER) { // that ended when it left the queue
+            boolean endedWithTurn = begun.reason == WaitReason.SHARED_WRITER && turn != Turn.QUEUED;
+            if (isForOthers(begun) && !endedWithTurn) {
                 blockedUntilNanos = OptionalLong.of(waitEndNanos);
             }
             wait = null;
@@ -522,22 +529,21 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         return Optional.ofNullable(wait);
     }
 
-    /** Ends its wait for the shared writer, with a turn or without. */
-    void leaveWriterQueue() {
-        blockedUntilNanos = OptionalLong.of(leader.time().nanoTime());
+    void queueForTurn() {
+        turn = Turn.QUEUED;
     }
 
     void beginTurn() {
-        leaveWriterQueue();
-        hasTurn = true;
+        blockedUntilNanos = OptionalLong.of(leader.time().nanoTime());
+        turn = Turn.RUNNING;
     }
 
     void endTurn() {
-        hasTurn = false;
+        turn = Turn.NONE;
     }
 
     private boolean isForOthers(Wait one) {
-        return one.reason != WaitReason.LEADER && !hasTurn;
+        return one.reason != WaitReason.LEADER && turn != Turn.RUNNING;
     }
 
     /** Whether its statement waits for other transactions, or has done so within that time. */

@@ -39,6 +39,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             throws SQLException, TransactionLost, TransactionEndedException {
         becomeOptimistic(deadline);
         Runnable endTiming = leader.stats().timeSharedRequest();
+        transaction.queueForTurn();
         SharedWriter.Task task = leader.writer().submit(turn -> {
             transaction.beginTurn();
             try {
@@ -51,7 +52,6 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             transaction.await(WaitReason.SHARED_WRITER, task.done(), deadline.remaining());
         } catch (ReplicaException.Busy | TransactionEndedException e) {
             if (task.withdraw()) {
-                transaction.leaveWriterQueue();
                 throw e;
             }
         } finally {
