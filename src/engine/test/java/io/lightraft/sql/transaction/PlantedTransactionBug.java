@@ -73,6 +73,11 @@ enum PlantedTransactionBug {
             "level = Level.ASSUMED;",
             "level = Level.CONFIRMED;",
             "transaction.ScheduleTests#deposedLeader"),
+    A_USER_WHO_MAY_ONLY_READ_TAKES_THE_WRITE_LOCK(
+            "StatementRouter.java",
+            " || status == TransactionStatus.FAILED",
+            "",
+            "transaction.ReadOnlyUserTests#noSequenceOfStatementsAsksForALock"),
     A_WAIT_OUTLIVES_ITS_TRANSACTION(
             "transaction/leader/LeaderTransaction.java",
             "current.wakeUp.complete(null)",
