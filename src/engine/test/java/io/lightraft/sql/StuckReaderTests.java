@@ -112,11 +112,15 @@ class StuckReaderTests {
 
     @Test
     void endsAReadOnlyTransactionWhoseQueryIsStuck() throws IOException {
-        blockNextReader();
-        answer("BEGIN READONLY", LONG);
-
         List<String> stuck = await().pollInSameThread()
-                .until(() -> answer("SELECT p FROM outer_view", SHORT), lines -> blockedCalls.get() > 0);
+                .until(
+                        () -> {
+                            answer("ROLLBACK", LONG); // of an attempt that timed out before it reached the function
+                            blockNextReader();
+                            answer("BEGIN READONLY", LONG);
+                            return answer("SELECT p FROM outer_view", SHORT);
+                        },
+                        lines -> blockedCalls.get() > 0);
 
         assertThat(stuck).containsExactly("failed 9 query timeout");
         assertThat(answer("SELECT a FROM t", LONG)).singleElement().asString().startsWith("failed");

@@ -38,6 +38,7 @@ class LaggingFollowerTests {
                 client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
                 assertThat(client.ask("SELECT name FROM t;")).contains("newest");
             }
+            cluster.awaitSameIndex(); // for the next test that gets this cluster
         }
     }
 }

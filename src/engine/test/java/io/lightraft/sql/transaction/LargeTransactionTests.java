@@ -66,8 +66,9 @@ class LargeTransactionTests {
         leader.time.stop();
         Client outer = leader.client(
                 BEGIN, "INSERT INTO wide(item, a, b, c, d, e) SELECT id, n, n, n, n, n FROM item LIMIT " + rows);
-        Client inner = leader.client(BEGIN, "INSERT INTO wide(a) VALUES('nested')");
-        CompletableFuture<String> commit = leader.start(() -> inner.ask("COMMIT"));
+        // On a slow machine the outer one has taken the write lock, and the INSERT waits too.
+        CompletableFuture<String> commit = leader.start(() ->
+                leader.client(BEGIN, "INSERT INTO wide(a) VALUES('nested')").ask("COMMIT"));
         leader.advance(Duration.ofSeconds(3));
         leader.advance(Duration.ofSeconds(3));
 

@@ -16,6 +16,7 @@ import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.h2.util.DateTimeUtils;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
@@ -73,6 +74,7 @@ class SameAsH2Tests {
     @AfterAll
     static void stop() {
         TimeZone.setDefault(ORIGINAL_ZONE);
+        DateTimeUtils.resetCalendar(); // H2 has cached the other zone
         h2.close();
         lightraft.close();
         node.close();

@@ -15,6 +15,7 @@ import io.lightraft.node.transport.peer.TransportConfig;
 import io.lightraft.node.transport.stream.Lane;
 import io.lightraft.node.transport.stream.StreamHead;
 import io.lightraft.raft.api.Message;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -25,8 +26,10 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -440,11 +443,9 @@ class HttpTransportTests {
         try (ServerSocket frozen = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 TestNode node = TestNode.create(1, own)) {
             node.start(List.of(new Peer(2, "127.0.0.1", frozen.getLocalPort())));
-            try (Socket one = frozen.accept();
-                    Socket other = frozen.accept()) {
-                for (Socket stream : List.of(one, other)) {
-                    stream.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                }
+            Queue<Socket> streams = new ConcurrentLinkedQueue<>();
+            new Thread(() -> acceptAndNeverRead(frozen, streams)).start();
+            try {
                 await().until(() -> node.events.contains("connected 2"));
                 Frame large = new Frame.Raft(new Message.Heartbeat(1, 2, 1, 0, "x".repeat(100_000)));
 
@@ -459,6 +460,23 @@ class HttpTransportTests {
                     return writer.isDone();
                 });
                 assertThat(writer).isCompleted();
+            } finally {
+                for (Socket stream : streams) {
+                    stream.close();
+                }
+            }
+        }
+    }
+
+    /** Accepts streams until the port is closed. A sender that was kept waiting for a second connects again. */
+    private static void acceptAndNeverRead(ServerSocket port, Queue<Socket> streams) {
+        while (!port.isClosed()) {
+            try {
+                Socket stream = port.accept();
+                streams.add(stream);
+                stream.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            } catch (IOException e) {
+                // The sender has given this stream up, or the test is over.
             }
         }
     }
