@@ -207,8 +207,10 @@ final class ScriptedLeader implements AutoCloseable {
     /** Whether no wait will end by itself. */
     private boolean areBlocked() {
         // A COMMIT releases its row locks, and so may let another take the write lock, a moment before it is answered.
+        // And one that is in the log waits for nobody, although the next holder of the lock may get its answer first.
         long open = server.report().open().stream()
                 .filter(one -> one.state() != TransactionReport.State.IDLE)
+                .filter(one -> one.state() != TransactionReport.State.COMMITTING || one.waitsFor() != null)
                 .count();
         return (server.stats().isLocked() && open + log.waitingWrites() == started.size())
                 || countWaits(WaitReason.ROW_LOCK) == started.size();
