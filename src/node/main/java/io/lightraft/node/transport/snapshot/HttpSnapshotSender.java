@@ -44,15 +44,16 @@ public final class HttpSnapshotSender implements SnapshotSender {
      */
     private static final int MAX_SETBACKS = 3;
 
-    /** The timeout for the last part. The receiver reads the whole file once more before it answers. */
-    private static final Duration LAST_TIMEOUT = Duration.ofMinutes(5);
+    /** The receiver checks the whole file before it answers the last part. It gets this long for each 4 GiB. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(5);
+
+    private static final long BYTES_PER_CHECK_TIMEOUT = 4L << 30;
 
     private static final MediaType BINARY = MediaType.get("application/octet-stream");
 
     private final TransportConfig config;
     private final FrameCodec codec;
     private final OkHttpClient client;
-    private final OkHttpClient patientClient;
     private final LongFunction<@Nullable Peer> peers;
 
     /**
@@ -70,7 +71,6 @@ public final class HttpSnapshotSender implements SnapshotSender {
                 .writeTimeout(TIMEOUT)
                 .connectTimeout(TIMEOUT)
                 .build();
-        this.patientClient = this.client.newBuilder().readTimeout(LAST_TIMEOUT).build();
         this.peers = peers;
     }
 
@@ -115,7 +115,9 @@ public final class HttpSnapshotSender implements SnapshotSender {
         head.toHeaders(codec).forEach(request::header);
         request.header(Lineage.HEADER, config.lineage().own());
         boolean last = head.offset() + part.length == head.fileBytes();
-        OkHttpClient suited = last ? patientClient : client;
+        OkHttpClient suited = last
+                ? client.newBuilder().readTimeout(timeToCheck(head.fileBytes())).build()
+                : client;
         try (Response response = suited.newCall(request.build()).execute()) {
             String answer = response.header(SnapshotHead.HAVE);
             if (!response.isSuccessful() || answer == null) {
@@ -134,6 +136,10 @@ public final class HttpSnapshotSender implements SnapshotSender {
         } catch (NumberFormatException e) {
             throw new IOException("invalid response from the snapshot receiver", e);
         }
+    }
+
+    static Duration timeToCheck(long bytes) {
+        return CHECK_TIMEOUT.multipliedBy(1 + bytes / BYTES_PER_CHECK_TIMEOUT);
     }
 
     /** How long it takes to send this much at the highest pace that is allowed. */

@@ -13,4 +13,10 @@ class HttpSnapshotSenderTests {
     void aGibibyteTakesEightSecondsHoweverLargeTheFileIs(long gibibytes) {
         assertThat(HttpSnapshotSender.leastTimeFor(gibibytes << 30)).isEqualTo(Duration.ofSeconds(8 * gibibytes));
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 10, 100})
+    void theReceiverGetsOverAMinutePerGibibyteToCheckTheFile(long gibibytes) {
+        assertThat(HttpSnapshotSender.timeToCheck(gibibytes << 30)).isGreaterThan(Duration.ofMinutes(gibibytes));
+    }
 }
