@@ -57,6 +57,11 @@ class RowLockTests {
         play("schema-changes.txt");
     }
 
+    @Test
+    void withTemporaryTables() throws IOException {
+        play("temporary-tables.txt");
+    }
+
     private void play(String file) throws IOException {
         List<Executable> plays = new ArrayList<>();
         for (Schedule schedule : Schedule.read(file)) {

@@ -107,7 +107,7 @@ final class ExecutionPolicy {
         if (state instanceof Exclusive || readsSnapshot) {
             return Run.ON_OWN_CONNECTION;
         }
-        if (record.hasChangedDefinitions()) { // it has waited for a lock
+        if (record.replaysNeedWriteLock()) { // it has waited for a lock
             return new Escalate(LockReason.SCHEMA_CHANGE);
         } else if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
@@ -174,7 +174,7 @@ final class ExecutionPolicy {
     static Optional<LockReason> beforeCommit(TransactionState state, TransactionRecord record) {
         if (!(state instanceof Optimistic)) {
             return Optional.empty();
-        } else if (record.hasChangedDefinitions()) {
+        } else if (record.replaysNeedWriteLock()) {
             return Optional.of(LockReason.SCHEMA_CHANGE);
         }
         return record.budget().isSpent() ? Optional.of(LockReason.REPLAY_BUDGET) : Optional.empty();

@@ -84,14 +84,6 @@ public final class TransactionRecord {
             Map<String, UnstableWrites.Table> unstable,
             UsedDefinitions definitions) {}
 
-    /** Where its statements can run again. */
-    private enum Replays {
-        ANYWHERE,
-        /** It has changed the schema, which no other transaction's connection may see. */
-        WITH_WRITE_LOCK,
-        NOWHERE
-    }
-
     private final Isolation isolation;
     private final TransactionRowids rowids;
     private final RowLocks.Locker locker;
@@ -334,11 +326,13 @@ public final class TransactionRecord {
                 text,
                 ExpectedResult.of(write.result()),
                 write.hasFailed(),
-                plan.filter(planned -> isReplayable() && locksAgain(planned))));
+                plan.filter(this::locksAgain)));
     }
 
-    private static boolean locksAgain(WritePlan plan) {
-        return plan.effects().passesOn() || plan.effects().mayReplaceRowsOf(plan.table());
+    /** Whether a replay of a write may find rows that are not locked yet. */
+    private boolean locksAgain(WritePlan plan) {
+        boolean searchesAgain = plan.effects().passesOn() || plan.effects().mayReplaceRowsOf(plan.table());
+        return !hasChangedDefinitions() && (searchesAgain || checksAllReads());
     }
 
     /** Notes the tables and views whose definitions a write with row locks depends on. */
@@ -441,25 +435,40 @@ public final class TransactionRecord {
 
     /** If it is not, its transaction can't move to another state of the database. */
     public boolean isReplayable() {
-        return replays == Replays.ANYWHERE;
+        return canWait() && !replaysNeedWriteLock();
     }
 
     /** Whether its transaction can give up the write lock while it waits, even if it then has to take it again. */
     public boolean canWait() {
-        return replays != Replays.NOWHERE;
+        return replays.arePossible();
     }
 
-    /** Whether it has run DDL, and can still be replayed by a holder of the write lock. */
+    /** Whether it can be replayed, but only by a holder of the write lock; see {@link Replays}. */
+    public boolean replaysNeedWriteLock() {
+        return replays.needWriteLock();
+    }
+
+    /** Whether it has run DDL, and {@link #canWait}. */
     public boolean hasChangedDefinitions() {
-        return replays == Replays.WITH_WRITE_LOCK;
+        return replays.changedDefinitions();
+    }
+
+    /** Whether a replay has to repeat each query from now on, although it has row locks. */
+    public boolean checksAllReads() {
+        return replays.checksAllReads();
     }
 
     /** Notes that the statement that is added next is DDL. */
     public void changeDefinitions() {
-        if (isReplayable()) {
-            replays = Replays.WITH_WRITE_LOCK;
+        if (!hasChangedDefinitions()) {
             hashesOfCommittedSchema = hashes.size();
         }
+        replays = replays.afterDefinition();
+    }
+
+    /** Notes that locks don't keep the statement that is added next the same in a replay. */
+    public void checkAllReads() {
+        replays = replays.checkingAllReads();
     }
 
     /** Called before it gives up the write lock. A replay compares hashes before it repeats any DDL. */
@@ -487,7 +496,7 @@ public final class TransactionRecord {
 
     /** Stops keeping what a replay needs if that has become too much, unless its row locks rely on replays. */
     public void trim(ReplayBudget.Retention retention) {
-        if ((recordsReads() || hasChangedDefinitions()) && budget.exceeds(retention)) {
+        if ((recordsReads() || replaysNeedWriteLock()) && budget.exceeds(retention)) {
             makeUnreplayable();
         }
     }

@@ -76,6 +76,7 @@ public final class Attempt {
         this.workspace = workspace;
         this.request = request;
         locks = new StatementLocks(record, request);
+        needsChecks = record.checksAllReads();
     }
 
     /** Runs the statement. One that changes more than rows needs the write lock. */
@@ -242,6 +243,8 @@ public final class Attempt {
     private void limitReplays() {
         if (RedefinedTables.isDefinition(request.text)) {
             record.changeDefinitions();
+        } else if (record.locksRows()) {
+            record.checkAllReads();
         } else {
             record.makeUnreplayable();
         }

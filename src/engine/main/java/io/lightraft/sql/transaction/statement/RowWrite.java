@@ -373,12 +373,12 @@ final class RowWrite {
         boolean isTooLarge = trial.touched().areTooMany()
                 || !record.locker().hasRoomFor(trial.locks().size());
         boolean lacksHashes = trial.hasWritten() && attempt.commitsWithLock(trial.plan());
-        boolean endsReplays = isTooLarge || lacksHashes || (isLogged && !trial.hasWritten());
-        if (endsReplays && !workspace.hasWriteLock()) {
+        boolean needsWriteLock = isTooLarge || lacksHashes || (isLogged && !trial.hasWritten());
+        if (needsWriteLock && !workspace.hasWriteLock()) {
             undo();
             return new Outcome.Unfit(isTooLarge ? Finding.TOO_MANY_ROWS : Finding.NOT_REPLAYABLE);
         }
-        boolean isReplayed = isLogged && !endsReplays && record.isReplayable();
+        boolean isReplayed = isLogged && !needsWriteLock && record.isReplayable();
         Set<String> used = isReplayed ? definitionsUsed(trial) : Set.of();
         Optional<Outcome> obstacle = lock(trial, used, /* needsGuards= */ isReplayed);
         if (obstacle.isEmpty() && lacksHashes && !isTooLarge) {
@@ -388,8 +388,10 @@ final class RowWrite {
             undo();
             return obstacle.get();
         }
-        if (endsReplays) {
+        if (isTooLarge || lacksHashes) {
             record.makeUnreplayable();
+        } else if (needsWriteLock) {
+            record.checkAllReads();
         }
         if (isTooLarge) {
             holdTablesInstead(trial.locks());
