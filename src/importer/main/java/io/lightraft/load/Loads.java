@@ -2,6 +2,7 @@ package io.lightraft.load;
 
 import io.lightraft.backup.dump.DatabaseSnapshot;
 import io.lightraft.backup.dump.SqlDump;
+import io.lightraft.common.LargeFiles;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.Session;
@@ -88,7 +89,7 @@ public final class Loads {
         ReceivedDatabase received = new ReceivedDatabase(directory.resolve("load-" + UUID.randomUUID()));
         InputStream buffered = new BufferedInputStream(body);
         try (InputStream content = beginsWith(buffered, GZIP_MAGIC) ? new GZIPInputStream(buffered) : buffered) {
-            Files.copy(content, received.file);
+            LargeFiles.copy(content, received.file);
             return received;
         } catch (ZipException | EOFException e) {
             received.close();

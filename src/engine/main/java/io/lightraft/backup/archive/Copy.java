@@ -1,6 +1,7 @@
 package io.lightraft.backup.archive;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.LargeFiles;
 import io.lightraft.sql.apply.DatabaseCopies;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -9,7 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * The header of a database copy in a backup. In the stored file, the SQLite file follows it.
@@ -63,7 +63,7 @@ public record Copy(BackupOrigin origin, long index, long term, long bytes) {
         try (DataInputStream in = PackedFile.open(stream, KIND)) {
             Copy head = PackedFile.head(in, Copy.class);
             DatabaseCopies.checkDiskSpace(head.bytes(), Disks.directoryOf(file));
-            try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+            try (OutputStream out = LargeFiles.create(file)) {
                 return head.unpack(in, out, watcher);
             }
         }

@@ -1,6 +1,7 @@
 package io.lightraft.backup.dump;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.LargeFiles;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.NativeLibrary;
@@ -38,7 +39,7 @@ public final class BackupFile {
         Path unfinished = Path.of(file + "." + UUID.randomUUID() + ".part");
         unfinished.toFile().deleteOnExit(); // finally doesn't run on a signal
         try {
-            Files.copy(body, unfinished);
+            LargeFiles.copy(body, unfinished);
             boolean replaces = DatabaseSnapshot.isDatabase(file)
                     && DatabaseSnapshot.isDatabase(unfinished)
                     && !file.toString().contains("?"); // the driver reads options after a "?"

@@ -4,6 +4,7 @@ import io.lightraft.backup.store.api.BodyStream;
 import io.lightraft.backup.store.api.FileNames;
 import io.lightraft.backup.store.api.Place;
 import io.lightraft.common.Disks;
+import io.lightraft.common.LargeFiles;
 import java.io.BufferedOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -131,7 +132,7 @@ final class Folder implements Place {
 
     private long fill(Path file, Body body) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            long bytes = BodyStream.write(body, new BufferedOutputStream(new FileOutput(channel), BUFFER));
+            long bytes = BodyStream.write(body, new BufferedOutputStream(new FileOutput(channel, file), BUFFER));
             try {
                 channel.force(true);
             } catch (IOException e) {
@@ -146,8 +147,8 @@ final class Folder implements Place {
 
         private final OutputStream out;
 
-        FileOutput(FileChannel channel) {
-            this.out = Channels.newOutputStream(channel);
+        FileOutput(FileChannel channel, Path file) {
+            this.out = LargeFiles.syncing(Channels.newOutputStream(channel), file);
         }
 
         @Override

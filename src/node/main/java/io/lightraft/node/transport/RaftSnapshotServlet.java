@@ -1,6 +1,7 @@
 package io.lightraft.node.transport;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.LargeFiles;
 import io.lightraft.node.transport.peer.Lineage;
 import io.lightraft.node.transport.peer.PeerRefusedException;
 import io.lightraft.node.transport.snapshot.SnapshotHead;
@@ -114,6 +115,7 @@ public final class RaftSnapshotServlet extends HttpServlet {
         if (part.length > 0 && head.offset() == have && have + part.length <= head.fileBytes()) {
             try {
                 Files.write(staged, part, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                LargeFiles.syncIfDue(staged, have, have + part.length);
                 have += part.length;
             } catch (IOException e) {
                 // The partial file may be filling the disk, and the log and the database need the space.

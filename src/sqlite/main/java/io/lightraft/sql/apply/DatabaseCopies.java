@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
@@ -30,7 +31,9 @@ import org.sqlite.SQLiteException;
 /** Makes, inspects and installs whole copies of a database file, also while it is being written. Thread-safe. */
 public final class DatabaseCopies {
 
-    private static final int WHOLE_FILE = -1;
+    // How much SQLite copies between two looks at the copy's length; see GrowingCopy.
+    private static final int PAGES_PER_STEP = 256;
+    private static final int INSTRUCTIONS_PER_STEP = 2_000;
 
     /** Space to leave free for the log and the database, which matter more than a copy. */
     private static final long MIN_FREE_DISK_BYTES = 16 << 20;
@@ -48,15 +51,16 @@ public final class DatabaseCopies {
 
     private DatabaseCopies() {}
 
-    /**
-     * Copies a database while it is being written, and returns the last entry applied in the copy. Copies in one step,
-     * within one read snapshot: a backup in several steps would restart on every write.
-     */
+    /** Copies a database while it is being written, and returns the last entry applied in the copy. */
     static StateMachine.AppliedPosition copy(Path file, Path target, ClusterLimits limits) throws IOException {
         checkDiskSpace(Files.size(file), Disks.directoryOf(target));
-        try (SQLiteConnection source = SqliteConnections.openReader(file, limits)) {
-            // No progress observer, and no pauses or retries for a busy database.
-            int code = source.getDatabase().backup("main", target.toString(), null, 0, 0, WHOLE_FILE);
+        try (SQLiteConnection source = SqliteConnections.openReader(file, limits);
+                GrowingCopy growing = new GrowingCopy(target)) {
+            // All steps share one snapshot. Otherwise the copy would start again after every write.
+            SqliteConnections.execute(source, "BEGIN");
+            SqliteConnections.loadSchema(source);
+            // No pauses or retries for a busy database.
+            int code = source.getDatabase().backup("main", target.toString(), growing, 0, 0, PAGES_PER_STEP);
             if (code != SQLiteErrorCode.SQLITE_OK.code) {
                 throw new SQLiteException(
                         "SQLite could not copy it to " + target + " (result code " + code + ")",
@@ -86,13 +90,15 @@ public final class DatabaseCopies {
      * @return the size of the original in bytes, including its free pages
      */
     public static long rewrite(Path file, Path target) throws IOException {
-        try (SQLiteConnection source = SqliteConnections.openReadOnly(file)) {
+        try (SQLiteConnection source = SqliteConnections.openReadOnly(file);
+                GrowingCopy growing = new GrowingCopy(target)) {
             JdbcTemplate pragmas = SqliteConnections.jdbc(source);
             long pageBytes = SqliteConnections.number(pragmas, "PRAGMA page_size");
             long pages = SqliteConnections.number(pragmas, "PRAGMA page_count");
             long freePages = SqliteConnections.number(pragmas, "PRAGMA freelist_count");
             checkDiskSpace((pages - freePages) * pageBytes, Disks.directoryOf(target));
             checkIndexOrder(SchemaReader.of(source), file);
+            ProgressHandler.setHandler(source, INSTRUCTIONS_PER_STEP, growing);
             new StandIns(source, StandIns.Behavior.COPY).run(() -> {
                 try (PreparedStatement vacuum = source.prepareStatement("VACUUM INTO ?")) {
                     delete(target); // left by the attempt before

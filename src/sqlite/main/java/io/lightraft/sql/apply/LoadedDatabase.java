@@ -1,6 +1,7 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.common.Disks;
+import io.lightraft.common.LargeFiles;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Sha256;
@@ -18,7 +19,6 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -112,7 +112,7 @@ public final class LoadedDatabase {
         InputStream packed = load.packedFile().get();
         Inflater inflater = new Inflater();
         try (InputStream in = new DigestInputStream(new InflaterInputStream(packed, inflater, BUFFER_BYTES), digest)) {
-            Files.copy(in, file);
+            LargeFiles.copy(in, file);
         } catch (ZipException | EOFException e) {
             return false;
         } finally {

@@ -1,0 +1,58 @@
+package io.lightraft.common;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Writes large files no faster than the disk takes them. The system would otherwise collect gigabytes, and each sync of
+ * the Raft log would wait behind those for a second or more.
+ */
+public final class LargeFiles {
+
+    private static final long BYTES_PER_SYNC = 16 << 20;
+
+    private LargeFiles() {}
+
+    /** Call it whenever a file has grown from one length to another. */
+    public static void syncIfDue(Path file, long bytesBefore, long bytes) throws IOException {
+        if (bytes / BYTES_PER_SYNC > bytesBefore / BYTES_PER_SYNC) {
+            Disks.sync(file);
+        }
+    }
+
+    /** Writes a stream to a file that doesn't exist yet. Its end is not synced. */
+    public static void copy(InputStream content, Path file) throws IOException {
+        try (OutputStream out = create(file)) {
+            content.transferTo(out);
+        }
+    }
+
+    /** Opens a file that doesn't exist yet. */
+    public static OutputStream create(Path file) throws IOException {
+        return syncing(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), file);
+    }
+
+    /** Wraps a stream that writes a file from its beginning. */
+    public static OutputStream syncing(OutputStream stream, Path file) {
+        return new FilterOutputStream(stream) {
+            private long written;
+
+            @Override
+            public void write(int b) throws IOException {
+                write(new byte[] {(byte) b}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] source, int offset, int length) throws IOException {
+                out.write(source, offset, length);
+                written += length;
+                syncIfDue(file, written - length, written);
+            }
+        };
+    }
+}
