@@ -6,7 +6,6 @@ import io.lightraft.node.api.ReadPoint.Pending;
 import io.lightraft.sql.analysis.CommandWrites;
 import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.StatementAnalyzer;
-import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Settings;
@@ -58,16 +57,18 @@ final class PendingWrites {
             return false;
         }
         int generation = readers.generation();
-        Optional<TableSet> cached = knownWrites(point.pending(), generation);
-        TableSet written = cached.isPresent()
+        Optional<CommandWrites> cached = knownWrites(point.pending(), generation);
+        CommandWrites writes = cached.isPresent()
                 ? cached.get()
                 : readers.read(call, reader -> writtenBy(point.pending(), reader, generation));
         return statements.stream()
                 .filter(PendingWrites::readsTheFile)
-                .anyMatch(statement -> written.isAll()
-                        || analyzer.analyze(generation, Settings.NONE, statement.text())
-                                .reads()
-                                .intersects(written));
+                .map(ParsedStatement::text)
+                .anyMatch(query -> writes.tables().isAll()
+                        || writes.mayAffect(
+                                query,
+                                analyzer.analyze(generation, Settings.NONE, query)
+                                        .reads()));
     }
 
     /** The opposite of {@link #mayAffect}, as far as earlier calls of that have found out. It takes no lock. */
@@ -77,12 +78,14 @@ final class PendingWrites {
         }
         int generation = readers.generation();
         StatementAnalysis analysis = analyzer.cached(generation, Settings.NONE, query.text());
-        TableSet written = knownWrites(point.pending(), generation).orElse(TableSet.ALL);
-        return analysis != null && !written.isAll() && !analysis.reads().intersects(written);
+        return analysis != null
+                && knownWrites(point.pending(), generation)
+                        .filter(writes -> !writes.mayAffect(query.text(), analysis.reads()))
+                        .isPresent();
     }
 
-    /** Returns the tables that the entries write, unless one of them has yet to be decoded. */
-    private Optional<TableSet> knownWrites(List<Pending> pending, int generation) {
+    /** Returns what the entries write, unless one of them has yet to be decoded. */
+    private Optional<CommandWrites> knownWrites(List<Pending> pending, int generation) {
         Known now = known;
         CommandWrites all = new CommandWrites(analyzer, generation);
         for (Pending entry : pending) {
@@ -95,7 +98,7 @@ final class PendingWrites {
                 break;
             }
         }
-        return Optional.of(all.tables());
+        return Optional.of(all);
     }
 
     private static boolean readsTheFile(ParsedStatement statement) {
@@ -106,7 +109,7 @@ final class PendingWrites {
     }
 
     /** @param reader has the parts of long commands */
-    private synchronized TableSet writtenBy(List<Pending> pending, ReadConnection reader, int generation) {
+    private synchronized CommandWrites writtenBy(List<Pending> pending, ReadConnection reader, int generation) {
         if (generation != known.generation) {
             known = new Known(generation);
         }
@@ -119,7 +122,7 @@ final class PendingWrites {
                 break;
             }
         }
-        return all.tables();
+        return all;
     }
 
     private CommandWrites writes(@Nullable ByteBuffer encoded, ReadConnection reader, int generation) {

@@ -6,6 +6,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
@@ -13,12 +14,13 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.text.Token;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Collects the tables that some commands may write, judging by the schema before them. A command that changes the
- * schema therefore writes every table, except for the slow ones that affect no other: a table or an index that
- * is created or dropped, and a dropped column. Not thread-safe.
+ * schema therefore writes every table, except for those of a slow migration that affect no other: a table or an index
+ * that is created, altered or dropped. Not thread-safe.
  */
 public final class CommandWrites {
 
@@ -38,6 +40,10 @@ public final class CommandWrites {
     /** Tables that get a unique index, after which a REPLACE may delete from them, and so write to others. */
     private TableSet newlyUnique = TableSet.NONE;
 
+    /** The names of tables that are altered or dropped, and of their views. */
+    private TableSet redefined = TableSet.NONE;
+
+    private SchemaCatalog catalog = SchemaCatalog.EMPTY;
     private int compiled;
 
     public CommandWrites(StatementAnalyzer analyzer, int generation) {
@@ -49,7 +55,23 @@ public final class CommandWrites {
         return written.intersects(newlyUnique) ? TableSet.ALL : written;
     }
 
+    /**
+     * Whether the commands may change a query's answer. SQLite doesn't read a table whose join makes no difference, but
+     * that depends on the table's definition.
+     *
+     * @param reads the tables that the query reads in the schema before them
+     */
+    public boolean mayAffect(SqlText query, TableSet reads) {
+        if (tables().isAll() || reads.intersects(tables())) {
+            return true;
+        }
+        return !redefined.isEmpty()
+                && SqlLexer.tokens(query.sql()).stream()
+                        .anyMatch(token -> redefined.mayContain(AsciiCase.lower(token.text())));
+    }
+
     public void add(CommandWrites other) {
+        redefined = redefined.union(other.redefined);
         written = written.union(other.written);
         newlyUnique = newlyUnique.union(other.newlyUnique);
     }
@@ -59,15 +81,32 @@ public final class CommandWrites {
     }
 
     public void add(Command command) {
+        if (affectsNoQuery(command)) {
+            return;
+        }
+        Optional<SchemaCatalog> before = analyzer.catalogOf(generation);
+        if (before.isEmpty()) {
+            addEverything();
+            return;
+        }
+        catalog = before.get();
         if (command instanceof Command.Write || command instanceof Command.Transaction) {
             command.forEachStatement(statement -> addStatement(statement.sql()));
         } else if (command instanceof Command.Import rows) {
             rows.steps().forEach(this::addImportStep);
         } else if (command instanceof Command.BuildIndex build) {
             addStatement(build.sql()); // a step changes no more than the whole CREATE INDEX would
-        } else if (!(command instanceof Command.Part || command instanceof Command.HashContent)) {
+        } else if (command instanceof Command.SetStatistics) {
+            written = written.union(STATISTICS);
+        } else {
             addEverything();
         }
+    }
+
+    private static boolean affectsNoQuery(Command command) {
+        return command instanceof Command.Part
+                || command instanceof Command.HashContent
+                || (command instanceof Command.Register register && register.isOfSchemaLock());
     }
 
     /** An import's INSERT can't be compiled here, as its rows are attached only while it is applied. */
@@ -85,6 +124,7 @@ public final class CommandWrites {
             return;
         }
         SqlText text = SqlTexts.one(sql);
+        noteRedefined(text.head());
         if (text.kind() == SqlText.Kind.WRITE && creates("TABLE", sql)) {
             addIfIsolated(text.head());
             return;
@@ -101,13 +141,43 @@ public final class CommandWrites {
         if (creates("UNIQUE", sql)) {
             addUniqueIndex(sql);
         }
-        written = written.union(writes(text));
+        TableSet writes = writes(text);
+        if (writes.isAll() && compiled <= MAX_COMPILED && staysInItsTable(text)) {
+            addIfIsolated(text.head());
+        } else {
+            written = written.union(writes);
+        }
+    }
+
+    /**
+     * Whether a statement whose program tells nothing writes only its own table, if that is isolated. A change of rows may
+     * name a table or column that an earlier statement adds. A renamed table gets the children of its new name.
+     */
+    private boolean staysInItsTable(SqlText text) {
+        if (text.kind() != SqlText.Kind.WRITE) {
+            return false;
+        } else if (text.head().verb().equals("ALTER")) {
+            return SqlLexer.tokens(text.sql()).stream().map(Token::text).noneMatch(catalog::mayPassOnWrites);
+        }
+        return text.head().countsRows() && !text.head().changesSchema();
+    }
+
+    private void noteRedefined(SqlHead head) {
+        String name = head.table();
+        boolean redefines = head.verb().equals("ALTER") || head.verb().equals("DROP");
+        SchemaObject table = redefines && name != null && head.word().equals("TABLE") ? catalog.find(name) : null;
+        if (table != null) {
+            List<String> views = catalog.objects(SchemaObject.Type.VIEW).stream()
+                    .filter(view -> catalog.objectsNamedIn(view.sql()).contains(table))
+                    .map(SchemaObject::name)
+                    .toList();
+            redefined = redefined.union(TableSet.of(table.name())).union(TableSet.of(views));
+        }
     }
 
     private void addDropped(SqlHead head) {
         String name = head.table();
-        SchemaObject index =
-                name != null && head.word().equals("INDEX") ? catalog().find(name) : null;
+        SchemaObject index = name != null && head.word().equals("INDEX") ? catalog.find(name) : null;
         if (index != null) {
             written = written.union(TableSet.of(index.table()));
         } else if (head.word().equals("TABLE")) {
@@ -142,7 +212,7 @@ public final class CommandWrites {
     /** Adds a table that may not exist yet, or everything if a write to it can spread. */
     private void addIfIsolated(SqlHead head) {
         String table = head.table();
-        if (table == null || catalog().mayPassOnWrites(table)) {
+        if (table == null || catalog.mayPassOnWrites(table)) {
             addEverything();
         } else {
             written = written.union(TableSet.of(table, "sqlite_sequence"));
@@ -151,11 +221,7 @@ public final class CommandWrites {
 
     private void addUniqueIndex(String sql) {
         SchemaText.indexedTable(sql)
-                .filter(catalog()::mayPassOnWrites)
+                .filter(catalog::mayPassOnWrites)
                 .ifPresent(table -> newlyUnique = newlyUnique.union(TableSet.of(table)));
-    }
-
-    private SchemaCatalog catalog() {
-        return analyzer.schema().catalog();
     }
 }

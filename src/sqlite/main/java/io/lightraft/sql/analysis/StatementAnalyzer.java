@@ -12,6 +12,7 @@ import io.lightraft.sql.text.TextCache;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,15 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
      */
     public AnalyzedSchema schema() {
         return schema(current);
+    }
+
+    /** Returns the catalog of a generation. Empty if that is over, or while the file can't be read. */
+    Optional<SchemaCatalog> catalogOf(int generation) {
+        Generation known = current;
+        AnalyzedSchema schema = schema(known);
+        return known.number == generation && schema.equals(known.schema)
+                ? Optional.of(schema.catalog())
+                : Optional.empty();
     }
 
     /** Returns the schema with that {@code schema_version}, if it is the current one and was read before. */

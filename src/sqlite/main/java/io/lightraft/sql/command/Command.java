@@ -141,7 +141,15 @@ public sealed interface Command {
      *
      * @param value null removes the name
      */
-    record Register(String name, @Nullable String value) implements Command {}
+    record Register(String name, @Nullable String value) implements Command {
+
+        /** Begins the name of a node that holds or awaits the starter's schema lock. All releases must share it. */
+        public static final String SCHEMA_LOCK_PREFIX = "turn/";
+
+        public boolean isOfSchemaLock() {
+            return name.startsWith(SCHEMA_LOCK_PREFIX);
+        }
+    }
 
     /**
      * Switches all nodes to newer rules, from the next entry on.
@@ -170,7 +178,9 @@ public sealed interface Command {
             /** Does the next part of the work, which ends with removing the helper indexes. */
             EXTEND,
             /** Takes the index away, unless it is finished. */
-            ABANDON
+            ABANDON,
+            /** Removes some helpers of a build that is over. It leaves an unfinished index alone, and so needs no space. */
+            CLEAN_UP
         }
 
         /**

@@ -2,11 +2,16 @@ package io.lightraft.sql.schema;
 
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One version of the schema of a database. Names are compared as SQLite does. Thread-safe. */
@@ -75,6 +80,22 @@ public final class SchemaCatalog {
 
     private static boolean mayHaveKeyActions(SchemaObject table) {
         return SqlLexer.tokens(table.sql()).stream().anyMatch(token -> token.isWord("CASCADE") || token.isWord("SET"));
+    }
+
+    /** Returns the tables, views and indexes whose names occur in a statement or in its views. */
+    public Set<SchemaObject> objectsNamedIn(String sql) {
+        Set<SchemaObject> named = new LinkedHashSet<>();
+        Deque<String> texts = new ArrayDeque<>(List.of(sql));
+        while (!texts.isEmpty()) {
+            SqlLexer lexer = new SqlLexer(texts.remove());
+            for (Token token = lexer.next(); token != null; token = lexer.next()) {
+                SchemaObject object = find(token.text());
+                if (object != null && named.add(object) && object.type() == SchemaObject.Type.VIEW) {
+                    texts.add(object.sql());
+                }
+            }
+        }
+        return named;
     }
 
     /** Returns the table or index whose b-tree begins at a page. Null for {@code sqlite_schema} itself. */

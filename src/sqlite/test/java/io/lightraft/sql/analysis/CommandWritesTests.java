@@ -42,6 +42,7 @@ class CommandWritesTests {
                         "CREATE INDEX known ON parent(a)",
                         "CREATE VIEW v AS SELECT * FROM Ärger",
                         "ANALYZE",
+                        "CREATE VIEW joined AS SELECT p FROM guard LEFT JOIN other ON other.id = p",
                         "CREATE VIEW one AS SELECT 1",
                         "CREATE VIEW tables AS SELECT * FROM sqlite_schema",
                         "CREATE VIRTUAL TABLE search USING fts5(a, content='other')",
@@ -54,6 +55,10 @@ class CommandWritesTests {
     }
 
     private static TableSet writes(Command... commands) {
+        return collect(commands).tables();
+    }
+
+    private static CommandWrites collect(Command... commands) {
         CommandWrites all =
                 new CommandWrites(machine.analyzer(), machine.writeGate().generation());
         for (Command command : commands) {
@@ -62,7 +67,7 @@ class CommandWritesTests {
             one.add(command);
             all.add(one);
         }
-        return all.tables();
+        return all;
     }
 
     private static Command write(String sql) {
@@ -112,16 +117,28 @@ class CommandWritesTests {
             false | CREATE UNIQUE INDEX i ON other(a); REPLACE INTO other(a) VALUES(1)    | SELECT * FROM child
             true  | CREATE TABLE late(id PRIMARY KEY REFERENCES other ON DELETE CASCADE); DELETE FROM other | SELECT * FROM early
             true  | CREATE TRIGGER b DELETE ON other BEGIN DELETE FROM child; END; DELETE FROM other        | SELECT * FROM v
+            false | ALTER TABLE other ADD b; UPDATE other SET b = a                       | SELECT * FROM parent, v
+            true  | ALTER TABLE other ADD b                                               | SELECT * FROM other
+            true  | ALTER TABLE Ärger RENAME a TO b                                       | SELECT * FROM v
+            true  | ALTER TABLE child ADD b; DELETE FROM child WHERE b IS NULL            | SELECT * FROM v
+            false | CREATE TABLE fresh(a); INSERT INTO fresh SELECT a FROM parent         | SELECT * FROM parent
+            true  | CREATE TABLE late(id PRIMARY KEY); REPLACE INTO late VALUES(1)        | SELECT * FROM early
+            true  | ALTER TABLE guard RENAME TO late                                      | SELECT * FROM early
+            false | CREATE TABLE n(a); INSERT INTO n SELECT a FROM other; DROP TABLE other; ALTER TABLE n RENAME TO other | SELECT * FROM parent
+            true  | CREATE TABLE n(a); DROP TABLE Ärger; ALTER TABLE n RENAME TO Ärger    | SELECT * FROM v
+            false | DELETE FROM other                | SELECT p FROM joined
+            true  | ALTER TABLE other ADD p          | SELECT p FROM joined
+            true  | DROP TABLE other                 | SELECT p FROM guard LEFT JOIN [Other] o ON o.id = p
             """)
     void tellWhetherEntriesCanAffectAQuery(boolean affects, String entries, String query) {
-        TableSet written = writes(SqlTexts.statements(entries).stream()
+        CommandWrites written = collect(SqlTexts.statements(entries).stream()
                 .map(text -> write(text.sql()))
                 .toArray(Command[]::new));
         TableSet read = machine.analyzer()
                 .analyze(machine.writeGate().generation(), Settings.NONE, SqlTexts.one(query))
                 .reads();
 
-        assertThat(read.intersects(written)).isEqualTo(affects);
+        assertThat(written.mayAffect(SqlTexts.one(query), read)).isEqualTo(affects);
     }
 
     @Test
@@ -130,6 +147,25 @@ class CommandWritesTests {
         assertThat(writes(importInto("fresh", "CREATE TABLE fresh(a)"))).hasToString("[fresh, sqlite_sequence]");
         assertThat(Stream.of("parent", "child", "search").map(table -> writes(importInto(table))))
                 .containsOnly(TableSet.ALL);
+    }
+
+    @Test
+    void statisticsAndTheSchemaLockDelayNoQueryOfUsersTables() {
+        Command schemaLock = new Command.Register(Command.Register.SCHEMA_LOCK_PREFIX + "1", "1 1");
+
+        assertThat(writes(schemaLock, new Command.SetStatistics("parent", List.of())))
+                .hasToString("[sqlite_stat1, sqlite_stat4]");
+        assertThat(writes(new Command.Register("user/ann", null))).isEqualTo(TableSet.ALL);
+    }
+
+    @Test
+    void inAnotherGenerationOfTheSchemaAWriteMayReachAnyTable() {
+        CommandWrites writes =
+                new CommandWrites(machine.analyzer(), machine.writeGate().generation() - 1);
+
+        writes.add(write("DELETE FROM other"));
+
+        assertThat(writes.tables()).isEqualTo(TableSet.ALL);
     }
 
     private static Command importInto(String table, String... before) {

@@ -62,7 +62,12 @@ class GeneratedAnalysisTests {
             "CREATE TABLE copied AS SELECT * FROM %1$s",
             "CREATE TRIGGER added AFTER INSERT ON %1$s BEGIN DELETE FROM %2$s; END",
             "ALTER TABLE %1$s RENAME TO copied",
+            "ALTER TABLE %1$s RENAME TO %2$s",
+            "ALTER TABLE %1$s RENAME v TO w",
+            "ALTER TABLE %1$s ADD w REFERENCES %2$s ON DELETE CASCADE",
             "ALTER TABLE %1$s DROP COLUMN v",
+            "UPDATE OR REPLACE %1$s SET w = %3$d, k = 1",
+            "REPLACE INTO copied(k) VALUES(%3$d)",
             "DROP TABLE %1$s",
             "ANALYZE",
             "PRAGMA user_version = %3$d");

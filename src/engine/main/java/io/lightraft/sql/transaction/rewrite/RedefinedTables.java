@@ -83,8 +83,7 @@ public final class RedefinedTables {
         return catalog.objects().stream()
                 .filter(other -> other.parents().contains(ownerOf(target))
                         || (other.runsCode()
-                                && StatementPlanner.objectsNamedIn(other.sql(), catalog)
-                                        .contains(target)))
+                                && catalog.objectsNamedIn(other.sql()).contains(target)))
                 .toList();
     }
 

@@ -8,7 +8,6 @@ import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.ForUpdate;
-import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.text.Token;
@@ -16,10 +15,7 @@ import io.lightraft.sql.text.Tokens;
 import io.lightraft.sql.transaction.lock.LockMode;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -212,33 +208,16 @@ public final class StatementPlanner {
 
     /** Returns the tables whose names occur in a statement or in its views, sorted and in lower case. */
     public static Set<String> tablesNamedIn(String sql, SchemaCatalog catalog) {
-        return objectsNamedIn(sql, catalog).stream()
+        return catalog.objectsNamedIn(sql).stream()
                 .filter(object -> object.type() == SchemaObject.Type.TABLE)
                 .map(table -> AsciiCase.lower(table.name()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** See {@link #objectsNamedIn(String, SchemaCatalog)}. */
+    /** See {@link SchemaCatalog#objectsNamedIn}. */
     public Set<SchemaObject> objectsNamedIn(String sql) {
         Set<SchemaObject> known = cache.objects.get(sql);
-        return known != null ? known : cache.objects.put(sql, objectsNamedIn(sql, cache.catalog));
-    }
-
-    /** Returns the tables, views and indexes whose names occur in a statement or in its views. */
-    public static Set<SchemaObject> objectsNamedIn(String sql, SchemaCatalog catalog) {
-        Set<SchemaObject> objects = new LinkedHashSet<>();
-        Deque<String> texts = new ArrayDeque<>(List.of(sql));
-        while (!texts.isEmpty()) {
-            SqlLexer lexer = new SqlLexer(texts.remove());
-
-            for (Token token = lexer.next(); token != null; token = lexer.next()) {
-                SchemaObject object = catalog.find(token.text());
-                if (object != null && objects.add(object) && object.type() == SchemaObject.Type.VIEW) {
-                    texts.add(object.sql());
-                }
-            }
-        }
-        return objects;
+        return known != null ? known : cache.objects.put(sql, cache.catalog.objectsNamedIn(sql));
     }
 
     /** Returns the mode that includes those of all the clauses. */

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /** Makes the {@link WritePlan} of one statement. */
 final class WritePlanner {
 
-    private static final List<String> COUNT_FUNCTIONS = List.of("last_insert_rowid", "changes");
+    static final List<String> COUNT_FUNCTIONS = List.of("last_insert_rowid", "changes");
 
     /** The alias of the rows in a {@link WritePlan.Returned}. */
     private static final String NEW_VALUES = Token.quoted("new values");
@@ -231,7 +231,7 @@ final class WritePlanner {
                 .filter(tokens::mayBeTable)
                 .mapToObj(at -> Token.quoted(tokens.name(at)))
                 .collect(Collectors.joining(" "));
-        return StatementPlanner.objectsNamedIn(names, schema.catalog()).stream()
+        return schema.catalog().objectsNamedIn(names).stream()
                 .anyMatch(object -> object.isVirtualTable()
                         || AsciiCase.lower(object.name()).equals(write.table));
     }

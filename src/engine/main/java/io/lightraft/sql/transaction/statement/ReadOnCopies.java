@@ -13,7 +13,6 @@ import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.SqlFragment;
-import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rows.TouchedRows;
 import java.sql.SQLException;
@@ -99,9 +98,7 @@ public final class ReadOnCopies {
 
     private void collectChanges(Attempt attempt) throws SQLException, TransactionEndedException {
         SchemaCatalog catalog = attempt.planner().catalog();
-        List<SchemaObject> views = StatementPlanner.objectsNamedIn(
-                        request.text().sql(), catalog)
-                .stream()
+        List<SchemaObject> views = catalog.objectsNamedIn(request.text().sql()).stream()
                 .filter(object -> object.type() == SchemaObject.Type.VIEW)
                 .toList();
         Optional<List<TableShape>> written = writtenTables(attempt);
