@@ -43,6 +43,9 @@ final class IndexBuilds {
             "the index was dropped before it was finished: by another client, or by the leader, whose log then says why");
     private static final Failed CANCELLED = new Failed(
             SqlErrors.TIMED_OUT, "the statement was cancelled or timed out; the unfinished index was dropped");
+    private static final Failed NO_SPACE = new Failed(
+            SqlErrors.FULL,
+            "disk full on the leader; the unfinished index was dropped. Building it needs space for twice the index");
 
     private final ClusterCommands commands;
     private final StatementAnalyzer analyzer;
@@ -85,7 +88,7 @@ final class IndexBuilds {
     /**
      * Finishes an index that has been begun, or else drops it and returns why.
      *
-     * @param patience how long each step may wait for a leader and for other writers
+     * @param patience how long each step may wait for a leader
      */
     Optional<Failed> finish(String sql, Duration patience, BooleanSupplier isCancelled) {
         try {
@@ -116,7 +119,7 @@ final class IndexBuilds {
                 : Optional.of(new StatementResult.Changed(0, session.lastInsertRowid()));
     }
 
-    /** Removes the helpers that remain of a build that is over. */
+    /** Removes the helpers that remain of a build that is over. It returns after any step that was waiting in the log's queue. */
     void cleanUp(String index, Duration patience) {
         new Build("CREATE INDEX " + Token.quoted(index), patience).cleanUp(MAX_TIME);
     }
@@ -136,7 +139,15 @@ final class IndexBuilds {
 
         Optional<Failed> extendToEnd(BooleanSupplier isCancelled) {
             while (!isCancelled.getAsBoolean()) {
-                StatementResult result = extend();
+                StatementResult result;
+                try {
+                    result = proposeAfterRest(Step.EXTEND);
+                } catch (ReplicaException.DiskFull e) {
+                    return giveUp(NO_SPACE);
+                } catch (ReplicaException.Busy | ReplicaException.OutcomeUnknown e) {
+                    rest = StepSize.TIME; // a long write is in the way, and a step may be repeated
+                    continue;
+                }
                 if (result instanceof Failed failed) {
                     return giveUp(failed);
                 }
@@ -182,14 +193,14 @@ final class IndexBuilds {
             Deadline end = Deadline.in(time);
             StatementResult result;
             do {
-                result = extend();
+                result = proposeAfterRest(Step.CLEAN_UP);
             } while (needsCleanup(result) && !end.hasPassed());
         }
 
-        private StatementResult extend() {
+        private StatementResult proposeAfterRest(Step step) {
             pause(rest);
             long began = System.nanoTime();
-            StatementResult result = propose(Step.EXTEND);
+            StatementResult result = propose(step);
             Duration took = Duration.ofNanos(System.nanoTime() - began);
             size.adapt(took);
             // Other writes get a third of the time.

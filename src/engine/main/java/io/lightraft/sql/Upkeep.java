@@ -88,22 +88,31 @@ public final class Upkeep {
     /** Finishes the builds that have not advanced since the last call. */
     void finishStalledBuilds() {
         Map<String, List<SchemaObject>> before = seen;
-        seen = new TreeMap<>();
+        seen = currentBuilds();
+        seen.forEach((name, parts) -> {
+            if (parts.equals(before.get(name))) {
+                // This waits for the same long write as the step of a client that is still there.
+                builds.cleanUp(name, ReadOptions.DEFAULT.timeout());
+                if (parts.equals(currentBuilds().get(name))) {
+                    parts.stream()
+                            .filter(part -> HelperIndex.of(part).isEmpty())
+                            .findFirst()
+                            .ifPresent(this::finish);
+                }
+            }
+        });
+    }
+
+    private Map<String, List<SchemaObject>> currentBuilds() {
+        Map<String, List<SchemaObject>> current = new TreeMap<>();
         for (SchemaObject object : readers.analyzer().schema().catalog().objects()) {
             HelperIndex.of(object)
                     .map(HelperIndex::owner)
                     .or(() -> UnfinishedIndex.of(object).map(unfinished -> object.name()))
-                    .ifPresent(name -> seen.computeIfAbsent(AsciiCase.lower(name), key -> new ArrayList<>())
+                    .ifPresent(name -> current.computeIfAbsent(AsciiCase.lower(name), key -> new ArrayList<>())
                             .add(object));
         }
-        seen.forEach((name, parts) -> {
-            if (parts.equals(before.get(name))) {
-                parts.stream()
-                        .filter(part -> HelperIndex.of(part).isEmpty())
-                        .findFirst()
-                        .ifPresentOrElse(this::finish, () -> builds.cleanUp(name, ReadOptions.DEFAULT.timeout()));
-            }
-        });
+        return current;
     }
 
     private void finish(SchemaObject index) {

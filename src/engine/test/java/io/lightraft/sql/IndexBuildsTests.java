@@ -7,6 +7,8 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.apply.Log;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.schema.HelperIndex;
 import java.io.IOException;
@@ -135,6 +137,40 @@ class IndexBuildsTests {
 
         assertThat(run(session, BUILD)).contains("failed", "dropped before it was finished");
         assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @Test
+    void aBuildThatFillsTheDiskLeavesNothingBehind() {
+        midway(() -> node.failNextProposal(new ReplicaException.DiskFull("disk full")));
+
+        assertThat(run(session, BUILD)).contains("failed", "disk full", "index was dropped");
+        assertThat(rows(INDEXES)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBuildOutlastsALongWriteOfAnotherClient(boolean isInTheLog) {
+        midway(() -> node.failNextProposal(
+                isInTheLog ? new ReplicaException.OutcomeUnknown("timed out") : new ReplicaException.Busy("locked")));
+
+        assertThat(run(session, BUILD)).startsWith("changed");
+        assertThat(rows(INDEXES)).containsExactly("CREATE INDEX i ON t(a)");
+    }
+
+    @Test
+    void theLeaderLeavesABuildAloneWhoseStepOnlyHadToWait() {
+        interruptABuild();
+        node.database.upkeep().finishStalledBuilds();
+        Command step = new Command.BuildIndex(
+                Command.BuildIndex.Step.EXTEND, "CREATE INDEX i ON t(a)", new Command.BuildIndex.Size(1, 32, 1));
+        node.onProposal = () -> {
+            node.onProposal = () -> {};
+            node.propose(CommandCodec.encode(step), Duration.ZERO).join();
+        };
+
+        node.database.upkeep().finishStalledBuilds();
+
+        assertThat(rows("PRAGMA index_builds")).hasSize(1);
     }
 
     /** Leaves an unfinished index and its helper behind, as a node does that stops. */

@@ -46,8 +46,7 @@ final class OverdueTransactions {
         NONE;
 
         boolean allows(TransactionRequest request) {
-            boolean runsNothing = request.command().statements().isEmpty();
-            return this == ALL || (this == DELETIONS && (runsNothing || Deletions.isOnly(request.command())));
+            return this == ALL || (this == DELETIONS && Deletions.addsNothing(request.command()));
         }
     }
 

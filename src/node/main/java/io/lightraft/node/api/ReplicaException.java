@@ -15,8 +15,15 @@ public abstract sealed class ReplicaException extends RuntimeException {
     }
 
     /** Not done: queues are full, or leadership is being transferred. */
-    public static final class Busy extends ReplicaException {
+    public static sealed class Busy extends ReplicaException {
         public Busy(String message) {
+            super(message);
+        }
+    }
+
+    /** Not done: the leader can't store it. Unlike the other reasons for being busy, that rarely passes by itself. */
+    public static final class DiskFull extends Busy {
+        public DiskFull(String message) {
             super(message);
         }
     }

@@ -188,7 +188,12 @@ public final class ProposalOrigin<R> {
                 again.add(refused);
             } else {
                 release(refused);
-                notDone(refused, new ReplicaException.Busy(whyRefused(reply, window.leaderId)));
+                String why = whyRefused(reply, window.leaderId);
+                notDone(
+                        refused,
+                        reply == ProposalReply.DISK_FULL
+                                ? new ReplicaException.DiskFull(why)
+                                : new ReplicaException.Busy(why));
             }
         }
         if (!again.isEmpty()) {

@@ -1,8 +1,9 @@
 package io.lightraft.sql.apply;
 
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.Command.BuildIndex.Step;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlText;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -16,15 +17,35 @@ public final class Deletions {
 
     private Deletions() {}
 
-    /** Whether the command deletes, and writes nothing else, apart from what its triggers do. */
+    /**
+     * Whether the command deletes, and writes nothing else, apart from what its triggers do. The schema lock counts too,
+     * as no instance of an application could start without it.
+     */
     public static boolean isOnly(Command command) {
-        Set<String> verbs = new HashSet<>();
-        command.forEachStatement(statement -> verbs.add(verb(statement)));
-        verbs.removeAll(HARMLESS);
+        if (command instanceof Command.BuildIndex build) {
+            return build.step() == Step.ABANDON || build.step() == Step.CLEAN_UP;
+        } else if (command instanceof Command.Register register) {
+            return register.isOfSchemaLock();
+        }
+        Set<String> verbs = writingVerbs(command);
         return !verbs.isEmpty() && DELETING.containsAll(verbs);
     }
 
-    private static String verb(Statement statement) {
-        return SqlHead.of(statement.sql()).verb();
+    /** Whether some statements write nothing, or only delete. */
+    public static boolean addsNothing(Command.Write statements) {
+        return DELETING.containsAll(writingVerbs(statements));
+    }
+
+    private static Set<String> writingVerbs(Command command) {
+        Set<String> verbs = new HashSet<>();
+        command.forEachStatement(statement -> {
+            String verb = SqlHead.of(statement.sql()).verb();
+            boolean isSetting =
+                    verb.equals("PRAGMA") && SqlText.parse(statement.sql()).setting() != null;
+            if (!isSetting && !HARMLESS.contains(verb)) {
+                verbs.add(verb);
+            }
+        });
+        return verbs;
     }
 }

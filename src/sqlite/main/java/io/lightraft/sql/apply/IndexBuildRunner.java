@@ -131,7 +131,7 @@ final class IndexBuildRunner {
         } else if (command.step() == Step.ABANDON) {
             abandon(index);
             discard(helpers());
-        } else {
+        } else if (command.step() == Step.EXTEND) {
             extend(index, build.get());
         }
         return state();

@@ -3,6 +3,7 @@ package io.lightraft.sql.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.common.Disks;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.nio.file.Path;
@@ -39,9 +40,26 @@ class DeletionsTests {
             ALTER TABLE t DROP COLUMN c                      | false
             UPDATE t SET c = NULL                            | false
             SELECT 1                                         | false
+            PRAGMA defer_foreign_keys = 1; DELETE FROM t     | true
+            PRAGMA user_version = 1; DELETE FROM t           | false
             """)
     void aCommandCountsIfItWritesNothingElse(String statements, boolean counts) {
         assertThat(machine.onlyDeletes(CommandCodec.encode(Log.command(true, statements.split(";")))))
+                .isEqualTo(counts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BEGIN, false", "EXTEND, false", "ABANDON, true", "CLEAN_UP, true"})
+    void anUnfinishedIndexCanBeRemovedButNotContinued(Command.BuildIndex.Step step, boolean counts) {
+        Command command = new Command.BuildIndex(step, "CREATE INDEX i ON t(a)", new Command.BuildIndex.Size(1, 2, 1));
+
+        assertThat(machine.onlyDeletes(CommandCodec.encode(command))).isEqualTo(counts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"turn/0, true", "user/ann, false"})
+    void anApplicationCanTakeTheSchemaLockToStart(String name, boolean counts) {
+        assertThat(machine.onlyDeletes(CommandCodec.encode(new Command.Register(name, "1 1"))))
                 .isEqualTo(counts);
     }
 
