@@ -6,6 +6,7 @@ import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.Registrar;
+import io.lightraft.sql.command.Command;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,10 +31,14 @@ import org.slf4j.LoggerFactory;
 final class ClusterLock {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterLock.class);
-    /** The registry prefix for a node that holds or awaits the lock, before its index. All releases must share it. */
-    static final String PREFIX = "turn/";
+    /** The registry prefix for a node that holds or awaits the lock, before its index. */
+    static final String PREFIX = Command.Register.SCHEMA_LOCK_PREFIX;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** How long another instance's migration may keep this one from writing. */
+    private static final Duration MAX_MIGRATION_TIME = Duration.ofHours(12);
+
     static final int HEARTBEAT_MILLIS = 2_000;
     private static final int POLL_MILLIS = 50;
     static final int MAX_MISSED_HEARTBEATS = 8;
@@ -46,7 +51,13 @@ final class ClusterLock {
     private final int beatMillis;
     private int holders;
     private long number;
+
+    /** Counts the attempts to write. One that times out on this node may still show the others that it is alive. */
+    private long attempts;
+
+    /** Counts the writes that have succeeded. While they fail, the others can't write their heartbeats either. */
     private long beat;
+
     private @Nullable ScheduledExecutorService beats;
 
     /**
@@ -70,9 +81,9 @@ final class ClusterLock {
         }
         try {
             number = 0;
-            write(); // number 0 means "about to take a number"
+            untilItSucceeds(() -> write(TIMEOUT)); // number 0 means "about to take a number"
             number = 1 + highest();
-            write();
+            untilItSucceeds(() -> write(TIMEOUT));
             acquire();
             beats = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(node, "schema-lock"));
             RepeatedTask.start(beats, this::stayAlive, beatMillis, beatMillis);
@@ -107,15 +118,57 @@ final class ClusterLock {
     private synchronized void stayAlive() {
         try {
             if (holders > 0) {
-                write();
+                writeHeartbeat();
             }
         } catch (ReplicaException e) {
             log.debug("could not renew the schema lock", e);
         }
     }
 
-    private void write() {
-        registrar.register(PREFIX + node, number + " " + ++beat, TIMEOUT);
+    private void write(Duration timeout) {
+        registrar.register(PREFIX + node, number + " " + ++attempts, timeout);
+        beat++;
+    }
+
+    /** It is given up soon, so that heartbeats go on while this node is still applying a migration. */
+    private void writeHeartbeat() {
+        write(Duration.ofMillis(2L * beatMillis));
+    }
+
+    /** Returns how long the writes may go on failing in that way. A migration keeps them out while it runs. */
+    private static Duration patienceFor(ReplicaException failure) {
+        if (failure instanceof ReplicaException.NoLeader) {
+            return TIMEOUT;
+        }
+        boolean isBehindLongWrite = failure instanceof ReplicaException.OutcomeUnknown
+                || (failure instanceof ReplicaException.Busy && !(failure instanceof ReplicaException.DiskFull));
+        return isBehindLongWrite ? MAX_MIGRATION_TIME : Duration.ZERO;
+    }
+
+    private void untilItSucceeds(Runnable write) {
+        long startNanos = System.nanoTime();
+        while (true) {
+            try {
+                write.run();
+                return;
+            } catch (ReplicaException e) {
+                if (System.nanoTime() - startNanos >= patienceFor(e).toNanos()) {
+                    throw e;
+                }
+                log.debug("could not write to the schema lock yet", e);
+                pause(beatMillis, "the cluster takes writes");
+            }
+        }
+    }
+
+    /** Keeps this object's monitor, as other threads of this instance need the same lock anyway. */
+    private static void pause(int millis, String until) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StartupException("interrupted while waiting until " + until);
+        }
     }
 
     private Map<NodeId, String> others() {
@@ -141,18 +194,13 @@ final class ClusterLock {
         NodeId told = null;
         long written = System.nanoTime();
         for (NodeId before = before(silent); before != null; before = before(silent)) {
-            try {
-                Thread.sleep(POLL_MILLIS); // other threads of this instance need the same lock anyway
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new StartupException("interrupted while waiting for node " + before + " to change the schema");
-            }
+            pause(POLL_MILLIS, "node " + before + " has changed the schema");
             if (System.nanoTime() - written > TimeUnit.MILLISECONDS.toNanos(beatMillis)) {
                 if (!before.equals(told)) {
                     log.info("waiting until node {} has changed the schema", before);
                     told = before;
                 }
-                write();
+                untilItSucceeds(this::writeHeartbeat);
                 written = System.nanoTime();
             }
         }

@@ -1,10 +1,13 @@
 package io.lightraft.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.ReplicaException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests the schema lock among instances that share a registry. */
@@ -13,10 +16,15 @@ class ClusterLockTests {
     private final Map<String, String> registry = new ConcurrentHashMap<>();
 
     private ClusterLock lock(int node) {
+        return lock(node, () -> {});
+    }
+
+    private ClusterLock lock(int node, Runnable beforeEachWrite) {
         return new ClusterLock(
                 NodeId.of(node),
                 () -> registry,
                 (name, value, timeout) -> {
+                    beforeEachWrite.run();
                     if (value == null) {
                         registry.remove(name);
                     } else {
@@ -24,6 +32,40 @@ class ClusterLockTests {
                     }
                 },
                 10);
+    }
+
+    /** Node 2 holds the lock, and its migration keeps both from writing for more heartbeats than may be missed. */
+    @Test
+    void aLongMigrationNeitherFailsAStartNorLosesTheLock() {
+        registry.put("turn/2", "1 3");
+        int firstBlocked = 3;
+        int lastBlocked = firstBlocked + 2 * ClusterLock.MAX_MISSED_HEARTBEATS;
+        int released = lastBlocked + 3;
+        AtomicInteger writes = new AtomicInteger();
+        ClusterLock lock = lock(0, () -> {
+            int write = writes.incrementAndGet();
+            if (write >= firstBlocked && write <= lastBlocked) {
+                throw write % 2 == 0
+                        ? new ReplicaException.Busy("locked")
+                        : new ReplicaException.OutcomeUnknown("late");
+            } else if (write == released) {
+                registry.remove("turn/2");
+            }
+        });
+
+        lock.lock();
+
+        assertThat(writes).hasValueGreaterThanOrEqualTo(released);
+        lock.unlock();
+    }
+
+    @Test
+    void aStartOnANodeThatStopsFailsAtOnce() {
+        ClusterLock lock = lock(0, () -> {
+            throw new ReplicaException.Stopped("stopping");
+        });
+
+        assertThatThrownBy(lock::lock).isInstanceOf(ReplicaException.Stopped.class);
     }
 
     /** Node 2 was killed while it held the lock, and never comes back. */
