@@ -88,6 +88,8 @@ class TransactionsEndpointTests {
         assertThat(get(endpoint, "cluster")).contains("\"summary\":");
         assertThat(get(endpoint, "slow")).contains("\"unanswered\":");
         assertThat(post(endpoint, "vacuum", "{}").body()).contains("\"done\":\"vacuum\"");
+        assertThat(post(endpoint, "vacuum", "{\"timeout\": \"20m\"}").body()).contains("\"done\":\"vacuum\"");
+        assertThat(post(endpoint, "vacuum", "{\"timeout\": \"-1s\"}").body()).contains("must be positive");
     }
 
     private String get(URI endpoint, String report) throws Exception {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -64,6 +65,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class LightraftEndpoint {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
     private static final List<String> REPORTS =
             List.of("cluster", "statements", "slow", "transactions", "changes", "backups", "leases");
@@ -115,6 +117,7 @@ public final class LightraftEndpoint {
      * @param id the transaction to roll back
      * @param consumer the consumer of changes to remove
      * @param readLeases who may hold a read lease: none, leader or all
+     * @param timeout how long verify, vacuum or an operation on a node may take, such as {@code 20m}
      */
     @WriteOperation
     public WebEndpointResponse<?> run(
@@ -124,15 +127,20 @@ public final class LightraftEndpoint {
             @Nullable String missing,
             @Nullable UUID id,
             @Nullable String consumer,
-            @Nullable String readLeases) {
+            @Nullable String readLeases,
+            @Nullable Duration timeout) {
+        Duration time = Objects.requireNonNullElse(timeout, TIMEOUT);
+        if (time.isNegative() || time.isZero() || time.compareTo(MAX_TIMEOUT) > 0) {
+            return refusal(400, "the timeout must be positive, and at most a day. Send {\"timeout\": \"20m\"}");
+        }
         return attempt(() -> switch (operation) {
-            case "verify" -> reply(200, part(ClusterAdmin.class).verify(TIMEOUT));
-            case "vacuum" -> reply(200, part(ClusterAdmin.class).vacuum(TIMEOUT), new Done("vacuum", null, null));
+            case "verify" -> reply(200, part(ClusterAdmin.class).verify(time));
+            case "vacuum" -> reply(200, part(ClusterAdmin.class).vacuum(time), new Done("vacuum", null, null));
             case "backups" -> backups(true);
             case "leader", "remove", "add", "trust" ->
                 nodeId == null
                         ? refusal(400, "the node id is missing. Send {\"nodeId\": 1}")
-                        : reply(200, onNode(operation, nodeId), new Done(operation, nodeId, null));
+                        : reply(200, onNode(operation, nodeId, time), new Done(operation, nodeId, null));
             case "skip", "allow" ->
                 index == null
                         ? refusal(400, "the index of the log entry is missing. Send {\"index\": 17}")
@@ -170,13 +178,13 @@ public final class LightraftEndpoint {
                 : reply(200, status);
     }
 
-    private @Nullable Object onNode(String operation, int nodeId) {
+    private @Nullable Object onNode(String operation, int nodeId, Duration timeout) {
         EmbeddedAdmin admin = part(EmbeddedAdmin.class);
         return switch (operation) {
-            case "add" -> admin.add(nodeId, TIMEOUT);
-            case "trust" -> part(ClusterAdmin.class).trust(NodeId.of(nodeId), TIMEOUT);
-            case "remove" -> admin.remove(nodeId, TIMEOUT);
-            default -> admin.lead(NodeId.of(nodeId), TIMEOUT);
+            case "add" -> admin.add(nodeId, timeout);
+            case "trust" -> part(ClusterAdmin.class).trust(NodeId.of(nodeId), timeout);
+            case "remove" -> admin.remove(nodeId, timeout);
+            default -> admin.lead(NodeId.of(nodeId), timeout);
         };
     }
 
