@@ -120,7 +120,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private Executed interpret(ParsedSql sql) throws SQLException {
         connection.claimTables(sql);
         try {
-            if (isAutoCommitting() && Compatibility.buildsIndexConcurrently(sql)) {
+            if (isAutoCommitting() && Compatibility.buildsIndex(sql)) {
                 compatibility.interpret(sql, this);
             } else {
                 AllOrNothing.run(session, call, () -> {

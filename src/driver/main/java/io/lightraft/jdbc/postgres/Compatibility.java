@@ -118,13 +118,13 @@ public final class Compatibility {
                                 "CAST(" + sequences.call(function, sequence, arguments) + " AS BIGINT)");
     }
 
-    /** Whether it is a CREATE INDEX CONCURRENTLY, which stands for one statement, and needs no transaction. */
-    public static boolean buildsIndexConcurrently(ParsedSql sql) {
-        return new Cursor(sql.text()).sees("CREATE INDEX CONCURRENTLY", "CREATE UNIQUE INDEX CONCURRENTLY");
+    /** Whether it is a CREATE INDEX, which stands for one statement, and needs no transaction. */
+    public static boolean buildsIndex(ParsedSql sql) {
+        return new Cursor(sql.text()).sees("CREATE INDEX", "CREATE UNIQUE INDEX");
     }
 
     /**
-     * Runs the statements that one stands for. Unless it {@link #buildsIndexConcurrently}, the caller holds the write lock,
+     * Runs the statements that one stands for. Unless it {@link #buildsIndex}, the caller holds the write lock,
      * and rolls back if this fails.
      */
     public void interpret(ParsedSql sql, Session session) throws SQLException {
