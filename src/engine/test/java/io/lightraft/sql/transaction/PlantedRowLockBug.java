@@ -22,7 +22,7 @@ enum PlantedRowLockBug {
             "values"),
     AN_UPSERT_MOVES_A_LOCKED_ROW(
             "rewrite/InsertPlanner.java", "table.isKeyAmong(write.assigned())", "false", "upserts"),
-    AN_IDLE_UPSERT_LOCKS_NOTHING("rewrite/InsertPlanner.java", "&& hasConditionalUpdate()", "&& false", "upserts"),
+    AN_IDLE_UPSERT_LOCKS_NOTHING("rewrite/InsertPlanner.java", "= write.mayLeaveMetRow()", "= false", "upserts"),
     ROWS_OF_VIRTUAL_TABLES_ARE_NOT_LOCKED(
             "rows/WriteLocks.java",
             "!table.reportsRows() || !touched.contains(",

@@ -280,6 +280,11 @@ public final class TransactionConnection {
         return hasChangedSchema;
     }
 
+    /** Returns a number that every change of the schema raises, except for one of TEMP objects. */
+    public long schemaVersion() throws SQLException {
+        return writer.number("PRAGMA main.schema_version");
+    }
+
     public int generation() {
         return generation;
     }

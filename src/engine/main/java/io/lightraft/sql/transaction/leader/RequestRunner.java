@@ -360,7 +360,7 @@ public final class RequestRunner {
     private TransactionReply becomeConcurrent() throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = transaction.record();
         if (transaction.state() instanceof Exclusive) {
-            if (!record.canWait() || record.hasChangedDefinitions()) {
+            if (!record.canGiveUpWriteLock()) {
                 return reply(
                         Status.NOT_DONE,
                         "can't switch the transaction to CONCURRENT mode: it has changed the schema, has a write that can't be replayed, or is"

@@ -11,7 +11,7 @@ public enum LockMode {
     SERIALIZABLE,
     /** Keeps others from locking any more of a table. It waits for nobody, and they keep what they have. */
     REMAINING_ROWS,
-    /** Like UPDATE, on a table in which a write has changed rows that SQLite doesn't report. */
+    /** Like UPDATE, on a table in which a write has changed, or a query has asked for, rows that nobody can name. */
     UNKNOWN_ROWS,
     /** Like KEY_SHARE, on a table that such rows refer to. */
     UNKNOWN_PARENTS,

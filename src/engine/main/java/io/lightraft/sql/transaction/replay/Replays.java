@@ -3,24 +3,38 @@ package io.lightraft.sql.transaction.replay;
 /**
  * What limits the replays of a transaction.
  *
- * @param changedDefinitions whether it has run DDL, which no other transaction's connection may see. It then locks the
- *     tables of its later writes
+ * @param definitions what its DDL has done, which no other transaction's connection may see
  * @param checksAllReads whether it has row locks, and has run a statement that they don't keep the same in a replay, such
  *     as one that makes a TEMP table. All its later answers are then compared
  */
-record Replays(boolean arePossible, boolean changedDefinitions, boolean checksAllReads) {
-    static final Replays ANYWHERE = new Replays(true, false, false);
-    static final Replays NOWHERE = new Replays(false, false, false);
+record Replays(boolean arePossible, Definitions definitions, boolean checksAllReads) {
+    static final Replays ANYWHERE = new Replays(true, Definitions.NONE, false);
+    static final Replays NOWHERE = new Replays(false, Definitions.NONE, false);
 
-    Replays afterDefinition() {
-        return arePossible ? new Replays(true, true, checksAllReads) : this;
+    enum Definitions {
+        NONE,
+        /** It has only changed TEMP objects, or had nothing to do. */
+        SAME_SCHEMA,
+        OTHER_SCHEMA
+    }
+
+    Replays afterDefinition(boolean changedSchema) {
+        boolean isOther = changedSchema || definitions == Definitions.OTHER_SCHEMA;
+        return arePossible
+                ? new Replays(true, isOther ? Definitions.OTHER_SCHEMA : Definitions.SAME_SCHEMA, checksAllReads)
+                : this;
     }
 
     Replays checkingAllReads() {
-        return arePossible ? new Replays(true, changedDefinitions, true) : this;
+        return arePossible ? new Replays(true, definitions, true) : this;
+    }
+
+    /** Whether it is a migration, whose replay relies on locks of whole tables. A job that drops its TEMP table is not. */
+    boolean changedDefinitions() {
+        return definitions == Definitions.OTHER_SCHEMA || (definitions == Definitions.SAME_SCHEMA && !checksAllReads);
     }
 
     boolean needWriteLock() {
-        return changedDefinitions || checksAllReads;
+        return definitions != Definitions.NONE || checksAllReads;
     }
 }

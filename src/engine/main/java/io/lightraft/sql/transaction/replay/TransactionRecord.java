@@ -291,6 +291,9 @@ public final class TransactionRecord {
     public void addRead(Execution query, SqlText text, TableSet inputs) {
         if (canWait()) {
             charge(query, text);
+            if (checksAllReads()) {
+                budget.chargeMemory(text.sql().length());
+            }
             reads.add(new Read(
                     log.end().statements(),
                     query.recorded(),
@@ -443,12 +446,17 @@ public final class TransactionRecord {
         return replays.arePossible();
     }
 
+    /** Whether its transaction can give up the write lock between two statements, as it has run no DDL. */
+    public boolean canGiveUpWriteLock() {
+        return canWait() && !hasChangedDefinitions();
+    }
+
     /** Whether it can be replayed, but only by a holder of the write lock; see {@link Replays}. */
     public boolean replaysNeedWriteLock() {
         return replays.needWriteLock();
     }
 
-    /** Whether it has run DDL, and {@link #canWait}. */
+    /** Whether it {@link #canWait}, and is a migration; see {@link Replays#changedDefinitions}. */
     public boolean hasChangedDefinitions() {
         return replays.changedDefinitions();
     }
@@ -458,12 +466,16 @@ public final class TransactionRecord {
         return replays.checksAllReads();
     }
 
-    /** Notes that the statement that is added next is DDL. */
-    public void changeDefinitions() {
-        if (!hasChangedDefinitions()) {
+    /**
+     * Notes that the statement that is added next is DDL.
+     *
+     * @param changedSchema false if it has left the schema of the database itself as it was
+     */
+    public void changeDefinitions(boolean changedSchema) {
+        if (canGiveUpWriteLock()) {
             hashesOfCommittedSchema = hashes.size();
         }
-        replays = replays.afterDefinition();
+        replays = replays.afterDefinition(changedSchema);
     }
 
     /** Notes that locks don't keep the statement that is added next the same in a replay. */

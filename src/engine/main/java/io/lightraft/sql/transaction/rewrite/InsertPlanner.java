@@ -210,7 +210,7 @@ final class InsertPlanner {
             return rows.size() == 1 ? new WritePlan.LastInserted() : new WritePlan.Unreported();
         }
         boolean movesRows = table.isKeyAmong(write.assigned());
-        boolean mayChangeNothing = !write.assigned().isEmpty() && hasConditionalUpdate();
+        boolean mayChangeNothing = write.mayLeaveMetRow();
         if (table.reportsRows() && !movesRows && !mayChangeNothing) {
             return new WritePlan.Reported();
         }
@@ -219,10 +219,6 @@ final class InsertPlanner {
             probes.add(source.cut(0, write.returning));
         }
         return WritePlanner.probed(probes, table, effects, schema);
-    }
-
-    private boolean hasConditionalUpdate() {
-        return tokens.find(tokens.find(upsert, write.returning, "SET"), write.returning, "WHERE") < write.returning;
     }
 
     /** Returns the INSERT with each DO UPDATE changed to one that rewrites the row as it is. */

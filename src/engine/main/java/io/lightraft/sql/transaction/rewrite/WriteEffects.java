@@ -41,6 +41,7 @@ public final class WriteEffects {
     private boolean triggersRead;
     private boolean mayFailPartly;
     private boolean triggersAffectRowids;
+    private boolean othersAffectOwnTable;
 
     private WriteEffects() {}
 
@@ -144,6 +145,11 @@ public final class WriteEffects {
         return triggersAffectRowids;
     }
 
+    /** Whether what its triggers write to its own table may depend on what they do in another, such as a generated key. */
+    public boolean othersAffectOwnTable() {
+        return othersAffectOwnTable;
+    }
+
     private enum Cause {
         STATEMENT,
         /** A foreign key action that the statement has set off itself. */
@@ -186,6 +192,9 @@ public final class WriteEffects {
                     && schema.table(write.table).filter(TableShape::isVirtual).isEmpty()) {
                 unobserved.add(write.table);
                 emptied.add(write.table);
+            }
+            if (ofTrigger != null && write.mayLeaveMetRow()) {
+                unobserved.add(write.table); // that row must be locked all the same
             }
         }
 
@@ -255,6 +264,7 @@ public final class WriteEffects {
                         && tokens.areAt(at, "ON", parent.verb.name())
                         && tokens.isAnyAt(at + 2, "CASCADE", "SET")) {
                     passesOn = true;
+                    othersAffectOwnTable |= name.equals(target);
                     Set<String> columns =
                             schema.table(name).map(TableShape::referringColumns).orElse(Set.of());
                     add(
@@ -296,6 +306,7 @@ public final class WriteEffects {
             }
             mayRollBack |= tokens.names(on, end).contains("rollback");
             mayFailPartly |= tokens.names(on, end).contains("fail");
+            othersAffectOwnTable |= !Collections.disjoint(tokens.names(on, end), WritePlanner.COUNT_FUNCTIONS);
             boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
             hasEarlyTriggers |= !isAfter;
             boolean precedesRowid = !isAfter && change.verb == Verb.INSERT && change.table.equals(target);
@@ -312,7 +323,9 @@ public final class WriteEffects {
                 int semicolon = tokens.find(at, end, i -> tokens.get(i).kind() == Token.Kind.SEMICOLON);
                 String statement = trigger.cut(at, semicolon).sql();
                 if (SqlHead.of(statement).countsRows()) {
-                    add(new WriteText(statement), change.resolution, Cause.TRIGGER);
+                    WriteText write = new WriteText(statement);
+                    add(write, change.resolution, Cause.TRIGGER);
+                    othersAffectOwnTable |= write.table.equals(target) && !change.table.equals(target);
                     triggersAffectRowids |= precedesRowid && writtenByTriggers.contains(target);
                 }
                 at = semicolon + 1;

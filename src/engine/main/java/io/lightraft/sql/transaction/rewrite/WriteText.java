@@ -198,4 +198,10 @@ final class WriteText {
         }
         return columns;
     }
+
+    /** Whether it is an upsert whose DO UPDATE has a WHERE. */
+    boolean mayLeaveMetRow() {
+        return verb == Verb.INSERT
+                && tokens.find(tokens.find(upsert(), returning, "SET"), returning, "WHERE") < returning;
+    }
 }

@@ -15,6 +15,8 @@ import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.TouchedRows.Change;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +97,7 @@ public final class WriteLocks {
         for (String name : touched.tables().keySet()) {
             touched.countKeys(name, planner.table(name).map(this::keysPerRow).orElse(0));
         }
-        for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
+        for (Map.Entry<String, TouchedRows.Rows> rows : inOrderOfLocking(touched)) {
             Optional<TableShape> table = planner.table(rows.getKey()).filter(TableShape::reportsRows);
             if (touched.areTooMany()) {
                 addUnknownRows(rows.getKey());
@@ -109,6 +111,17 @@ public final class WriteLocks {
             touched.forEachInserted(own.get(), rowid -> locks.add(LockKey.ofRow(plan.table(), rowid), LockMode.UPDATE));
         }
         return this;
+    }
+
+    /** As in PostgreSQL, an UPDATE or DELETE locks its own rows before those that a BEFORE trigger or a cascade changes. */
+    private Collection<Map.Entry<String, TouchedRows.Rows>> inOrderOfLocking(TouchedRows touched) {
+        if (plan.inserts() || touched.tables().size() == 1) {
+            return touched.tables().entrySet();
+        }
+        return touched.tables().entrySet().stream()
+                .sorted(Comparator.comparing(
+                        rows -> !AsciiCase.lower(rows.getKey()).equals(plan.table())))
+                .toList();
     }
 
     public LockSet locks() {
@@ -231,7 +244,7 @@ public final class WriteLocks {
         if (values.contains(null)) {
             return;
         }
-        locks.add(LockKey.ofUniqueKey(table.name(), index.name(), ValueHashes.ofKey(index, values)), LockMode.UPDATE);
+        // The row comes first, as its holder may want the key.
         if (plan.effects().mayReplaceRowsOf(table.name())) {
             List<@Nullable Object> holder = committed.row(table.holderQuery(index), values);
             if (!holder.isEmpty()) {
@@ -240,6 +253,7 @@ public final class WriteLocks {
                 locks.add(table.lockOf(replaced), LockMode.UPDATE);
             }
         }
+        locks.add(LockKey.ofUniqueKey(table.name(), index.name(), ValueHashes.ofKey(index, values)), LockMode.UPDATE);
     }
 
     private static boolean differ(List<@Nullable Object> before, List<@Nullable Object> after, int start, int end) {

@@ -223,15 +223,17 @@ public final class Attempt {
     Outcome runAsWritten(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
         if (record.recordsReads()) {
             if (request.text.head().changesSchema()) {
-                limitReplays();
+                limitReplays(/* changedSchema= */ true);
             }
             return runBarrier(statement);
         }
-        Execution run = write(workspace.any(), statement);
+        TransactionConnection connection = workspace.any();
+        long schemaVersion = connection.schemaVersion();
+        Execution run = write(connection, statement);
         if (run.hasFailed() && !logsEverything()) {
             workspace.undoTrial();
         } else if (workspace.hasWriteLock()) {
-            limitReplays();
+            limitReplays(connection.schemaVersion() != schemaVersion);
             keepBarrier(run);
         } else {
             workspace.undoTrial();
@@ -240,9 +242,9 @@ public final class Attempt {
         return answer(withSessionRowid(run.result()));
     }
 
-    private void limitReplays() {
+    private void limitReplays(boolean changedSchema) {
         if (RedefinedTables.isDefinition(request.text)) {
-            record.changeDefinitions();
+            record.changeDefinitions(changedSchema);
         } else if (record.locksRows()) {
             record.checkAllReads();
         } else {

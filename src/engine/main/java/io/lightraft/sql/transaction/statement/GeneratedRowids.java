@@ -60,7 +60,7 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
     private long lastTaken(TableShape table) throws SQLException {
         String name = table.definition().name();
         long last = record.rowids().highestTaken(name, lastRowid(table));
-        if (record.isReplayable()) { // otherwise no trigger commits first
+        if (record.canGiveUpWriteLock()) { // otherwise no trigger commits first
             last = record.rowids().afterRoomForTriggers(name, last);
         }
         // A waiter may hold a row that was deleted meanwhile.

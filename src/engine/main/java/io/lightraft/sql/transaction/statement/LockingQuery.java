@@ -14,6 +14,7 @@ import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.QueryPlan;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rows.CommittedRows;
@@ -55,12 +56,10 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
         attempt.locks.holdRequested(locks);
         try (CommittedRows committed = attempt.record.committedRows()) {
             // Triggers change rows that they have not locked.
-            attempt.record
-                    .hashes()
-                    .addMissing(
-                            plan,
-                            rows,
-                            attempt.record.unstable().isEmpty() ? RowSource.of(run.connection()) : committed);
+            TransactionRecord record = attempt.record;
+            boolean mayHaveChangedThem =
+                    !record.unstable().isEmpty() || (record.checksAllReads() && record.canGiveUpWriteLock());
+            record.hashes().addMissing(plan, rows, mayHaveChangedThem ? committed : RowSource.of(run.connection()));
         }
         if (!plan.skipsLocked()) { // a replay would skip other rows
             attempt.checked(run);
@@ -119,7 +118,13 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
             return attempt.runWithoutClauses(plain, text); // for SQLite's error
         }
         LockMode mode = StatementPlanner.strongest(ForUpdate.in(new Tokens(text.withLocks())));
-        LockSet locks = TableLocks.of(planner.tablesNamedIn(text.sql()), attempt.record.analysis(text), mode);
+        boolean isChecked =
+                text.kind() != SqlText.Kind.WRITE && !attempt.logsEverything() && mode != LockMode.KEY_SHARE;
+        // A lock that covers more rows than the query has asked for gives way in a deadlock, if a replay would notice.
+        LockSet locks = TableLocks.of(
+                planner.tablesNamedIn(text.sql()),
+                attempt.record.analysis(text),
+                isChecked && mode == LockMode.UPDATE ? LockMode.UNKNOWN_ROWS : mode);
         if (locks.isEmpty()) {
             return attempt.workspace.hasWriteLock()
                     ? attempt.runWithoutClauses(plain, text)
@@ -130,7 +135,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
             return blocked.get();
         }
         attempt.locks.hold(locks);
-        if (text.kind() == SqlText.Kind.WRITE || attempt.logsEverything() || mode == LockMode.KEY_SHARE) {
+        if (!isChecked) {
             return attempt.runWithoutClauses(plain, text);
         }
         Execution run = attempt.read(plain);

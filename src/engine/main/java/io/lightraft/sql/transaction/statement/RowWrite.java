@@ -541,6 +541,9 @@ final class RowWrite {
         } else {
             workspace.forgetTrial();
         }
+        if (record.checksAllReads()) {
+            attempt.recordChecks(); // a replay must find nothing either
+        }
         if (trial.locks().isEmpty() && (trial.run().hasFailed() || !locks.hasRequestedRows())) {
             attempt.dropLocks();
         }
@@ -566,13 +569,14 @@ final class RowWrite {
     private void reserveRowids(Trial trial, TableShape table) {
         String name = table.definition().name();
         TransactionRowids rowids = record.rowids();
-        if (record.isReplayable()) {
+        if (record.canGiveUpWriteLock()) {
             // An upsert's too, which it may not have used.
             trial.form()
                     .numbered()
                     .ifPresent(insert -> insert.generated().forEach(rowid -> rowids.reserve(name, rowid)));
             trial.touched().forEachInserted(table, rowid -> rowids.reserve(name, rowid));
-        } else {
+        }
+        if (!record.isReplayable()) {
             rowids.insertedWithLock(name);
         }
     }
@@ -583,8 +587,8 @@ final class RowWrite {
         WritePlan plan = trial.plan();
         WriteEffects effects = plan.effects();
         boolean isAsWritten = trial.flaw().isPresent();
-        Set<String> names = isAsWritten ? effects.written() : effects.writtenByTriggers();
-        if (names.isEmpty() || (!isAsWritten && triggersFollowOwnRows(trial, own))) {
+        Set<String> names = isAsWritten ? effects.written() : unstableTablesOfTriggers(trial, own);
+        if (names.isEmpty()) {
             return;
         }
         StatementPlanner planner = record.planner(trial.run().connection());
@@ -611,19 +615,27 @@ final class RowWrite {
     }
 
     /** Triggers that only set columns of the statement's own rows, or index them, do the same in each replay. */
-    private boolean triggersFollowOwnRows(Trial trial, Optional<TableShape> own) throws SQLException {
+    private Set<String> unstableTablesOfTriggers(Trial trial, Optional<TableShape> own) throws SQLException {
         WriteEffects effects = trial.plan().effects();
+        if (effects.writtenByTriggers().isEmpty() || effects.triggersRead()) {
+            return effects.writtenByTriggers();
+        }
         StatementPlanner planner = record.planner(trial.run().connection());
+        Set<String> following = new TreeSet<>();
         for (String name : effects.writtenByTriggers()) {
             Optional<TableShape> follower = name.equals(trial.plan().table())
                     ? own.filter(table -> trial.touched().countIn(table)
                             == trial.run().after().rowsAffected())
                     : planner.table(name).filter(effects::keepsIndexIn);
-            if (follower.isEmpty()) {
-                return false;
-            }
+            follower.ifPresent(table -> following.add(name));
         }
-        return !effects.triggersRead();
+        Set<String> unstable = new TreeSet<>(effects.writtenByTriggers());
+        if (following.equals(unstable)) {
+            return Set.of();
+        } else if (following.contains(trial.plan().table()) && !effects.othersAffectOwnTable()) {
+            unstable.remove(trial.plan().table());
+        }
+        return unstable;
     }
 
     /** The locks name the rows of the first run. If a replay may change others, only the update hook can tell which. */
