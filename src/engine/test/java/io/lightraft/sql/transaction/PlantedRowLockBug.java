@@ -30,7 +30,8 @@ enum PlantedRowLockBug {
             "virtual tables"),
     A_KEY_OF_A_TRIGGER_CHANGES_AFTER_IT_WAS_READ(
             "statement/Attempt.java", "record.unstable().isEmpty()", "true", "triggers that generate keys"),
-    A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY("rows/WriteLocks.java", "if (!isOwn) {", "if (false) {", "triggers that count"),
+    A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY(
+            "rows/WriteLocks.java", "!isOwn || !locksNewRowsLast", "isOwn && !locksNewRowsLast", "triggers that count"),
     A_DEADLOCK_ALSO_ENDS_THE_WAITER(
             "leader/LockWaits.java",
             "transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());",

@@ -107,6 +107,11 @@ public final class TouchedRows implements SQLiteUpdateListener {
         return of(table).rowids.contains(rowid);
     }
 
+    /** The table must {@linkplain #contains have} the row. */
+    Change changeOf(TableShape table, long rowid) {
+        return of(table).changes.get(of(table).rowids.positionOf(rowid));
+    }
+
     /** Passes on the rowids of a table's inserted rows. */
     public void forEachInserted(TableShape table, LongConsumer action) {
         Rows rows = of(table);

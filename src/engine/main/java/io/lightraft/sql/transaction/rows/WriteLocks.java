@@ -35,6 +35,7 @@ public final class WriteLocks {
     private final boolean enforcesForeignKeys;
     private final LockSet locks = new LockSet();
     private boolean needsHashes = true;
+    private boolean locksNewRowsLast = true;
 
     /** Prepares to compare the state after the write with the committed one. */
     public WriteLocks(
@@ -57,16 +58,22 @@ public final class WriteLocks {
         needsHashes = false;
     }
 
+    /** For an INSERT that has its own rowids. Two that name their rows in the same order then can't deadlock. */
+    public void lockNewRowsInOrder() {
+        locksNewRowsLast = false;
+    }
+
     /** Locks rows of the statement's own table that the update hook may have missed: it has changed them, or only met them. */
-    public WriteLocks addOwnRows(List<RowId> rows, TouchedRows touched) throws SQLException, TransactionEndedException {
+    public void addOwnRows(List<RowId> rows, TouchedRows touched) throws SQLException, TransactionEndedException {
         for (RowId row : rows) {
             TableShape table = planner.table(plan.table()).orElseThrow();
             if (!table.reportsRows() || !touched.contains(table, row.id())) {
                 boolean isGone = written.row(table.rowQuery(), row.key()).isEmpty();
                 addExisting(table, row, isGone ? Change.DELETED : Change.UPDATED, /* isNamed= */ true);
+            } else if (plan.inserts()) { // to keep its place among the rows that it has only met
+                addReported(table, row, touched.changeOf(table, row.id()));
             }
         }
-        return this;
     }
 
     /** Locks a table in which the write may have changed rows that nobody can name. */
@@ -160,12 +167,16 @@ public final class WriteLocks {
 
     private void addReported(TableShape table, TouchedRows.Rows rows) throws SQLException, TransactionEndedException {
         for (int i = 0; i < rows.rowids.size(); i++) {
-            RowId row = RowId.ofRowid(rows.rowids.get(i));
-            if (rows.changes.get(i) == Change.INSERTED) {
-                addInserted(table, row);
-            } else {
-                addExisting(table, row, rows.changes.get(i), plan.effects().mayMoveRowsOf(table.name()));
-            }
+            addReported(table, RowId.ofRowid(rows.rowids.get(i)), rows.changes.get(i));
+        }
+    }
+
+    private void addReported(TableShape table, RowId row, Change change)
+            throws SQLException, TransactionEndedException {
+        if (change == Change.INSERTED) {
+            addInserted(table, row);
+        } else {
+            addExisting(table, row, change, plan.effects().mayMoveRowsOf(table.name()));
         }
     }
 
@@ -175,7 +186,7 @@ public final class WriteLocks {
         if (isOwn || !plan.effects().numberedByTriggers().contains(table.name())) {
             boolean mayHaveReplaced = plan.effects().mayReplaceRowsOf(table.name());
             hashes.add(table, row, mayHaveReplaced ? committed.row(table.rowQuery(), row.key()) : List.of());
-            if (!isOwn) {
+            if (!isOwn || !locksNewRowsLast) {
                 locks.add(table.lockOf(row), LockMode.UPDATE);
             }
         }

@@ -118,7 +118,11 @@ record Trial(
             return new Trial(plan, form, run, touched, List.of(), /* hasWritten= */ false, new LockSet(), emptiedRows);
         }
         try (CommittedRows committed = record.committedRows()) {
-            WriteLocks locks = record.locksOf(plan, connection, committed).addOwnRows(named, touched);
+            WriteLocks locks = record.locksOf(plan, connection, committed);
+            if (form.numbered.isEmpty() && form.flaw.isEmpty()) {
+                locks.lockNewRowsInOrder();
+            }
+            locks.addOwnRows(named, touched);
             if (attempt.commitsWithLock(plan)) {
                 locks.skipHashes();
             }
