@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -66,7 +67,7 @@ final class OverdueTransactions {
         minFreeBytes = leader.minFreeBytes();
     }
 
-    synchronized void endAmong(Collection<ServedTransaction> open, long nowNanos) {
+    synchronized void endAmong(Collection<ServedTransaction> open, long nowNanos, Executor background) {
         if (open.isEmpty()) {
             goneSinceNanos.clear();
             return;
@@ -77,7 +78,7 @@ final class OverdueTransactions {
         gone.forEach(node -> goneSinceNanos.putIfAbsent(node, nowNanos));
         for (ServedTransaction served : open) {
             try {
-                served.yieldIfIdle(Duration.ofMillis(limits.contendedIdleMillis()));
+                served.yieldIfIdle(Duration.ofMillis(limits.contendedIdleMillis()), background);
                 reasonToEnd(served, nowNanos, room).ifPresent(served.transaction::abort);
             } catch (RuntimeException e) { // the others must still be checked
                 log.error("a transaction could not be ended", e);
@@ -132,7 +133,7 @@ final class OverdueTransactions {
     }
 
     private Optional<Ending> exceededWhileIdle(ServedTransaction served, long nowNanos) {
-        long idleMillis = served.millisSinceProgress(nowNanos);
+        long idleMillis = served.isListing() ? 0 : served.millisSinceProgress(nowNanos);
         if (idleMillis > LEASE_MILLIS && served.isLeased()) {
             return Optional.of(EndReason.LEASE_EXPIRED.ending(LEASE_MILLIS));
         } else if (idleMillis > limits.idleMillis() && !served.isLeased()) {

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -140,8 +141,13 @@ final class ServedTransaction {
     }
 
     /** See {@link RequestRunner#yieldIfIdle}. */
-    void yieldIfIdle(Duration maxGuardTime) {
-        runner.yieldIfIdle(maxGuardTime);
+    void yieldIfIdle(Duration maxGuardTime, Executor background) {
+        runner.yieldIfIdle(maxGuardTime, background);
+    }
+
+    /** See {@link RequestRunner#isListing}. */
+    boolean isListing() {
+        return runner.isListing();
     }
 
     /** Whether a lease limits how long it may be idle. */

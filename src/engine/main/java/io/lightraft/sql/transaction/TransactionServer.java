@@ -58,6 +58,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -119,7 +120,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final LeaderServices services;
     private final TransactionTime time;
     private final ScheduledThreadPoolExecutor clock;
-    /** The threads that append long transactions to the log. */
+    /** The threads that append long transactions to the log, and replay idle ones. */
     private final ExecutorService appenders;
 
     private final BackgroundRequests background;
@@ -144,7 +145,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             TransactionLimits limits,
             long minFreeBytes) {
         this(replicator, machine, watchdog, limits, minFreeBytes, TransactionTime.SYSTEM);
-        RepeatedTask.start(clock, this::endOverdue, POLL_MILLIS, POLL_MILLIS);
+        RepeatedTask.start(clock, () -> endOverdue(appenders), POLL_MILLIS, POLL_MILLIS);
     }
 
     /** Creates a server without a timer. It ends and forgets transactions only when {@link #endOverdue} is called. */
@@ -475,10 +476,14 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 isolation, first.command().session(), new TransactionRowids(reservations), locker, services.records());
     }
 
-    /** Ends overdue transactions, and forgets those that have long been over. */
-    void endOverdue() {
+    /**
+     * Ends overdue transactions, and forgets those that have long been over.
+     *
+     * @param slowWork runs what must not hold up the timer
+     */
+    void endOverdue(Executor slowWork) {
         long now = time.nanoTime();
-        overdue.endAmong(open.values(), now);
+        overdue.endAmong(open.values(), now, slowWork);
         open.values().removeIf(served -> isForgettable(served, now));
         synchronized (answered) {
             Iterator<ServedTransaction> oldest = answered.values().iterator();

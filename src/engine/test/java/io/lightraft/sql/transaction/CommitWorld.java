@@ -124,7 +124,7 @@ final class CommitWorld
         }
         commitPending();
         nanos += LEADER_FORGETS_NANOS; // the leader forgets abandoned transactions too
-        server.endOverdue();
+        server.endOverdue(Runnable::run);
     }
 
     boolean hasRow(int x) {
@@ -156,14 +156,14 @@ final class CommitWorld
 
     private void leaderForgets() {
         nanos += Math.min(LEADER_FORGETS_NANOS, Math.max(0, deadline.nanoTime() - nanos));
-        server.endOverdue(); // ends idle transactions
-        server.endOverdue();
+        server.endOverdue(Runnable::run); // ends idle transactions
+        server.endOverdue(Runnable::run);
     }
 
     private void changeLeader(boolean entriesSurvive) {
         leader = OTHER;
         term++;
-        server.endOverdue(); // ends the transactions that could write
+        server.endOverdue(Runnable::run); // ends the transactions that could write
         if (entriesSurvive) {
             commitPending();
         }

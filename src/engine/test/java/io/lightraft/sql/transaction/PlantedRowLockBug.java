@@ -32,6 +32,11 @@ enum PlantedRowLockBug {
             "statement/Attempt.java", "record.unstable().isEmpty()", "true", "triggers that generate keys"),
     A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY(
             "rows/WriteLocks.java", "!isOwn || !locksNewRowsLast", "isOwn && !locksNewRowsLast", "triggers that count"),
+    LISTED_ROWS_ARE_NOT_COMPARED(
+            "replay/RowListing.java",
+            "written.last().equals(written.hash(before, touched, planner, rows))",
+            "true",
+            "writes that take guards"),
     A_DEADLOCK_ALSO_ENDS_THE_WAITER(
             "leader/LockWaits.java",
             "transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());",

@@ -105,8 +105,8 @@ enum PlantedTransactionBug {
             "transaction.ResumeTests#aTransactionEndsWithTheTermOfItsFirstWriteAlthoughTheSameNodeLeadsAgain"),
     A_STALE_SNAPSHOT_IS_REFUSED(
             "transaction/leader/LeaderTransaction.java",
-            "new Replayer(record(), connection).replayAll();",
-            "if (state instanceof Reading) throw EndReason.CONFLICT.exception(); new Replayer(record(), connection).replayAll();",
+            "replay.run(new Replayer(record(), connection));",
+            "if (state instanceof Reading) throw EndReason.CONFLICT.exception(); replay.run(new Replayer(record(), connection));",
             "transaction.ResumeTests#aStaleSnapshotIsCheckedInsteadOfRefused"),
     A_STALE_SNAPSHOT_IS_NOT_CHECKED(
             "transaction/leader/LeaderTransaction.java",

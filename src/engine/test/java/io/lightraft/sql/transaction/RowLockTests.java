@@ -212,6 +212,40 @@ class RowLockTests {
     }
 
     @Test
+    void aWriteOfMoreRowsThanCanBeLockedStillLetsItsTransactionWait() {
+        try (ScriptedLeader leader = leaderWith(MANY)) {
+            leader.create("CREATE TABLE copy(a UNIQUE, b)", "CREATE TABLE job(done)", "INSERT INTO job VALUES(0)");
+            for (String write :
+                    List.of("INSERT INTO copy SELECT * FROM item", "UPDATE copy SET b = b + 1 WHERE b > 0")) {
+                Client holder = leader.client(BEGIN, "UPDATE job SET done = done + 1");
+                Client batch = leader.client(BEGIN, write, "SELECT b FROM copy WHERE a = 1 FOR UPDATE");
+                CompletableFuture<String> waiting = leader.start(() -> batch.ask("UPDATE job SET done = done + 1"));
+
+                holder.run("COMMIT");
+
+                assertThat(waiting.join()).startsWith("changed 1");
+                batch.run("COMMIT");
+            }
+            assertThat(leader.client().rows("SELECT sum(b), max(done) FROM copy, job"))
+                    .isEqualTo(6 * MANY + ":4");
+        }
+    }
+
+    @Test
+    void aWriteOfMoreRowsThanCanBeLockedFailsIfAnotherModeChangesWhatItsTransactionHasRead() {
+        try (ScriptedLeader leader = leaderWith(MANY)) {
+            Client batch = leader.client(
+                    BEGIN,
+                    "UPDATE item SET stock = stock + 1",
+                    "SELECT stock FROM item WHERE id = " + MANY,
+                    "SET TRANSACTION CONCURRENT");
+            leader.client("UPDATE item SET stock = 0 WHERE id = " + MANY);
+
+            assertThat(batch.commit()).contains("different result");
+        }
+    }
+
+    @Test
     void theKeysOfAWriteCountTowardsItsLimitOnLocks() {
         try (ScriptedLeader leader = leaderWith(MAX_LOCKS / 4)) {
             leader.create("CREATE TABLE plain(a, b)", "CREATE TABLE keyed(a UNIQUE, b UNIQUE)");

@@ -97,7 +97,7 @@ final class ScriptPlayer implements AutoCloseable {
             history.add("leader: .reelect");
             update(Model::allowingConflicts);
             leader.log.beginNextTerm();
-            leader.server.endOverdue();
+            leader.server.endOverdue(Runnable::run);
             leader.settle();
             collect();
         } else if (turn == Event.GROUP_COMMIT && isQuiet()) {
@@ -105,6 +105,10 @@ final class ScriptPlayer implements AutoCloseable {
         } else if (turn == Event.EMPTY_ENTRY && isQuiet()) {
             history.add("# an empty entry is applied");
             leader.park();
+        } else if (turn == Event.EMPTY_ENTRY && script.isFreeOfConflicts()) {
+            history.add("leader: .advance 0.1s"); // idle transactions then give up their guards
+            leader.advance(Duration.ofMillis(100));
+            collect();
         }
     }
 

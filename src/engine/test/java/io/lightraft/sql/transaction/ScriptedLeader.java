@@ -227,7 +227,7 @@ final class ScriptedLeader implements AutoCloseable {
         time.advance(duration);
         log.expire();
         settle();
-        server.endOverdue();
+        server.endOverdue(Runnable::run);
         settle();
     }
 

@@ -157,10 +157,14 @@ final class ExecutionPolicy {
                 || !onlySavesReplays(exclusive)) {
             return false;
         }
-        Duration replay = record.budget().replayTime();
-        return nowNanos - exclusive.held().sinceNanos() >= REPLAYS_PER_HOLD * replay.toNanos()
-                || idle.compareTo(replay) >= 0
-                || idle.compareTo(maxIdle) >= 0;
+        return nowNanos - exclusive.held().sinceNanos()
+                        >= REPLAYS_PER_HOLD * record.budget().replayTime().toNanos()
+                || isWorthAReplay(record, idle, maxIdle);
+    }
+
+    /** Decides whether a transaction has been idle for so long that others should rather wait for a replay of it. */
+    static boolean isWorthAReplay(TransactionRecord record, Duration idle, Duration maxIdle) {
+        return idle.compareTo(record.budget().replayTime()) >= 0 || idle.compareTo(maxIdle) >= 0;
     }
 
     private static boolean onlySavesReplays(Exclusive exclusive) {

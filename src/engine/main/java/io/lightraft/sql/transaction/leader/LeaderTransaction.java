@@ -66,6 +66,11 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         T run(TransactionConnection connection) throws SQLException, TransactionLost, TransactionEndedException;
     }
 
+    /** One of the ways to run and check all statements. */
+    interface Replay {
+        void run(Replayer replayer) throws SQLException, TransactionEndedException;
+    }
+
     /** Where its statement stands with the shared writer, which its own thread waits for. */
     private enum Turn {
         NONE,
@@ -211,7 +216,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
      * @throws ConflictException if an answer has changed
      * @throws ReplicaException.Busy if the database stayed in use
      */
-    void becomeExclusive(WriteLock<List<StatementResult>> lock, LockReason reason, RequestDeadline deadline)
+    void becomeExclusive(
+            WriteLock<List<StatementResult>> lock, LockReason reason, Replay replay, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (state instanceof Optimistic optimistic && optimistic.term() != lock.term()) {
             throw EndReason.LEADER_CHANGED.exception();
@@ -220,7 +226,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         try {
             if (!holds(state, writer)) {
                 use(writer, connection -> {
-                    new Replayer(record(), connection).replayAll();
+                    replay.run(new Replayer(record(), connection));
                     return connection;
                 });
             }
@@ -553,6 +559,11 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
         OptionalLong endNanos = blockedUntilNanos;
         return endNanos.isPresent() && leader.time().nanoTime() - endNanos.getAsLong() < time.toNanos();
+    }
+
+    /** Keeps the work that the leader has just done for it from counting as the idle time of its client. */
+    void endOwnWork() {
+        waitEndNanos = leader.time().nanoTime();
     }
 
     /** When its last wait ended. Read it after {@link #currentWait}. */

@@ -30,9 +30,19 @@ import java.util.stream.IntStream;
 import org.springframework.util.StringUtils;
 
 /** A transaction's waits for rows, keys and tables. */
-record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
+final class LockWaits {
 
     private static final int MAX_SHOWN_CHARS = 300;
+
+    private final WriterAccess writer;
+    private final LeaderTransaction transaction;
+    private final LeaderServices leader;
+
+    LockWaits(WriterAccess writer) {
+        this.writer = writer;
+        transaction = writer.transaction();
+        leader = writer.leader();
+    }
 
     /** Locks the tables of a serializable transaction's FOR UPDATE. Returns the failure of the statement if it can't. */
     Optional<Failed> lockTables(SqlText text, LockTable.IfTaken ifTaken, RequestDeadline deadline)
@@ -66,16 +76,22 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
             throws SQLException, TransactionLost, TransactionEndedException {
         if (blocked.answer() instanceof LockTable.Queued<Locker> queued
                 && queued.pending().key().kind() != LockKey.Kind.CONTENT) {
-            transaction.locker().suspendGuardsAfter(lockMark);
+            suspendGuards(lockMark);
         }
         Optional<Failed> failure = await(blocked.answer(), deadline);
-        return failure.isPresent() || blocked.beforeRetry().isEmpty()
-                ? failure
-                : acquire(
-                        blocked.beforeRetry(),
-                        LockTable.IfTaken.WAIT,
-                        transaction.locker().statement(),
-                        deadline);
+        if (failure.isPresent() || blocked.beforeRetry().isEmpty()) {
+            return failure;
+        }
+        suspendGuards(lockMark);
+        return acquire(
+                blocked.beforeRetry(),
+                LockTable.IfTaken.WAIT,
+                transaction.locker().statement(),
+                deadline);
+    }
+
+    private void suspendGuards(int lockMark) throws TransactionEndedException {
+        transaction.locker().suspendGuardsAfter(transaction.record().needsGuards() ? lockMark : 0);
     }
 
     /** Like {@link #acquire}, but it merely stops waiting at the deadline, or where it would close a deadlock. */
@@ -94,7 +110,8 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
     Optional<Failed> acquire(LockSet locks, LockTable.IfTaken ifTaken, String sql, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         while (true) {
-            LockTable.Answer<Locker> answer = transaction.locker().acquire(locks, ifTaken, sql);
+            LockTable.Answer<Locker> answer =
+                    transaction.locker().acquire(locks, transaction.record().ifTaken(ifTaken), sql);
             Optional<Failed> failure = await(answer, deadline);
             if (failure.isPresent() || answer instanceof LockTable.Granted) {
                 return failure;
@@ -117,6 +134,13 @@ record LockWaits(LeaderTransaction transaction, LeaderServices leader) {
         } else if (answer instanceof LockTable.Queued<Locker> queued) {
             giveBackWriteLock(queued.pending());
             return await(queued.pending(), deadline);
+        } else if (answer instanceof LockTable.Postponed<Locker> postponed) {
+            try {
+                writer.listGuardedRows(deadline);
+                return Optional.empty();
+            } catch (ReplicaException.Busy e) {
+                return Optional.of(timedOut(postponed.pending()));
+            }
         } else if (answer instanceof LockTable.Granted) {
             return Optional.empty();
         }

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +60,9 @@ public final class RequestRunner {
 
     /** Whether its COMMIT is on its way, which would have to replay it if it lent the write lock. Guarded by {@link #turn}. */
     private boolean commitsNext;
+
+    /** Whether {@link #listGuardedRows} is about to run, or running. */
+    private volatile boolean isListing;
 
     public RequestRunner(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
@@ -84,21 +88,19 @@ public final class RequestRunner {
      * Lets others pass an idle transaction that holds them up only to save itself a replay or a conflict. It may be waiting
      * for one of them, as for a nested transaction. May be called by any thread.
      *
-     * @param maxGuardTime how long its guards hold while it is idle
+     * @param maxGuardTime how long the guards that it needs hold while it is idle
+     * @param background runs what takes a replay
      */
-    public void yieldIfIdle(Duration maxGuardTime) {
+    public void yieldIfIdle(Duration maxGuardTime, Executor background) {
         if (!turn.tryLock()) {
             return;
         }
         try {
-            if (idleSinceNanos.isPresent()) {
-                Duration idle = Duration.ofNanos(leader.time().nanoTime() - idleSinceNanos.getAsLong());
-                if (idle.compareTo(maxGuardTime) > 0) {
-                    transaction.locker().suspendGuardsAfter(0);
-                }
-                if (!commitsNext || idle.compareTo(leader.maxIdleHold()) >= 0) {
-                    writer.lendLockIfDue(idle);
-                }
+            if (idleSinceNanos.isPresent() && !isListing) {
+                yieldAfter(
+                        Duration.ofNanos(leader.time().nanoTime() - idleSinceNanos.getAsLong()),
+                        maxGuardTime,
+                        background);
             }
         } catch (TransactionEndedException e) {
             // It holds nothing any more.
@@ -107,6 +109,53 @@ public final class RequestRunner {
         } finally {
             turn.unlock();
         }
+    }
+
+    private void yieldAfter(Duration idle, Duration maxGuardTime, Executor background)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (commitsNext && idle.compareTo(leader.maxIdleHold()) < 0) {
+            return;
+        }
+        writer.lendLockIfDue(idle);
+        if (!transaction.locker().guardsBlockOthers()) {
+            return;
+        }
+        TransactionRecord record = transaction.record();
+        if (!record.hasRowsToList()) {
+            if (idle.compareTo(maxGuardTime) > 0 || !record.needsGuards()) {
+                transaction.locker().suspendGuardsAfter(0);
+            }
+        } else if (transaction.state().writeLock().isEmpty()
+                && ExecutionPolicy.isWorthAReplay(record, idle, leader.maxIdleHold())) {
+            isListing = true;
+            background.execute(() -> listGuardedRows(RequestDeadline.in(maxGuardTime, leader.time())));
+        }
+    }
+
+    /** If the write lock stays taken, the next {@link #yieldIfIdle} tries again. Other failures end the transaction. */
+    private void listGuardedRows(RequestDeadline deadline) {
+        turn.lock();
+        try {
+            if (idleSinceNanos.isPresent()) {
+                replyTo(
+                        () -> {
+                            if (transaction.record().hasRowsToList()) {
+                                writer.listGuardedRows(deadline);
+                            }
+                            return reply(Status.OPEN, "", List.of());
+                        },
+                        new ArrayList<>());
+            }
+        } finally {
+            transaction.endOwnWork();
+            isListing = false;
+            turn.unlock();
+        }
+    }
+
+    /** Whether the leader works for the transaction although its client has sent nothing. May be called by any thread. */
+    public boolean isListing() {
+        return isListing;
     }
 
     private TransactionReply runAndConfirm(TransactionRequest request) {
@@ -135,7 +184,7 @@ public final class RequestRunner {
         }
         TransactionReply reply = replyTo(
                 () -> {
-                    if (new LockWaits(transaction, leader).awaitGuards(deadline).isPresent()) {
+                    if (new LockWaits(writer).awaitGuards(deadline).isPresent()) {
                         throw EndReason.COMMIT_TIMED_OUT.exception();
                     }
                     Optional<LockReason> reason =
@@ -261,7 +310,8 @@ public final class RequestRunner {
             throws SQLException, TransactionLost, TransactionEndedException {
         freshness.reset();
         freshness.await(deadline);
-        Optional<StatementResult.Failed> failure = new SchemaLocks(transaction, leader).takeFor(definitions, deadline);
+        Optional<StatementResult.Failed> failure =
+                new SchemaLocks(transaction, leader, new LockWaits(writer)).takeFor(definitions, deadline);
         return reply(
                 Status.OPEN,
                 "",
@@ -309,7 +359,7 @@ public final class RequestRunner {
         try {
             LockTable.IfTaken ifTaken = locking == Locking.NOWAIT ? LockTable.IfTaken.REFUSE : LockTable.IfTaken.WAIT;
             Optional<StatementResult.Failed> refusal =
-                    new LockWaits(transaction, leader).lockTables(statements.nextText(), ifTaken, deadline);
+                    new LockWaits(writer).lockTables(statements.nextText(), ifTaken, deadline);
             if (refusal.isEmpty()) {
                 refusal = lockIfAsked(request, deadline);
             }

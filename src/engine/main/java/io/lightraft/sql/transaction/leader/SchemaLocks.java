@@ -29,7 +29,7 @@ import java.util.TreeSet;
  *
  * <p>Other modes than READ COMMITTED never fail because of row locks. They wait only while that is safe, and then go ahead.
  */
-record SchemaLocks(LeaderTransaction transaction, LeaderServices leader) {
+record SchemaLocks(LeaderTransaction transaction, LeaderServices leader, LockWaits waits) {
 
     /** Held by a serializable transaction that has given up the write lock, to keep its place before any BEGIN IMMEDIATE. */
     private static final LockKey WRITE_LOCK = LockKey.ofTable(SqlText.RESERVED_PREFIX + "_migration");
@@ -77,7 +77,7 @@ record SchemaLocks(LeaderTransaction transaction, LeaderServices leader) {
             throws SQLException, TransactionLost, TransactionEndedException {
         LockSet locks = LockSet.ofTables(tables, LockMode.DEFINE);
         if (transaction.record().locksRows()) {
-            return new LockWaits(transaction, leader).acquire(locks, LockTable.IfTaken.WAIT, sql, deadline);
+            return waits.acquire(locks, LockTable.IfTaken.WAIT, sql, deadline);
         }
         if (!tryAcquire(locks, sql) && tryAcquire(locksOfReplay(), sql)) {
             awaitBriefly(locks, sql, deadline);
@@ -101,7 +101,7 @@ record SchemaLocks(LeaderTransaction transaction, LeaderServices leader) {
     private void awaitBriefly(LockSet locks, String sql, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         RequestDeadline half = RequestDeadline.in(deadline.remaining().dividedBy(2), leader.time());
-        new LockWaits(transaction, leader).acquireIfPossible(locks, sql, half);
+        waits.acquireIfPossible(locks, sql, half);
     }
 
     /** The committed schema is enough, as the transaction has locked whatever it has changed. */

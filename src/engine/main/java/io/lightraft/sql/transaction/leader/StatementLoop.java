@@ -91,7 +91,7 @@ final class StatementLoop {
         lastRace = deadline;
         purpose = request.options().purpose();
         workTime = request.work();
-        schemaLocks = new SchemaLocks(transaction, leader);
+        schemaLocks = new SchemaLocks(transaction, leader, new LockWaits(writer));
         boolean isOneWrite =
                 statements.hasNext() && statements.isAtLast() && ExecutionPolicy.writes(statements.nextText());
         logging = statements.hasKey() && !isOneWrite ? Attempt.Logging.EVERY_STATEMENT : Attempt.Logging.WRITES;
@@ -153,7 +153,7 @@ final class StatementLoop {
         obstacle = null;
         if (blocked != null) {
             Optional<StatementResult.Failed> failure =
-                    new LockWaits(transaction, leader).await(blocked, lockMark, lockTimeout.orElse(deadline.get()));
+                    new LockWaits(writer).await(blocked, lockMark, lockTimeout.orElse(deadline.get()));
             if (failure.isPresent()) {
                 giveUp(failure.get());
             }
@@ -344,7 +344,7 @@ final class StatementLoop {
         } else if (outcome instanceof Outcome.PrefersTable preferred) {
             Duration brief = Collections.min(
                     List.of(TABLE_WAIT, deadline.get().remaining().dividedBy(2)));
-            new LockWaits(transaction, leader)
+            new LockWaits(writer)
                     .acquireIfPossible(
                             preferred.table(), statements.nextText().sql(), RequestDeadline.in(brief, leader.time()));
             if (transaction.state().writeLock().isEmpty() && leader.stats().isLocked()) {

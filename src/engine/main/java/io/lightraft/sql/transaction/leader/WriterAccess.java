@@ -12,6 +12,8 @@ import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.replay.Replayer;
+import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.WaitReason;
@@ -22,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** The two ways in which a transaction gets to write: a turn on the shared writer, and the write lock. */
 record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshness freshness) {
+    /** Listed rows are in memory several times while they are appended and applied. */
+    private static final long MAX_LISTED_BYTES = Runtime.getRuntime().maxMemory() / 10;
 
     /** Ties the transaction to the current term, as its first write or lock does. */
     void becomeOptimistic(RequestDeadline deadline) throws TransactionEndedException {
@@ -63,6 +67,28 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
     /** Makes the transaction {@link Exclusive}, or {@link Stale} if it is not concurrent and what it has read has changed. */
     void takeLock(LockReason reason, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
+        takeLock(reason, Replayer::replayAll, deadline);
+    }
+
+    /** Records its guarded writes with their rows, and gives up its guards unless it still needs them. */
+    void listGuardedRows(RequestDeadline deadline) throws SQLException, TransactionLost, TransactionEndedException {
+        if (transaction.state() instanceof Exclusive) {
+            transaction.releaseLock(); // the replay begins without its writes
+        }
+        TransactionRecord record = transaction.record();
+        long roomBytes = Math.min(MAX_LISTED_BYTES, leader.maxLoggedBytes() - record.loggedBytes());
+        takeLock(LockReason.UNREPEATABLE_WRITE, replayer -> replayer.replayAndListRows(roomBytes), deadline);
+        transaction.checkSize();
+        if (record.canWait()) {
+            transaction.releaseLock();
+        }
+        if (!record.needsGuards()) {
+            transaction.locker().suspendGuardsAfter(0);
+        }
+    }
+
+    private void takeLock(LockReason reason, LeaderTransaction.Replay replay, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
         long startNanos = leader.time().nanoTime();
         CompletableFuture<WriteLock<List<StatementResult>>> granted =
                 leader.replicator().lockWrites(deadline.remaining());
@@ -74,7 +100,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             } finally {
                 leader.stats().lockWaits().add(leader.time().nanoTime() - startNanos);
             }
-            transaction.becomeExclusive(lock, reason, deadline);
+            transaction.becomeExclusive(lock, reason, replay, deadline);
         } catch (ConflictException e) {
             if (transaction.mode() != Mode.DEFAULT || transaction.state() instanceof Optimistic) {
                 throw e;

@@ -32,7 +32,9 @@ public final class LockTable<T> {
     /** What a request does if the lock is taken. */
     public enum IfTaken {
         WAIT,
-        REFUSE
+        REFUSE,
+        /** Like REFUSE, for a transaction that has something to do before it waits. */
+        POSTPONE
     }
 
     public sealed interface Answer<T> {}
@@ -43,6 +45,9 @@ public final class LockTable<T> {
     public record Queued<T>(Wait<T> pending) implements Answer<T> {}
 
     public record Refused<T>(Wait<T> avoided) implements Answer<T> {}
+
+    /** The request was not queued. The transaction asks again when it is ready to wait. */
+    public record Postponed<T>(Wait<T> pending) implements Answer<T> {}
 
     /** The request was not queued. It is first in the cycle, where each waits for the next. */
     public record Deadlock<T>(List<Wait<T>> cycle) implements Answer<T> {}
@@ -75,9 +80,11 @@ public final class LockTable<T> {
         }
 
         boolean isSoft() {
-            return mode == LockMode.UNKNOWN_ROWS
-                    || mode == LockMode.UNKNOWN_PARENTS
-                    || (space.key.kind() == LockKey.Kind.CONTENT && mode != LockMode.COMMIT);
+            return mode == LockMode.UNKNOWN_ROWS || mode == LockMode.UNKNOWN_PARENTS || isGuard();
+        }
+
+        boolean isGuard() {
+            return space.key.kind() == LockKey.Kind.CONTENT && mode != LockMode.COMMIT;
         }
     }
 
@@ -213,6 +220,8 @@ public final class LockTable<T> {
         }
         if (ifTaken == IfTaken.REFUSE) {
             return new Refused<>(describe(request));
+        } else if (ifTaken == IfTaken.POSTPONE) {
+            return new Postponed<>(describe(request));
         }
         space.waiters.add(isHolder ? 0 : space.waiters.size(), request);
         owner.waiting = request;
@@ -460,8 +469,7 @@ public final class LockTable<T> {
             return;
         }
         for (Holding holding : List.copyOf(owner.holdings)) {
-            boolean isGuard = holding.space.key.kind() == LockKey.Kind.CONTENT && holding.isSoft();
-            if (isGuard && !holding.isSuspended && owner.granted.indexOf(holding) >= mark) {
+            if (holding.isGuard() && !holding.isSuspended && owner.granted.indexOf(holding) >= mark) {
                 holding.isSuspended = true;
                 serve(holding.space, holding.ids::contains);
             }
@@ -479,11 +487,20 @@ public final class LockTable<T> {
 
     /** Whether anybody waits for a lock that a transaction holds. */
     public boolean blocksOthers(T transaction) {
+        return blocksOthers(transaction, held -> true);
+    }
+
+    /** Whether anybody waits for one of a transaction's guards. */
+    public boolean guardsBlockOthers(T transaction) {
+        return blocksOthers(transaction, Holding::isGuard);
+    }
+
+    private boolean blocksOthers(T transaction, Predicate<Holding> counts) {
         Owner owner = owners.get(transaction);
         if (owner != null) {
             for (Holding held : owner.holdings) {
                 for (Request request : held.space.waiters) {
-                    if (isBlockedBy(request, held)) {
+                    if (counts.test(held) && isBlockedBy(request, held)) {
                         return true;
                     }
                 }

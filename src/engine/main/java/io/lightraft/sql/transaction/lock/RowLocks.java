@@ -145,6 +145,12 @@ public final class RowLocks {
             }
         }
 
+        public boolean guardsBlockOthers() {
+            synchronized (table) {
+                return table.guardsBlockOthers(this);
+            }
+        }
+
         /** Releases all locks for good, and ends the wait for one. */
         public void close() {
             closed = true;

@@ -37,8 +37,19 @@ import java.util.function.Predicate;
  */
 public final class Replayer {
 
+    /** A statement of a replay. It may run several times, on the same state. */
+    interface Run {
+        StatementResult run() throws SQLException, TransactionLost, TransactionEndedException;
+    }
+
+    /** Runs each write of a replay, given its position in the log. */
+    interface Observer {
+        StatementResult run(int position, Run write) throws SQLException, TransactionLost, TransactionEndedException;
+    }
+
     private final TransactionRecord record;
     private final TransactionConnection connection;
+    private Observer observer = (position, write) -> write.run();
 
     /** The first read that was neither checked nor skipped yet. */
     private int nextRead;
@@ -53,6 +64,16 @@ public final class Replayer {
         checkLockedRows();
         replayOrConflict(read -> true);
         record.markValidAt(OptionalLong.empty());
+    }
+
+    /**
+     * Like {@link #replayAll}, and records the guarded writes with their rows where it can; see {@link RowListing}.
+     *
+     * @param roomBytes how much larger the record may become
+     */
+    public void replayAndListRows(long roomBytes) throws SQLException, TransactionEndedException {
+        observer = new RowListing(record, connection, roomBytes);
+        replayAll();
     }
 
     /** Like {@link #replayAll}, on a connection that has only the committed state. It skips the reads that can't have changed. */
@@ -184,10 +205,6 @@ public final class Replayer {
         }
     }
 
-    private interface Run {
-        StatementResult run() throws SQLException, TransactionLost, TransactionEndedException;
-    }
-
     private void expect(ExpectedResult expected, SqlText text, Run statement)
             throws SQLException, TransactionEndedException {
         long startNanos = System.nanoTime();
@@ -202,8 +219,13 @@ public final class Replayer {
         }
     }
 
-    /** Runs the write at a position of the log, and checks the rows that it leaves if they could be others. */
     private StatementResult runWrite(int position, Optional<WritePlan> passesOn, String sql, Run write)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        return observer.run(position, () -> runAndCheck(position, passesOn, sql, write));
+    }
+
+    /** Runs the write at a position of the log, and checks the rows that it leaves if they could be others. */
+    private StatementResult runAndCheck(int position, Optional<WritePlan> passesOn, String sql, Run write)
             throws SQLException, TransactionLost, TransactionEndedException {
         Optional<WrittenRows> unstable = record.unstable().at(position);
         if (unstable.isEmpty() && passesOn.isEmpty()) {
@@ -212,7 +234,7 @@ public final class Replayer {
         StatementPlanner planner = record.planner(connection);
         RowSource rows = RowSource.of(connection);
         long before = unstable.isPresent() ? WrittenRows.before(unstable.get().plan(), planner, rows) : 0;
-        TouchedRows touched = new TouchedRows(Integer.MAX_VALUE);
+        TouchedRows touched = new TouchedRows(record.locker().limitPerWrite());
         StatementResult result;
         connection.onRowChanged(touched);
         try {
@@ -220,7 +242,8 @@ public final class Replayer {
         } finally {
             connection.onRowChanged(null);
         }
-        if (unstable.isPresent() && !unstable.get().ran(before, touched, planner, rows)) {
+        if (unstable.isPresent()
+                && !record.unstable().ran(position, unstable.get().hash(before, touched, planner, rows))) {
             throw new ConflictException(Conflict.ofRows(sql));
         } else if (passesOn.isPresent()) {
             lockAgain(passesOn.get(), touched, sql);

@@ -50,6 +50,15 @@ public final class Steps {
         steps.add(merged);
     }
 
+    /** Returns the position of the step that has a statement of the log. */
+    int positionOf(int statement) {
+        int position = steps.size() - 1;
+        while (get(position).start().statements() > statement) {
+            position--;
+        }
+        return position;
+    }
+
     /** Returns the statements that are not merged, as their client sent them, by their positions in the log. */
     public Map<Integer, SqlText> texts() {
         Map<Integer, SqlText> texts = new HashMap<>();

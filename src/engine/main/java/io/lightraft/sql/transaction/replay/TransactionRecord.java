@@ -23,6 +23,7 @@ import io.lightraft.sql.transaction.connection.WorkLimit;
 import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
@@ -31,12 +32,10 @@ import io.lightraft.sql.transaction.rows.CommittedRows;
 import io.lightraft.sql.transaction.rows.RowHashes;
 import io.lightraft.sql.transaction.rows.RowSource;
 import io.lightraft.sql.transaction.rows.WriteLocks;
-import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -55,7 +54,8 @@ public final class TransactionRecord {
 
     private static final int STEP_BYTES = 500;
     private static final int LOCK_BYTES = 16;
-    private static final int UNSTABLE_WRITE_BYTES = 100;
+    private static final int KEY_BYTES = 100;
+    private static final int UNSTABLE_WRITE_BYTES = 250;
 
     /**
      * A query that a replay must answer in the same way.
@@ -81,7 +81,7 @@ public final class TransactionRecord {
             int locks,
             int settings,
             Replays replays,
-            Map<String, UnstableWrites.Table> unstable,
+            UnstableWrites.Tables unstable,
             UsedDefinitions definitions) {}
 
     private final Isolation isolation;
@@ -538,14 +538,39 @@ public final class TransactionRecord {
         return validAt.isPresent() && !tables.isAll() && !services.tables().changedSince(validAt.getAsLong(), tables);
     }
 
-    /** Notes that a replay of the write that is added next may leave other rows in these tables. */
-    public void addUnstable(WrittenRows write, Map<String, UnstableWrites.Table> tables) {
-        unstable.add(log.end().statements(), write, tables);
+    /** Returns the position in the log of the write that is added next. */
+    public int nextPosition() {
+        return log.end().statements();
     }
 
-    /** See {@link #addUnstable}. */
     public UnstableWrites unstable() {
         return unstable;
+    }
+
+    /** Whether a replay may fail if others commit changes to the tables that it guards. */
+    public boolean needsGuards() {
+        return unstable.hasFixed() || !reads.isEmpty();
+    }
+
+    /** Whether {@link Replayer#replayAndListRows} might let it do without guards. */
+    public boolean hasRowsToList() {
+        return unstable.hasUntried() && canWait();
+    }
+
+    /** Returns how to ask for locks. A wait may last, or end in a deadlock, so it first lists the rows that it can. */
+    public LockTable.IfTaken ifTaken(LockTable.IfTaken wanted) {
+        return wanted == LockTable.IfTaken.WAIT && hasRowsToList() ? LockTable.IfTaken.POSTPONE : wanted;
+    }
+
+    /** Replaces the guarded write at a position of the log by one that has the same result on any later state. */
+    void replaceGuarded(int position, RecordedStatement listed) {
+        int step = steps.positionOf(position);
+        if (steps.get(step) instanceof Step.Single write) {
+            replace(step, write, listed);
+        } else {
+            log.replace(position, listed);
+        }
+        unstable.removeGuarded(position);
     }
 
     /** Whether a write with row locks may have changed a table. ROLLBACK TO may have undone that. */
@@ -670,6 +695,7 @@ public final class TransactionRecord {
         long unbounded = locksRows()
                 ? (long) STEP_BYTES * (steps.size() + reads.size())
                         + (long) LOCK_BYTES * hashes.size()
+                        + (long) KEY_BYTES * hashes.keyCount()
                         + (long) UNSTABLE_WRITE_BYTES * unstable.size()
                 : 0;
         return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;

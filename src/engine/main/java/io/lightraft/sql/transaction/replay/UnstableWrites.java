@@ -7,12 +7,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * The writes of a transaction with row locks that a replay could do differently: those with triggers, and those without a
- * repeatable form. Not thread-safe.
+ * The writes of a transaction with row locks that a replay could do differently: those with triggers, and the guarded ones,
+ * which are recorded as they were written. A write can be both. Not thread-safe.
  */
 public final class UnstableWrites {
     /**
@@ -21,17 +24,31 @@ public final class UnstableWrites {
      * @param guards keep others from changing what the writes depend on
      * @param isHashed whether {@link WrittenRows} notices every difference in it
      */
-    public record Table(LockSet guards, boolean isHashed) {}
+    public record Table(LockSet guards, boolean isHashed) {
+        private Table and(Table other) {
+            return new Table(new LockSet().addAll(guards).addAll(other.guards), isHashed && other.isHashed);
+        }
+    }
 
-    private Map<String, Table> tables = new HashMap<>();
+    /** What {@link #rollBack} takes. */
+    record Tables(Map<String, Table> ofTriggers, Map<String, Table> guarded) {}
 
-    /** By their positions in the log. */
+    private Map<String, Table> tablesOfTriggers = new HashMap<>();
+    private Map<String, Table> guardedTables = new HashMap<>();
+
+    /** By their positions in the log. Those with too many rows are missing. */
     private final NavigableMap<Integer, WrittenRows> writes = new TreeMap<>();
+
+    /** The positions of the guarded writes. */
+    private final NavigableSet<Integer> guarded = new TreeSet<>();
+
+    /** Those of them that {@link RowListing} has yet to try. */
+    private final NavigableSet<Integer> untried = new TreeSet<>();
 
     private final Map<String, List<WrittenRows>> unfixed = new HashMap<>();
 
     public boolean isEmpty() {
-        return tables.isEmpty();
+        return tablesOfTriggers.isEmpty() && guardedTables.isEmpty();
     }
 
     int size() {
@@ -39,26 +56,36 @@ public final class UnstableWrites {
     }
 
     public Optional<Table> table(String name) {
-        return Optional.ofNullable(tables.get(name));
+        return Stream.concat(Stream.ofNullable(tablesOfTriggers.get(name)), Stream.ofNullable(guardedTables.get(name)))
+                .reduce(Table::and);
     }
 
-    /** Adds the write at a position of the log, with the tables that it makes unstable. */
-    void add(int position, WrittenRows write, Map<String, Table> written) {
+    /** Adds the write at a position of the log, with the tables that its triggers make unstable. */
+    public void add(int position, WrittenRows write, Map<String, Table> ofTriggers) {
         writes.put(position, write);
-        written.forEach((name, table) -> {
-            tables.merge(
-                    name,
-                    table,
-                    (known, more) -> new Table(
-                            new LockSet().addAll(known.guards).addAll(more.guards), known.isHashed && more.isHashed));
+        ofTriggers.forEach((name, table) -> {
+            tablesOfTriggers.merge(name, table, Table::and);
             unfixed.computeIfAbsent(name, first -> new ArrayList<>()).add(write);
         });
     }
 
-    /** Returns the writes to a table that aren't {@linkplain WrittenRows#fix fixed} yet. */
+    /**
+     * Notes that the write at a position is guarded. If it is {@linkplain #add added}, replays must write the same values.
+     *
+     * @param hasLockedEachRow whether its rows are known and have hashes, so that they could be listed
+     */
+    public void addGuarded(int position, Map<String, Table> written, boolean hasLockedEachRow) {
+        guarded.add(position);
+        written.forEach((name, table) -> guardedTables.merge(name, table, Table::and));
+        if (hasLockedEachRow) {
+            untried.add(position);
+        }
+    }
+
+    /** Returns the writes whose triggers have changed a table, and that aren't {@linkplain WrittenRows#fix fixed} in it. */
     public List<WrittenRows> unfixed(String table) {
         List<WrittenRows> ofTable = unfixed.getOrDefault(table, new ArrayList<>());
-        ofTable.removeIf(WrittenRows::isFixed);
+        ofTable.removeIf(write -> write.isFixedIn(table));
         return List.copyOf(ofTable);
     }
 
@@ -66,13 +93,48 @@ public final class UnstableWrites {
         return Optional.ofNullable(writes.get(position));
     }
 
-    /** Returns what {@link #rollBack} takes. */
-    Map<String, Table> tables() {
-        return Map.copyOf(tables);
+    /** Notes a replay of the write {@link #at} a position. Returns false if it has left other rows than it has to. */
+    boolean ran(int position, WrittenRows.Hashes now) {
+        WrittenRows write = at(position).orElseThrow();
+        return (!guarded.contains(position) || now.values() == write.last().values()) && write.ran(now);
     }
 
-    void rollBack(int logEnd, Map<String, Table> earlier) {
+    boolean hasUntried() {
+        return !untried.isEmpty();
+    }
+
+    /** Returns the guarded write at a position, unless it was returned before or can't be listed. */
+    Optional<WrittenRows> takeUntried(int position) {
+        return untried.remove(position) ? at(position) : Optional.empty();
+    }
+
+    /** Notes that the write at a position now lists its rows. */
+    void removeGuarded(int position) {
+        guarded.remove(position);
+        if (at(position)
+                .filter(write -> write.plan().effects().writtenByTriggers().isEmpty())
+                .isPresent()) {
+            writes.remove(position);
+        }
+        if (guarded.isEmpty()) {
+            guardedTables.clear();
+        }
+    }
+
+    /** Whether any of them has to leave the same rows in a replay. */
+    boolean hasFixed() {
+        return !guarded.isEmpty() || writes.values().stream().anyMatch(WrittenRows::isFixedAnywhere);
+    }
+
+    Tables tables() {
+        return new Tables(Map.copyOf(tablesOfTriggers), Map.copyOf(guardedTables));
+    }
+
+    void rollBack(int logEnd, Tables earlier) {
         writes.tailMap(logEnd).clear();
-        tables = new HashMap<>(earlier);
+        guarded.tailSet(logEnd).clear();
+        untried.tailSet(logEnd).clear();
+        tablesOfTriggers = new HashMap<>(earlier.ofTriggers);
+        guardedTables = new HashMap<>(guarded.isEmpty() ? Map.of() : earlier.guarded);
     }
 }

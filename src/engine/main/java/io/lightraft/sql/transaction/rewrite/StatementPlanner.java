@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
@@ -81,6 +82,16 @@ public final class StatementPlanner {
             known = cache.writes.put(sql, new WritePlanner(sql, this).plan());
         }
         return Optional.ofNullable(known);
+    }
+
+    /** Returns the form of a write that lists its rows, if it has one. SQLite must accept the write. */
+    public Optional<ListedWrite> listed(Statement statement) throws SQLException {
+        if (statement.sql().length() > MAX_REWRITTEN_CHARS) {
+            return ListedWrite.of(WriteText.outlineOf(statement.sql()), List.of(), this);
+        }
+        WriteText write = new WriteText(statement.sql());
+        return ListedWrite.of(
+                write, write.source.parameters().valuesOf(statement).orElse(List.of()), this);
     }
 
     private WritePlan planLong(WriteText outline) throws SQLException {

@@ -42,6 +42,10 @@ public final class TableShape {
 
     private final Set<String> keyNames;
     private final String rowQuery;
+
+    /** Which of the {@link #storedColumns} is the rowid; -1 if none is. */
+    private final int rowidPosition;
+
     private final String keysQuery;
     private final String lastRowidQuery;
 
@@ -96,6 +100,8 @@ public final class TableShape {
         }
         keysQuery = ofRow(keys);
         rowQuery = ofRow(storedColumns().stream().map(Token::quoted).toList());
+        TableColumn rowidColumn = definition.rowidColumn();
+        rowidPosition = rowidColumn == null ? -1 : storedColumns().indexOf(AsciiCase.lower(rowidColumn.name()));
         lastRowidQuery = virtualRowids
                 .source()
                 .map(shadow -> "SELECT coalesce(max(rowid), 0) FROM main." + Token.quoted(shadow))
@@ -110,7 +116,7 @@ public final class TableShape {
         return collations.get(definition.columns().indexOf(term.column())).equalsIgnoreCase(term.collation());
     }
 
-    private String ofRow(List<String> expressions) {
+    String ofRow(List<String> expressions) {
         return select(String.join("\n, ", expressions), keyCondition());
     }
 
@@ -175,6 +181,11 @@ public final class TableShape {
     /** Selects something that changes when rows are added or removed. */
     public String rowidsSummaryQuery() {
         return select("count(*), total(" + rowid + ")", "1");
+    }
+
+    /** Returns the expressions that name a row. */
+    List<String> keyTerms() {
+        return keyTerms;
     }
 
     int keyWidth() {
@@ -248,6 +259,15 @@ public final class TableShape {
     /** Selects a row by its key. It lists the columns, so it gives the same after ADD COLUMN. */
     public String rowQuery() {
         return rowQuery;
+    }
+
+    /** Returns a result of the {@link #rowQuery} without the column that is the rowid. */
+    public List<@Nullable Object> withoutRowid(List<@Nullable Object> row) {
+        List<@Nullable Object> values = new ArrayList<>(row);
+        if (rowidPosition >= 0 && !values.isEmpty()) {
+            values.remove(rowidPosition);
+        }
+        return values;
     }
 
     /** Selects for a row the terms of each unique index, NULL outside a partial one, and then each foreign key. */

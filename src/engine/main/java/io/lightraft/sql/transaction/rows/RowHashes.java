@@ -100,6 +100,15 @@ public final class RowHashes {
         return order.size();
     }
 
+    /** Returns how many of its rows have no rowid. Their keys take several times the memory of a lock. */
+    public int keyCount() {
+        int count = 0;
+        for (Rows rows : tables.values()) {
+            count += rows.keys.size();
+        }
+        return count;
+    }
+
     /** Whether any row from that position on was committed when it was added. */
     public boolean hasCommittedRowFrom(int start) {
         Map<Rows, Integer> added = new HashMap<>();

@@ -8,20 +8,32 @@ import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.ValueHashes;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash of the rows that a write has left, for one whose replay could leave others. Each run updates it until it is
- * {@linkplain #fix fixed}, and must match it from then on. Not thread-safe.
+ * Hashes of the rows that a write has left, for one whose replay could leave others. Each run updates them, but must match
+ * in the tables that are {@linkplain #fix fixed}. Not thread-safe.
  */
 public final class WrittenRows {
+    /**
+     * What one run has left. The hashes are sums, as the order of the rows doesn't matter.
+     *
+     * @param values of all tables, without the keys that triggers have left to SQLite
+     */
+    public record Hashes(long values, Map<String, Long> byTable) {}
+
     private final WritePlan plan;
     private final List<RowId> ownRows;
-    private long hash;
-    private boolean isFixed;
+    private Hashes last = new Hashes(0, Map.of());
+    private Set<String> fixed = Set.of();
 
     /** Describes a write, with the rows of its table that the update hook doesn't report. */
     public WrittenRows(WritePlan plan, List<RowId> ownRows) {
@@ -36,7 +48,7 @@ public final class WrittenRows {
         for (String name : plan.effects().emptied()) {
             Optional<TableShape> table = planner.table(name).filter(TableShape::reportsRows);
             if (table.isPresent()) {
-                hash = fold(hash, 0, rows.row(table.get().rowidsSummaryQuery(), List.of()));
+                hash += ofRow(0, rows.row(table.get().rowidsSummaryQuery(), List.of()));
             }
         }
         return hash;
@@ -46,45 +58,83 @@ public final class WrittenRows {
         return plan;
     }
 
-    public boolean isFixed() {
-        return isFixed;
+    /** Returns the keys of the rows that a run has written in the write's own table, each once. */
+    public Iterator<List<@Nullable Object>> keysIn(TableShape table, TouchedRows touched) {
+        if (table.reportsRows()) {
+            return touched.keysIn(table).iterator();
+        }
+        LongSet seen = new LongSet();
+        return ownRows.stream()
+                .filter(row -> seen.add(row.id()))
+                .map(RowId::key)
+                .iterator();
     }
 
-    public void fix() {
-        isFixed = true;
+    public boolean isFixedIn(String table) {
+        return fixed.contains(table);
+    }
+
+    public boolean isFixedAnywhere() {
+        return !fixed.isEmpty();
+    }
+
+    /** Requires all further runs to leave the same rows in a table. */
+    public void fix(String table) {
+        Set<String> more = new HashSet<>(fixed);
+        more.add(table);
+        fixed = Set.copyOf(more);
+    }
+
+    public Hashes last() {
+        return last;
+    }
+
+    /** Notes a run. Returns false if it has left other rows in a table that is fixed. */
+    public boolean ran(Hashes now) {
+        for (String table : fixed) {
+            if (!Objects.equals(now.byTable.get(table), last.byTable.get(table))) {
+                return false;
+            }
+        }
+        last = now;
+        return true;
     }
 
     /**
-     * Notes a run of the write.
+     * Hashes the rows that a run has just left.
      *
      * @param before the result of {@link #before}
-     * @return false if it is fixed, and this run has left other rows
      */
-    public boolean ran(long before, TouchedRows touched, StatementPlanner planner, RowSource written)
+    public Hashes hash(long before, TouchedRows touched, StatementPlanner planner, RowSource written)
             throws SQLException, TransactionEndedException {
-        long now = before;
+        long values = before;
+        Map<String, Long> byTable = new HashMap<>();
+        plan.effects().emptied().forEach(name -> byTable.put(name, before));
         for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
             TableShape table =
                     planner.table(rows.getKey()).filter(TableShape::reportsRows).orElse(null);
             LongSet rowids = rows.getValue().rowids;
             for (int i = 0; table != null && i < rowids.size(); i++) {
-                now = fold(now, rowids.get(i), written.row(table.rowQuery(), List.of(rowids.get(i))));
+                List<@Nullable Object> row = written.row(table.rowQuery(), List.of(rowids.get(i)));
+                long hash = ofRow(rowids.get(i), row);
+                byTable.merge(table.name(), hash, Long::sum);
+                boolean mayGetOtherKey = rows.getValue().changes.get(i) == TouchedRows.Change.INSERTED
+                        && plan.effects().numberedByTriggers().contains(table.name())
+                        && !table.name().equals(plan.table());
+                values += mayGetOtherKey ? ofRow(0, table.withoutRowid(row)) : hash;
             }
         }
         for (RowId row : ownRows) {
-            now = fold(
-                    now,
+            long hash = ofRow(
                     row.id(),
                     written.row(planner.table(plan.table()).orElseThrow().rowQuery(), row.key()));
+            byTable.merge(plan.table(), hash, Long::sum);
+            values += hash;
         }
-        if (!isFixed) {
-            hash = now;
-        }
-        return hash == now;
+        return new Hashes(values, Map.copyOf(byTable));
     }
 
-    /** A sum, as the order of the rows doesn't matter. */
-    private static long fold(long hash, long id, List<@Nullable Object> values) {
-        return hash + ValueHashes.ofRow(List.of(id, ValueHashes.ofRow(values)));
+    private static long ofRow(long id, List<@Nullable Object> values) {
+        return ValueHashes.ofRow(List.of(id, ValueHashes.ofRow(values)));
     }
 }

@@ -33,7 +33,9 @@ import io.lightraft.sql.transaction.statement.Outcome.Done;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -65,8 +67,8 @@ public final class Attempt {
     /** The queries that a replay must answer in the same way, if the statement succeeds. */
     private final List<Execution> checks = new ArrayList<>(0);
 
-    /** The writes that a replay must repeat exactly, if the statement succeeds. */
-    private final List<WrittenRows> shownWrites = new ArrayList<>(0);
+    /** The writes that a replay must repeat exactly in a table, if the statement succeeds. */
+    private final Map<String, List<WrittenRows>> shownWrites = new HashMap<>(0);
 
     /** Whether it uses rows that a replay could write differently without anybody noticing. */
     private boolean needsChecks;
@@ -142,7 +144,7 @@ public final class Attempt {
                 locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
         if (blocked.isEmpty()) {
             workspace.with(neededSteps()); // this replay is the one that counts
-            used.forEach(table -> shownWrites.addAll(record.unstable().unfixed(table)));
+            used.forEach(table -> shownWrites.put(table, record.unstable().unfixed(table)));
         }
         return blocked;
     }
@@ -347,7 +349,7 @@ public final class Attempt {
     void recordChecks() {
         checks.forEach(query -> record.addRead(query, request.text, TableSet.ALL));
         checks.clear();
-        shownWrites.forEach(WrittenRows::fix);
+        shownWrites.forEach((table, writes) -> writes.forEach(write -> write.fix(table)));
     }
 
     Execution read(TransactionConnection connection, Statement query) throws SQLException, TransactionLost {

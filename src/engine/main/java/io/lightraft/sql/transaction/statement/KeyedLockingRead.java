@@ -44,8 +44,9 @@ public record KeyedLockingRead(TransactionRecord record, Attempt.Request request
         StatementResult.Rows row = (StatementResult.Rows) result;
         LockSet locks = plan.locks(row);
         boolean hasWaited = record.locker().count() > request.lockMark();
-        LockTable.Answer<RowLocks.Locker> answer =
-                record.locker().acquire(locks, request.ifTaken(), request.text().withLocks());
+        LockTable.Answer<RowLocks.Locker> answer = record.locker()
+                .acquire(
+                        locks, record.ifTaken(request.ifTaken()), request.text().withLocks());
         if (!(answer instanceof LockTable.Granted)) {
             return new Outcome.Blocked(answer, new LockSet());
         } else if (!isCurrent.getAsBoolean()) { // the row's last holder may have committed since the read

@@ -370,7 +370,7 @@ final class RowWrite {
 
     private Outcome finish(Trial trial) throws SQLException, TransactionEndedException {
         boolean isLogged = trial.hasWritten() || attempt.logsEverything();
-        boolean isTooLarge = trial.touched().areTooMany()
+        boolean isTooLarge = (trial.touched().areTooMany() && !trial.locksTablesInstead())
                 || !record.locker().hasRoomFor(trial.locks().size());
         boolean lacksHashes = trial.hasWritten() && attempt.commitsWithLock(trial.plan());
         boolean needsWriteLock = isTooLarge || lacksHashes || (isLogged && !trial.hasWritten());
@@ -397,6 +397,9 @@ final class RowWrite {
             holdTablesInstead(trial.locks());
         } else {
             locks.hold(trial.locks());
+            if (trial.locksTablesInstead()) {
+                record.services().locks().countEscalation();
+            }
         }
         StatementResult result = count(trial);
         if (isLogged) {
@@ -575,6 +578,9 @@ final class RowWrite {
                     .numbered()
                     .ifPresent(insert -> insert.generated().forEach(rowid -> rowids.reserve(name, rowid)));
             trial.touched().forEachInserted(table, rowid -> rowids.reserve(name, rowid));
+            if (trial.locksTablesInstead() && trial.touched().hasInsertedInto(table)) {
+                rowids.reserve(name, trial.run().after().rowid());
+            }
         }
         if (!record.isReplayable()) {
             rowids.insertedWithLock(name);
@@ -584,34 +590,49 @@ final class RowWrite {
     /** Triggers see the data of each replay. They need guards only once the transaction uses what they have written. */
     private void noteUnstableTables(Trial trial, Optional<TableShape> own)
             throws SQLException, TransactionEndedException {
-        WritePlan plan = trial.plan();
-        WriteEffects effects = plan.effects();
-        boolean isAsWritten = trial.flaw().isPresent();
-        Set<String> names = isAsWritten ? effects.written() : unstableTablesOfTriggers(trial, own);
-        if (names.isEmpty()) {
-            return;
+        WriteEffects effects = trial.plan().effects();
+        boolean isGuarded = trial.flaw().isPresent() && !effects.written().isEmpty();
+        int position = record.nextPosition();
+        if (isGuarded) {
+            Map<String, UnstableWrites.Table> tables = unstableTables(trial, effects.written(), attempt.tablesUsed());
+            boolean hasLockedEachRow =
+                    own.isPresent() && namesOwnRows(trial) && !trial.run().hasFailed();
+            record.unstable().addGuarded(position, tables, hasLockedEachRow);
         }
+        Set<String> ofTriggers = unstableTablesOfTriggers(trial, own);
+        if (!trial.locksTablesInstead() && (isGuarded || !ofTriggers.isEmpty())) {
+            WrittenRows rows = writtenRows(trial, own);
+            effects.emptied().forEach(rows::fix); // it keeps others out of those already
+            record.unstable().add(position, rows, unstableTables(trial, ofTriggers, Set.of()));
+        }
+    }
+
+    private static boolean namesOwnRows(Trial trial) {
+        return !trial.locksTablesInstead()
+                && !trial.locks().includes(LockKey.ofTable(trial.plan().table()), LockMode.UNKNOWN_ROWS);
+    }
+
+    private Map<String, UnstableWrites.Table> unstableTables(Trial trial, Set<String> written, Set<String> read)
+            throws SQLException {
         StatementPlanner planner = record.planner(trial.run().connection());
-        LockSet guards = guardsOf(plan, names, isAsWritten ? attempt.tablesUsed() : Set.of());
+        LockSet guards = guardsOf(trial.plan(), written, read);
         Map<String, UnstableWrites.Table> tables = new HashMap<>();
-        for (String name : names) {
-            boolean isReported =
-                    planner.table(name).filter(TableShape::reportsRows).isPresent();
-            boolean isNamed =
-                    name.equals(plan.table()) && !trial.locks().includes(LockKey.ofTable(name), LockMode.UNKNOWN_ROWS);
+        for (String name : written) {
+            boolean isReported = !trial.locksTablesInstead()
+                    && planner.table(name).filter(TableShape::reportsRows).isPresent();
+            boolean isNamed = name.equals(trial.plan().table()) && namesOwnRows(trial);
             tables.put(name, new UnstableWrites.Table(guards, isReported || isNamed));
         }
-        WrittenRows rows =
-                new WrittenRows(plan, own.filter(TableShape::reportsRows).isPresent() ? List.of() : trial.ownRows());
-        rows.ran(
-                trial.emptiedRows(),
-                trial.touched(),
-                planner,
-                RowSource.of(trial.run().connection()));
-        if (isAsWritten || !effects.emptied().isEmpty()) { // it keeps others out already
-            rows.fix();
-        }
-        record.addUnstable(rows, tables);
+        return tables;
+    }
+
+    private WrittenRows writtenRows(Trial trial, Optional<TableShape> own)
+            throws SQLException, TransactionEndedException {
+        TransactionConnection connection = trial.run().connection();
+        WrittenRows rows = new WrittenRows(
+                trial.plan(), own.filter(TableShape::reportsRows).isPresent() ? List.of() : trial.ownRows());
+        rows.ran(rows.hash(trial.emptiedRows(), trial.touched(), record.planner(connection), RowSource.of(connection)));
+        return rows;
     }
 
     /** Triggers that only set columns of the statement's own rows, or index them, do the same in each replay. */

@@ -67,7 +67,7 @@ final class StatementLocks {
 
     private LockTable.Answer<RowLocks.Locker> ask(LockSet wanted, LockTable.IfTaken ifTaken) {
         acquired += wanted.size();
-        return locker.acquire(wanted, ifTaken, request.text().withLocks());
+        return locker.acquire(wanted, record.ifTaken(ifTaken), request.text().withLocks());
     }
 
     /** Keeps acquired locks beyond the attempt, unless they are dropped. */

@@ -47,6 +47,9 @@ record Trial(
         boolean hasWritten,
         LockSet locks,
         long emptiedRows) {
+    /** A probed key takes the heap of about two locks, and one transaction may use an eighth of what locks may. */
+    private static final int LOCKS_PER_KEY = 16;
+
     /**
      * The statement as it is recorded.
      *
@@ -159,9 +162,13 @@ record Trial(
             return Optional.empty();
         }
         List<RowId> rows = new ArrayList<>(form.searched.orElse(List.of()));
+        int maxKeys = Math.max(
+                WritePlan.MAX_LISTED_ROWS,
+                attempt.record.locker().room() / LOCKS_PER_KEY
+                        - attempt.record.hashes().keyCount());
         for (SqlFragment probe : probed.probes()) {
             if (!(attempt.probe(connection, probe.bind(values.get()), seed) instanceof StatementResult.Rows keys)
-                    || keys.rows().size() > WritePlan.MAX_LISTED_ROWS
+                    || keys.rows().size() > maxKeys
                     || !keys.rows().stream().allMatch(SqlFragment::areExact)) {
                 return Optional.empty();
             }
@@ -201,11 +208,21 @@ record Trial(
     Optional<Unrepeatable> flaw() {
         if (form.flaw.isPresent()) {
             return form.flaw;
+        } else if (locksTablesInstead()) {
+            return Optional.of(Unrepeatable.TOO_MANY_ROWS);
         }
         boolean hasMetAllRows =
                 plan.inserts() && ownRows.size() == form.rows && !plan.effects().mayMoveRowsOf(plan.table());
         boolean isComplete = !run.hasFailed() && (run.after().rowsAffected() == form.rows || hasMetAllRows);
         return isComplete ? Optional.empty() : Optional.of(Unrepeatable.SKIPS_ROWS);
+    }
+
+    /**
+     * Whether it has too many rows to lock each, but can still be replayed. Without hashes of the rows, it must not carry
+     * values that were read from them.
+     */
+    boolean locksTablesInstead() {
+        return touched.areTooMany() && (form.flaw.isPresent() || form.rows > WritePlan.MAX_LISTED_ROWS);
     }
 
     /** Whether its locks cover all that it has read and written. Of a row that it wrote twice, they have only the last keys. */

@@ -1,0 +1,200 @@
+package io.lightraft.sql.transaction.rewrite;
+
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.text.Token;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The form of any write that names the rows which it has left in its table, with their values, and so depends on no other
+ * data. The rows travel as JSON, so their number is not limited by that of parameters.
+ *
+ * <p>It need not do the same as the original, as when a trigger has changed those rows again. So the caller must run both,
+ * and compare their results and the rows that the update hook reports. A write has no such form if it could differ in
+ * anything else.
+ */
+public final class ListedWrite {
+    /** The alias of the listed rows. */
+    private static final String ROWS = Token.quoted("listed rows");
+
+    private final WriteText write;
+    private final TableShape table;
+    private final WriteEffects effects;
+
+    /** The values of the original's parameters. */
+    private final List<@Nullable Object> given;
+
+    /** As SQL: the key of a row, followed by the columns that it is given. */
+    private final List<String> columns;
+
+    private ListedWrite(WriteText write, TableShape table, WriteEffects effects, List<@Nullable Object> given) {
+        this.write = write;
+        this.table = table;
+        this.effects = effects;
+        this.given = given;
+        columns = Stream.concat(table.keyTerms().stream(), valueColumns().map(Token::quoted))
+                .toList();
+    }
+
+    /** @param given the values of its parameters; only those in RETURNING are needed */
+    static Optional<ListedWrite> of(WriteText write, List<@Nullable Object> given, StatementPlanner schema)
+            throws SQLException {
+        TableShape table = schema.table(write.table).orElse(null);
+        if (table == null
+                || table.isVirtual()
+                || !table.hasRowLocks()
+                || write.tokens.hasSubquery(write.returning, write.order())) {
+            return Optional.empty();
+        }
+        WriteEffects effects = WriteEffects.of(write, schema);
+        ListedWrite listed = new ListedWrite(write, table, effects, given);
+        boolean hasValues = listed.returning().sources().stream().allMatch(source -> source < given.size());
+        if (!hasValues || effects.mayRollBack() || listed.mayDifferUnnoticed(schema)) {
+            return Optional.empty();
+        }
+        write.source.keepColumnNames(write.returning + 1, write.order(), schema);
+        return Optional.of(listed);
+    }
+
+    /** The update hook misses the old key of a moved row, what REPLACE deletes, generated columns and some tables. */
+    private boolean mayDifferUnnoticed(StatementPlanner schema) throws SQLException {
+        String name = table.name();
+        if (effects.mayMoveRowsOf(name)
+                || (effects.mayReplaceRowsOf(name) && triggersWriteOwnTable())
+                || schema.mayConsumeJsonIn(name)) {
+            return true;
+        }
+        boolean triggersSeeSameRows = !effects.hasEarlyTriggers()
+                && !triggersWriteOwnTable()
+                && schema.definitionsOf(name).stream().noneMatch(StatementPlanner::mayConsumeJson);
+        for (String written : effects.writtenByTriggers()) {
+            boolean isChecked = schema.table(written)
+                    .filter(other -> other.reportsRows() || (triggersSeeSameRows && effects.keepsIndexIn(other)))
+                    .isPresent();
+            if (!isChecked || effects.unobserved().contains(written) || schema.mayConsumeJsonIn(written)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean triggersWriteOwnTable() {
+        return effects.writtenByTriggers().contains(table.name());
+    }
+
+    /** An INSERT gets its defaults too, which may be random, unless a trigger may have changed them since. */
+    private Stream<String> valueColumns() {
+        Set<String> assigned = write.assigned();
+        boolean inserts = write.verb == WriteText.Verb.INSERT;
+        List<String> named = inserts && triggersWriteOwnTable() ? write.columns(table) : List.of();
+        return table.storedColumns().stream()
+                .filter(column -> !table.isKeyAmong(Set.of(column)))
+                .filter(column ->
+                        assigned.contains(column) || (inserts && (named.isEmpty() || named.contains(column))));
+    }
+
+    public TableShape table() {
+        return table;
+    }
+
+    /** Whether its rows have to be read before the write. */
+    public boolean deletes() {
+        return write.verb == WriteText.Verb.DELETE;
+    }
+
+    /** Whether a row may be listed again to no effect, to make up the count of an upsert that has met it several times. */
+    public boolean mayRepeatRows() {
+        return write.verb == WriteText.Verb.INSERT
+                && !write.assigned().isEmpty()
+                && !effects.passesOn()
+                && !effects.mayReplaceRowsOf(table.name());
+    }
+
+    /** Selects a row by its key, as the bytes of a JSON array. A text that is not valid UTF-8 would change in Java. */
+    public String rowQuery() {
+        String values = columns.stream().map(ListedWrite::encoded).collect(Collectors.joining(" || ',' || "));
+        return table.ofRow(List.of("CAST('[' || " + values + " || ']' AS BLOB)"));
+    }
+
+    /** JSON has no blobs, so each becomes an array. {@code quote} keeps all digits of a real. */
+    private static String encoded(String column) {
+        return "CASE typeof(%1$s) WHEN 'null' THEN 'null' WHEN 'text' THEN json_quote(%1$s)".formatted(column)
+                + " WHEN 'blob' THEN '[\"' || hex(%1$s) || '\"]' ELSE quote(%1$s) END".formatted(column);
+    }
+
+    private static String decoded(int column) {
+        return "coalesce(unhex(value ->> '$[%1$d][0]'), value ->> %1$d) AS %2$s".formatted(column, alias(column));
+    }
+
+    private static String alias(int column) {
+        return Token.quoted("listed " + column);
+    }
+
+    /** @param chunks JSON arrays of what the {@link #rowQuery} has selected, in the order of the original's rows */
+    public Statement ofRows(List<byte[]> chunks) {
+        List<@Nullable Object> values = new ArrayList<>(given);
+        List<SqlFragment> parameters = new ArrayList<>();
+        chunks.forEach(chunk -> parameters.add(SqlFragment.row(List.of(chunk), values)));
+        String results = IntStream.range(0, columns.size())
+                .mapToObj(ListedWrite::decoded)
+                .collect(Collectors.joining(", "));
+        SqlFragment rows = SqlFragment.of("SELECT " + results + " FROM (VALUES")
+                .then(SqlFragment.join(", ", parameters))
+                .then(") CROSS JOIN json_each(CAST(column1 AS TEXT))");
+        SqlFragment body = switch (write.verb) {
+            case INSERT -> insert(rows);
+            case UPDATE -> update(rows);
+            case DELETE -> delete(rows);
+        };
+        return write.source
+                .cut(write.start, write.afterTarget)
+                .then(body)
+                .then(returning())
+                .bind(values);
+    }
+
+    private SqlFragment insert(SqlFragment rows) {
+        SqlFragment insert =
+                SqlFragment.of("(" + String.join(", ", columns) + ")").then(rows);
+        String assignments = write.assigned().stream()
+                .sorted()
+                .map(Token::quoted)
+                .map(column -> column + " = excluded." + column)
+                .collect(Collectors.joining(", "));
+        return assignments.isEmpty()
+                ? insert
+                : insert.then("WHERE 1 ON CONFLICT(" + table.keyList("") + ") DO UPDATE SET " + assignments);
+    }
+
+    /** The OFFSET keeps the subquery apart. SQLite would otherwise read all listed rows for each row of the table. */
+    private SqlFragment update(SqlFragment rows) {
+        String assignments = IntStream.range(table.keyWidth(), columns.size())
+                .mapToObj(i -> columns.get(i) + " = " + alias(i))
+                .collect(Collectors.joining(", "));
+        String key = table.keyList(write.tokens.name(write.afterTarget - 1));
+        return SqlFragment.of("SET " + assignments + " FROM (")
+                .then(rows)
+                .then("LIMIT -1 OFFSET 0) AS " + ROWS + " WHERE (" + key + ") = (" + listedKey() + ")");
+    }
+
+    private SqlFragment delete(SqlFragment rows) {
+        return SqlFragment.of("WHERE (" + table.keyList("") + ") IN (SELECT " + listedKey() + " FROM (")
+                .then(rows)
+                .then("))");
+    }
+
+    private String listedKey() {
+        return IntStream.range(0, table.keyWidth()).mapToObj(ListedWrite::alias).collect(Collectors.joining(", "));
+    }
+
+    private SqlFragment returning() {
+        return write.source.cut(write.returning, write.order());
+    }
+}

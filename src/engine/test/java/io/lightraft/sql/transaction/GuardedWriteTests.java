@@ -1,0 +1,149 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.LongRunning;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A write that takes guards is committed as it ran, although others change its tables before that. */
+@LongRunning
+class GuardedWriteTests {
+    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+    private static final int ROWS = 10_500;
+
+    private static final String CONTENT = """
+            SELECT (SELECT group_concat(concat_ws(' ', rowid, quote(k), hex(v), typeof(v), quote(n))) FROM copy WHERE k > 0),
+                   (SELECT group_concat(concat_ws(' ', a, b, n)) FROM pair),
+                   (SELECT group_concat(concat_ws(' ', id, k, n, edits)) FROM stamped WHERE k > 0),
+                   (SELECT count(*) || ' ' || total(k) FROM audit WHERE k > 0),
+                   (SELECT count(*) FROM words('item')),
+                   (SELECT sum(n) FROM item WHERE id > 1)""";
+
+    private ScriptedLeader leader;
+
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+        leader.create(
+                "CREATE TABLE item(id INTEGER PRIMARY KEY, n)",
+                "CREATE TABLE copy(k UNIQUE, v, n DEFAULT 0)",
+                "CREATE TABLE pair(a, b TEXT, n, PRIMARY KEY(a, b)) WITHOUT ROWID",
+                "CREATE TABLE stamped(id INTEGER PRIMARY KEY AUTOINCREMENT, k UNIQUE, n, edits DEFAULT 0)",
+                "CREATE TABLE audit(k)",
+                "CREATE TABLE note(body)",
+                "CREATE VIRTUAL TABLE words USING fts5(body)",
+                "CREATE TRIGGER valid BEFORE INSERT ON stamped BEGIN SELECT RAISE(ABORT, 'no') WHERE new.n < 0; END",
+                "CREATE TRIGGER logged AFTER INSERT ON stamped BEGIN INSERT INTO audit VALUES(new.k); END",
+                "CREATE TRIGGER stamp AFTER UPDATE OF n ON stamped"
+                        + " BEGIN UPDATE stamped SET edits = edits + 1 WHERE id = new.id; END",
+                "CREATE TRIGGER found AFTER INSERT ON note"
+                        + " BEGIN INSERT INTO words(rowid, body) VALUES(new.rowid, new.body); END",
+                "WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT " + ROWS
+                        + ") INSERT INTO item SELECT i, i FROM s",
+                "INSERT INTO copy VALUES(1, 'one', 1), (2, 'two', 2)",
+                "INSERT INTO pair VALUES(1, 'x', 1), (2, 'x', 2)",
+                "INSERT INTO stamped(k, n) VALUES(1, 1), (2, 2)");
+        leader.time.stop();
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    static Stream<Named<String>> writes() {
+        String manyValues = IntStream.rangeClosed(3, 9_000)
+                .mapToObj(k -> "(" + k + ", 'a text of some length')")
+                .collect(Collectors.joining(", "));
+        return Stream.of(
+                        "INSERT INTO copy SELECT id + 2, CAST(x'ff00e2' AS TEXT) || n, iif(n % 2, n / 7.0, zeroblob(n % 3)) FROM item",
+                        "INSERT INTO copy SELECT id + 2, json_array(n), n FROM item UNION SELECT 0.5, 9e999, NULL",
+                        "INSERT INTO copy(k, v) VALUES " + manyValues + " RETURNING rowid",
+                        "INSERT OR IGNORE INTO copy SELECT id, 'new', n FROM item",
+                        "REPLACE INTO copy SELECT id, 'new', n FROM item",
+                        "INSERT INTO copy SELECT id % 50 + 1, '', n FROM item WHERE 1"
+                                + " ON CONFLICT(k) DO UPDATE SET n = n + excluded.n",
+                        "INSERT INTO copy AS c SELECT id, '', n FROM item WHERE 1"
+                                + " ON CONFLICT(k) DO UPDATE SET v = c.v || excluded.n WHERE c.k > 1",
+                        "INSERT INTO copy VALUES(1, '', 0), (3, '', 0)"
+                                + " ON CONFLICT DO UPDATE SET n = (SELECT sum(n) FROM item) RETURNING k, n + 1",
+                        "UPDATE copy SET n = (SELECT sum(item.n) FROM item, copy other WHERE other.k > 0) WHERE k > 0",
+                        "UPDATE copy AS c SET k = k + 10 * item.n FROM item WHERE item.id = c.k RETURNING k",
+                        "UPDATE item SET n = (SELECT count(*) FROM copy) WHERE id > 1",
+                        "INSERT INTO pair SELECT id, 'y', n FROM item",
+                        "INSERT INTO pair SELECT id % 9, 'x', n FROM item WHERE 1 ON CONFLICT DO UPDATE SET n = n + excluded.n",
+                        "UPDATE pair SET n = item.n + 1 FROM item WHERE item.id = a",
+                        "INSERT INTO stamped(k, n) SELECT id + 2, n FROM item",
+                        "INSERT INTO stamped(k, n) SELECT id, n FROM item WHERE 1 ON CONFLICT(k) DO UPDATE SET n = excluded.n",
+                        "INSERT INTO note SELECT 'item ' || n FROM item WHERE n < 99999")
+                .map(sql -> Named.of(sql.substring(0, Math.min(sql.length(), 120)), sql));
+    }
+
+    @ParameterizedTest
+    @MethodSource("writes")
+    void afterAWaitForTheTransactionThatChangesThem(String write) {
+        String expected = contentAfter(write);
+        Client other = leader.client(BEGIN, "UPDATE item SET n = 99999 WHERE id = 1");
+        Client batch = leader.client(BEGIN, write);
+        CompletableFuture<String> waiting = leader.start(() -> batch.ask("DELETE FROM item WHERE id = 1"));
+
+        assertThat(leader.start(() -> insertEverywhere(other))).isCompletedWithValue(Answer.OK);
+
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(batch.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @MethodSource("writes")
+    void afterANestedTransactionThatChangesThem(String write) {
+        String expected = contentAfter(write);
+        Client outer = leader.client(BEGIN, write);
+        CompletableFuture<String> nested =
+                leader.start(() -> insertEverywhere(leader.client(BEGIN, "UPDATE item SET n = 99999 WHERE id = 1")));
+
+        leader.advance(Duration.ofMillis(2_500)); // for the write lock, if it has that
+        leader.advance(Duration.ofMillis(1));
+
+        assertThat(nested).isCompletedWithValue(Answer.OK);
+        assertThat(outer.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
+    }
+
+    private String contentAfter(String write) {
+        Client alone = leader.client("BEGIN IMMEDIATE", write);
+        String content = alone.rows(CONTENT);
+        alone.run("ROLLBACK");
+        return content;
+    }
+
+    private static String insertEverywhere(Client client) {
+        return client.run("INSERT INTO copy(k) VALUES(-1)", "INSERT INTO stamped(k) VALUES(-1)")
+                .ask("COMMIT");
+    }
+
+    @Test
+    void aPurgeOfATableWithoutRowidsPassesTheHolderOfAnotherRowAndKeepsItsOwn() {
+        leader.client("INSERT INTO pair SELECT id, 'done', n FROM item");
+        Client worker = leader.client(BEGIN, "SELECT n FROM pair WHERE a = 1 AND b = 'x' FOR UPDATE");
+        Client purge = leader.client(BEGIN);
+
+        assertThat(leader.start(() -> purge.askBriefly("DELETE FROM pair WHERE b = 'done'")))
+                .isCompletedWithValue("changed " + ROWS);
+        CompletableFuture<String> waiting = leader.start(() -> purge.ask("DELETE FROM pair WHERE a = 1"));
+        worker.run("INSERT INTO pair VALUES(0, 'done', 0)", "COMMIT");
+
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(purge.run("COMMIT").rows("SELECT a, b FROM pair")).isEqualTo("0:'done' 2:'x'");
+    }
+}
