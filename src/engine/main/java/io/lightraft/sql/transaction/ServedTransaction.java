@@ -145,11 +145,6 @@ final class ServedTransaction {
         runner.yieldIfIdle(maxGuardTime, background);
     }
 
-    /** See {@link RequestRunner#isListing}. */
-    boolean isListing() {
-        return runner.isListing();
-    }
-
     /** Whether a lease limits how long it may be idle. */
     boolean isLeased() {
         return rowLocking == RowLocking.LEASED
@@ -248,6 +243,9 @@ final class ServedTransaction {
 
     /** The time since a request came, was answered, or stopped waiting for others. Read it after {@link #activity}. */
     long millisSinceProgress(long nowNanos) {
+        if (transaction.isListing()) {
+            return 0;
+        }
         return TimeUnit.NANOSECONDS.toMillis(Math.min(nowNanos - usedNanos, nowNanos - transaction.waitEndNanos()));
     }
 

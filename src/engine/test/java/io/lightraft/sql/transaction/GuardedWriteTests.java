@@ -38,7 +38,7 @@ class GuardedWriteTests {
         leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
         leader.create(
                 "CREATE TABLE item(id INTEGER PRIMARY KEY, n)",
-                "CREATE TABLE copy(k UNIQUE, v, n DEFAULT 0)",
+                "CREATE TABLE copy(k UNIQUE, v, n DEFAULT 0, json_data AS (k))",
                 "CREATE TABLE pair(a, b TEXT, n, PRIMARY KEY(a, b)) WITHOUT ROWID",
                 "CREATE TABLE stamped(id INTEGER PRIMARY KEY AUTOINCREMENT, k UNIQUE, n, edits DEFAULT 0)",
                 "CREATE TABLE audit(k)",
@@ -118,6 +118,19 @@ class GuardedWriteTests {
 
         assertThat(nested).isCompletedWithValue(Answer.OK);
         assertThat(outer.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
+    }
+
+    @Test
+    void anIdleHolderOfTheWriteLockLetsAWaitingCommitPassItsGuard() {
+        Client other = leader.client(BEGIN, "UPDATE item SET n = 0 WHERE id = 1");
+        Client batch = leader.client(BEGIN, "INSERT INTO audit SELECT a.n FROM item a, item b WHERE b.id <= 20");
+        assertThat(batch.holdsLock()).isTrue();
+        CompletableFuture<String> commit = leader.start(() -> other.ask("COMMIT"));
+
+        leader.advance(Duration.ofMillis(2_500));
+
+        assertThat(commit).isCompletedWithValue(Answer.OK);
+        assertThat(batch.run("COMMIT").rows("SELECT min(k) FROM audit")).isEqualTo("1");
     }
 
     private String contentAfter(String write) {

@@ -246,6 +246,35 @@ class RowLockTests {
     }
 
     @Test
+    void aWriteOfMoreRowsThanCanBeLockedDeletesNoRowThatHasStoppedMatching() {
+        try (ScriptedLeader leader = leaderWith(MANY)) {
+            Client batch = leader.client(BEGIN, "DELETE FROM item WHERE stock = 5", "SET TRANSACTION CONCURRENT");
+            leader.client("UPDATE item SET stock = 0 WHERE id = 1");
+
+            assertThat(batch.commit()).startsWith(Answer.CONFLICT);
+        }
+    }
+
+    @Test
+    void aCascadeToMoreRowsThanCanBeLockedLeavesOtherTablesFree() {
+        try (ScriptedLeader leader = leaderWith(MANY)) {
+            leader.create(
+                    "CREATE TABLE shop(id INTEGER PRIMARY KEY)",
+                    "CREATE TABLE offer(shop REFERENCES shop ON DELETE CASCADE)",
+                    "INSERT INTO shop VALUES(1)",
+                    "INSERT INTO offer SELECT 1 FROM item");
+            Client holder = leader.client(BEGIN, "UPDATE item SET stock = 0 WHERE id = 1");
+            Client batch = leader.client(BEGIN, "DELETE FROM shop WHERE id = 1");
+            CompletableFuture<String> waiting = leader.start(() -> batch.ask("DELETE FROM item WHERE id = 1"));
+
+            holder.run("COMMIT");
+
+            assertThat(waiting.join()).startsWith("changed 1");
+            assertThat(batch.run("COMMIT").rows("SELECT count(*) FROM offer")).isEqualTo("0");
+        }
+    }
+
+    @Test
     void theKeysOfAWriteCountTowardsItsLimitOnLocks() {
         try (ScriptedLeader leader = leaderWith(MAX_LOCKS / 4)) {
             leader.create("CREATE TABLE plain(a, b)", "CREATE TABLE keyed(a UNIQUE, b UNIQUE)");

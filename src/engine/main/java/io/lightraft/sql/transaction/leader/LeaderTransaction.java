@@ -103,6 +103,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     private volatile @Nullable Wait wait;
     private volatile long waitEndNanos;
+    private volatile boolean isListing;
     private volatile String statement = "";
 
     private volatile Turn turn = Turn.NONE;
@@ -561,9 +562,18 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         return endNanos.isPresent() && leader.time().nanoTime() - endNanos.getAsLong() < time.toNanos();
     }
 
-    /** Keeps the work that the leader has just done for it from counting as the idle time of its client. */
-    void endOwnWork() {
+    /** Notes that the leader lists the rows of its guarded writes. That is neither its statement's work nor idle time. */
+    void beginListing() {
+        isListing = true;
+    }
+
+    void endListing() {
         waitEndNanos = leader.time().nanoTime();
+        isListing = false;
+    }
+
+    public boolean isListing() {
+        return isListing;
     }
 
     /** When its last wait ended. Read it after {@link #currentWait}. */

@@ -61,9 +61,6 @@ public final class RequestRunner {
     /** Whether its COMMIT is on its way, which would have to replay it if it lent the write lock. Guarded by {@link #turn}. */
     private boolean commitsNext;
 
-    /** Whether {@link #listGuardedRows} is about to run, or running. */
-    private volatile boolean isListing;
-
     public RequestRunner(LeaderTransaction transaction, LeaderServices leader) {
         this.transaction = transaction;
         this.leader = leader;
@@ -96,7 +93,7 @@ public final class RequestRunner {
             return;
         }
         try {
-            if (idleSinceNanos.isPresent() && !isListing) {
+            if (idleSinceNanos.isPresent() && !transaction.isListing()) {
                 yieldAfter(
                         Duration.ofNanos(leader.time().nanoTime() - idleSinceNanos.getAsLong()),
                         maxGuardTime,
@@ -121,15 +118,20 @@ public final class RequestRunner {
             return;
         }
         TransactionRecord record = transaction.record();
-        if (!record.hasRowsToList()) {
+        if (!canListRows()) {
             if (idle.compareTo(maxGuardTime) > 0 || !record.needsGuards()) {
                 transaction.locker().suspendGuardsAfter(0);
             }
-        } else if (transaction.state().writeLock().isEmpty()
-                && ExecutionPolicy.isWorthAReplay(record, idle, leader.maxIdleHold())) {
-            isListing = true;
+        } else if (ExecutionPolicy.isWorthAReplay(record, idle, leader.maxIdleHold())) {
+            transaction.beginListing();
             background.execute(() -> listGuardedRows(RequestDeadline.in(maxGuardTime, leader.time())));
         }
+    }
+
+    /** If it has the write lock although others wait, it can't do without that. */
+    private boolean canListRows() throws TransactionEndedException {
+        return transaction.record().hasRowsToList()
+                && transaction.state().writeLock().isEmpty();
     }
 
     /** If the write lock stays taken, the next {@link #yieldIfIdle} tries again. Other failures end the transaction. */
@@ -139,7 +141,7 @@ public final class RequestRunner {
             if (idleSinceNanos.isPresent()) {
                 replyTo(
                         () -> {
-                            if (transaction.record().hasRowsToList()) {
+                            if (canListRows()) {
                                 writer.listGuardedRows(deadline);
                             }
                             return reply(Status.OPEN, "", List.of());
@@ -147,15 +149,9 @@ public final class RequestRunner {
                         new ArrayList<>());
             }
         } finally {
-            transaction.endOwnWork();
-            isListing = false;
+            transaction.endListing();
             turn.unlock();
         }
-    }
-
-    /** Whether the leader works for the transaction although its client has sent nothing. May be called by any thread. */
-    public boolean isListing() {
-        return isListing;
     }
 
     private TransactionReply runAndConfirm(TransactionRequest request) {

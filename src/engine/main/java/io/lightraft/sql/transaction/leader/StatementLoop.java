@@ -152,10 +152,14 @@ final class StatementLoop {
         Outcome.Blocked blocked = obstacle;
         obstacle = null;
         if (blocked != null) {
+            long startNanos = leader.time().nanoTime();
             Optional<StatementResult.Failed> failure =
                     new LockWaits(writer).await(blocked, lockMark, lockTimeout.orElse(deadline.get()));
             if (failure.isPresent()) {
                 giveUp(failure.get());
+            } else if (blocked.answer() instanceof LockTable.Postponed
+                    && blocked.beforeRetry().isEmpty()) {
+                deadline.worked(leader.time().nanoTime() - startNanos);
             }
             return;
         }

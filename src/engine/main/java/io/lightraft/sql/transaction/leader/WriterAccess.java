@@ -76,8 +76,14 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             transaction.releaseLock(); // the replay begins without its writes
         }
         TransactionRecord record = transaction.record();
-        long roomBytes = Math.min(MAX_LISTED_BYTES, leader.maxLoggedBytes() - record.loggedBytes());
-        takeLock(LockReason.UNREPEATABLE_WRITE, replayer -> replayer.replayAndListRows(roomBytes), deadline);
+        long roomBytes =
+                Math.min(MAX_LISTED_BYTES - record.listedBytes(), (leader.maxLoggedBytes() - record.loggedBytes()) / 2);
+        transaction.beginListing();
+        try {
+            takeLock(LockReason.UNREPEATABLE_WRITE, replayer -> replayer.replayAndListRows(roomBytes), deadline);
+        } finally {
+            transaction.endListing();
+        }
         transaction.checkSize();
         if (record.canWait()) {
             transaction.releaseLock();
@@ -117,7 +123,9 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
     /** Gives the write lock up if others wait for it, and the transaction can do without. */
     void lendLockIfDue(Duration idle) throws SQLException, TransactionLost, TransactionEndedException {
         if (transaction.state() instanceof Exclusive exclusive
-                && (exclusive.held().lock().isContended() || leader.writer().hasWaiting())
+                && (exclusive.held().lock().isContended()
+                        || leader.writer().hasWaiting()
+                        || transaction.locker().guardsBlockOthers())
                 && ExecutionPolicy.lendsLock(
                         exclusive, transaction.record(), leader.time().nanoTime(), idle, leader.maxIdleHold())) {
             transaction.releaseLock();

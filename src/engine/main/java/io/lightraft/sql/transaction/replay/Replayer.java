@@ -51,6 +51,9 @@ public final class Replayer {
     private final TransactionConnection connection;
     private Observer observer = (position, write) -> write.run();
 
+    /** How often the observer may run a write. */
+    private int runsPerWrite = 1;
+
     /** The first read that was neither checked nor skipped yet. */
     private int nextRead;
 
@@ -73,6 +76,7 @@ public final class Replayer {
      */
     public void replayAndListRows(long roomBytes) throws SQLException, TransactionEndedException {
         observer = new RowListing(record, connection, roomBytes);
+        runsPerWrite = RowListing.RUNS_PER_WRITE;
         replayAll();
     }
 
@@ -141,7 +145,7 @@ public final class Replayer {
 
     private void replayOrConflict(Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {
         record.updateClock();
-        WorkLimit work = connection.limitWork(record.budget().limitOfReplay(record.locksRows()));
+        WorkLimit work = connection.limitWork(runsPerWrite * record.budget().limitOfReplay(record.locksRows()));
         int position = 0;
         try {
             for (; position < record.steps().size(); position++) {

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * in both forms, and is replaced only if they have the same result and leave the same rows.
  */
 final class RowListing implements Replayer.Observer {
+    /** The original runs again if the listed form differs. */
+    static final int RUNS_PER_WRITE = 3;
+
     private static final String SAVEPOINT = "_lightraft_listing";
 
     /** Far below the limit on a value. */

@@ -111,6 +111,7 @@ public final class TransactionRecord {
     private boolean isOneStatement;
     private boolean hasWaitedForTable;
     private long replayNanos;
+    private long listedBytes;
     private @Nullable RollbackRecovery recovery;
 
     /** The generation of the schema at its first statement. */
@@ -564,6 +565,7 @@ public final class TransactionRecord {
 
     /** Replaces the guarded write at a position of the log by one that has the same result on any later state. */
     void replaceGuarded(int position, RecordedStatement listed) {
+        long before = log.bytes();
         int step = steps.positionOf(position);
         if (steps.get(step) instanceof Step.Single write) {
             replace(step, write, listed);
@@ -571,6 +573,12 @@ public final class TransactionRecord {
             log.replace(position, listed);
         }
         unstable.removeGuarded(position);
+        listedBytes += Math.max(0, log.bytes() - before);
+    }
+
+    /** Returns how much the log has grown by {@link #replaceGuarded}. The steps have another copy of that. */
+    public long listedBytes() {
+        return listedBytes;
     }
 
     /** Whether a write with row locks may have changed a table. ROLLBACK TO may have undone that. */
@@ -698,7 +706,7 @@ public final class TransactionRecord {
                         + (long) KEY_BYTES * hashes.keyCount()
                         + (long) UNSTABLE_WRITE_BYTES * unstable.size()
                 : 0;
-        return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
+        return HeapCost.ofArrays(log.end().statements(), log.bytes()) + listedBytes + unbounded;
     }
 
     /** Returns the locks with which its COMMIT waits for the guards of others. */

@@ -43,8 +43,12 @@ public final class ListedWrite {
                 .toList();
     }
 
-    /** @param given the values of its parameters; only those in RETURNING are needed */
-    static Optional<ListedWrite> of(WriteText write, List<@Nullable Object> given, StatementPlanner schema)
+    /**
+     * @param given the values of its parameters; only those in RETURNING are needed
+     * @param mayMakeJson whether it may compute JSON, which is mere text once it is listed
+     */
+    static Optional<ListedWrite> of(
+            WriteText write, List<@Nullable Object> given, boolean mayMakeJson, StatementPlanner schema)
             throws SQLException {
         TableShape table = schema.table(write.table).orElse(null);
         if (table == null
@@ -56,7 +60,7 @@ public final class ListedWrite {
         WriteEffects effects = WriteEffects.of(write, schema);
         ListedWrite listed = new ListedWrite(write, table, effects, given);
         boolean hasValues = listed.returning().sources().stream().allMatch(source -> source < given.size());
-        if (!hasValues || effects.mayRollBack() || listed.mayDifferUnnoticed(schema)) {
+        if (!hasValues || effects.mayRollBack() || listed.mayDifferUnnoticed(mayMakeJson, schema)) {
             return Optional.empty();
         }
         write.source.keepColumnNames(write.returning + 1, write.order(), schema);
@@ -64,21 +68,21 @@ public final class ListedWrite {
     }
 
     /** The update hook misses the old key of a moved row, what REPLACE deletes, generated columns and some tables. */
-    private boolean mayDifferUnnoticed(StatementPlanner schema) throws SQLException {
+    private boolean mayDifferUnnoticed(boolean mayMakeJson, StatementPlanner schema) throws SQLException {
         String name = table.name();
         if (effects.mayMoveRowsOf(name)
                 || (effects.mayReplaceRowsOf(name) && triggersWriteOwnTable())
-                || schema.mayConsumeJsonIn(name)) {
+                || (mayMakeJson && effects.written().stream().anyMatch(schema::mayConsumeJsonIn))) {
             return true;
         }
         boolean triggersSeeSameRows = !effects.hasEarlyTriggers()
                 && !triggersWriteOwnTable()
-                && schema.definitionsOf(name).stream().noneMatch(StatementPlanner::mayConsumeJson);
+                && !(mayMakeJson && schema.definitionsOf(name).stream().anyMatch(StatementPlanner::mayConsumeJson));
         for (String written : effects.writtenByTriggers()) {
             boolean isChecked = schema.table(written)
                     .filter(other -> other.reportsRows() || (triggersSeeSameRows && effects.keepsIndexIn(other)))
                     .isPresent();
-            if (!isChecked || effects.unobserved().contains(written) || schema.mayConsumeJsonIn(written)) {
+            if (!isChecked || effects.unobserved().contains(written)) {
                 return true;
             }
         }

@@ -35,7 +35,8 @@ public final class StatementPlanner {
 
     /** The functions that may treat a JSON argument differently from the same text. */
     private static final Pattern JSON_CONSUMER = Pattern.compile(
-            "jsonb?_(?!(valid|type|extract|array_length|error_position)\\b)|subtype", Pattern.CASE_INSENSITIVE);
+            "(jsonb?_(?!(valid|type|extract|array_length|error_position)\\b)\\w+|subtype)[\"`\\]]?\\s*[(/-]",
+            Pattern.CASE_INSENSITIVE);
 
     /** The plans for one version of the schema, which connections share. Thread-safe. */
     public static final class Cache {
@@ -87,11 +88,14 @@ public final class StatementPlanner {
     /** Returns the form of a write that lists its rows, if it has one. SQLite must accept the write. */
     public Optional<ListedWrite> listed(Statement statement) throws SQLException {
         if (statement.sql().length() > MAX_REWRITTEN_CHARS) {
-            return ListedWrite.of(WriteText.outlineOf(statement.sql()), List.of(), this);
+            return ListedWrite.of(WriteText.outlineOf(statement.sql()), List.of(), /* mayMakeJson= */ true, this);
         }
         WriteText write = new WriteText(statement.sql());
         return ListedWrite.of(
-                write, write.source.parameters().valuesOf(statement).orElse(List.of()), this);
+                write,
+                write.source.parameters().valuesOf(statement).orElse(List.of()),
+                mayMakeJson(write.tokens, 0, write.returning),
+                this);
     }
 
     private WritePlan planLong(WriteText outline) throws SQLException {

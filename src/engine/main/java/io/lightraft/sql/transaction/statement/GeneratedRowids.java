@@ -129,9 +129,14 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
         for (String name : record.rowids().markCommitting()) {
             Optional<TableShape> table = record.planner(connection).table(name).filter(TableShape::reportsRows);
             if (table.isPresent()) {
-                record.rowids().reserve(table.get().definition().name(), lastRowid(table.get()));
+                reserveLast(table.get());
             }
         }
+    }
+
+    /** Keeps the rowids of others above all that a table has on the connection. */
+    void reserveLast(TableShape table) throws SQLException {
+        record.rowids().reserve(table.definition().name(), lastRowid(table));
     }
 
     /** Empty unless it is an INSERT that may leave a rowid to SQLite. An expression counts as a rowid if none can be given. */

@@ -63,6 +63,9 @@ final class RowWrite {
     /** The number of the record's hashes before any trial. */
     private final int hashMark;
 
+    /** The statement before any results of its queries were put into it. */
+    private Optional<Statement> original = Optional.empty();
+
     RowWrite(Attempt attempt) {
         this.attempt = attempt;
         record = attempt.record;
@@ -87,6 +90,7 @@ final class RowWrite {
             values.add(record.sessionCounts().changes());
             return run(plan.withCounts().get().bind(values));
         }
+        original = original.or(() -> Optional.of(statement));
         WritePlan.Method method = record.hasTemporary(plan.table()) ? Unrepeatable.NO_EQUAL_FORM : plan.method();
         return runBy(method, plan, statement, values);
     }
@@ -258,7 +262,8 @@ final class RowWrite {
                                 .result()
                         instanceof StatementResult.Rows found
                 && found.rows().get(0).get(0) instanceof Long count
-                && found.rows().get(0).get(1) instanceof String rowids) {
+                && found.rows().get(0).get(1) instanceof String rowids
+                && (count <= record.locker().limitPerWrite() || attempt.commitsWithLock(plan))) {
             return finish(tryWithAllSteps(plan, Form.of(searched.ofRowids(rowids, values), count)));
         }
         return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
@@ -368,7 +373,18 @@ final class RowWrite {
         record.hashes().truncate(hashMark);
     }
 
-    private Outcome finish(Trial trial) throws SQLException, TransactionEndedException {
+    private Outcome finish(Trial trial) throws SQLException, TransactionLost, TransactionEndedException {
+        boolean isRewritten = trial.form().flaw().isEmpty();
+        if (trial.touched().areTooMany() && isRewritten && !attempt.commitsWithLock(trial.plan())) {
+            undo(); // without hashes, nobody would notice that the rows which it names have changed
+            Statement statement = original.orElseThrow();
+            return runGuarded(
+                    attempt.planner().write(statement.sql()).orElseThrow(), statement, Unrepeatable.TOO_MANY_ROWS);
+        }
+        return keepIfFree(trial);
+    }
+
+    private Outcome keepIfFree(Trial trial) throws SQLException, TransactionEndedException {
         boolean isLogged = trial.hasWritten() || attempt.logsEverything();
         boolean isTooLarge = (trial.touched().areTooMany() && !trial.locksTablesInstead())
                 || !record.locker().hasRoomFor(trial.locks().size());
@@ -569,18 +585,17 @@ final class RowWrite {
         attempt.keep(trial.run(), Footprint.ofRows(attempt.analysis(), plan, covering), Optional.of(plan));
     }
 
-    private void reserveRowids(Trial trial, TableShape table) {
+    private void reserveRowids(Trial trial, TableShape table) throws SQLException {
         String name = table.definition().name();
         TransactionRowids rowids = record.rowids();
-        if (record.canGiveUpWriteLock()) {
+        if (trial.locksTablesInstead() && table.reportsRows()) {
+            new GeneratedRowids(record, trial.run().connection()).reserveLast(table);
+        } else if (record.canGiveUpWriteLock()) {
             // An upsert's too, which it may not have used.
             trial.form()
                     .numbered()
                     .ifPresent(insert -> insert.generated().forEach(rowid -> rowids.reserve(name, rowid)));
             trial.touched().forEachInserted(table, rowid -> rowids.reserve(name, rowid));
-            if (trial.locksTablesInstead() && trial.touched().hasInsertedInto(table)) {
-                rowids.reserve(name, trial.run().after().rowid());
-            }
         }
         if (!record.isReplayable()) {
             rowids.insertedWithLock(name);

@@ -208,8 +208,6 @@ record Trial(
     Optional<Unrepeatable> flaw() {
         if (form.flaw.isPresent()) {
             return form.flaw;
-        } else if (locksTablesInstead()) {
-            return Optional.of(Unrepeatable.TOO_MANY_ROWS);
         }
         boolean hasMetAllRows =
                 plan.inserts() && ownRows.size() == form.rows && !plan.effects().mayMoveRowsOf(plan.table());
@@ -217,12 +215,9 @@ record Trial(
         return isComplete ? Optional.empty() : Optional.of(Unrepeatable.SKIPS_ROWS);
     }
 
-    /**
-     * Whether it has too many rows to lock each, but can still be replayed. Without hashes of the rows, it must not carry
-     * values that were read from them.
-     */
+    /** Whether it has too many rows to lock each, but can be replayed: it carries nothing that was read from them. */
     boolean locksTablesInstead() {
-        return touched.areTooMany() && (form.flaw.isPresent() || form.rows > WritePlan.MAX_LISTED_ROWS);
+        return touched.areTooMany() && form.flaw.isPresent();
     }
 
     /** Whether its locks cover all that it has read and written. Of a row that it wrote twice, they have only the last keys. */
