@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +50,7 @@ final class ClusterLock {
     private final Supplier<Map<String, String>> registry;
     private final Registrar registrar;
     private final int beatMillis;
+    private final LongSupplier nanoTime;
     private int holders;
     private long number;
 
@@ -67,11 +69,17 @@ final class ClusterLock {
      * @param registry supplies the registry as this node knows it
      * @param beatMillis the time between heartbeats
      */
-    ClusterLock(NodeId node, Supplier<Map<String, String>> registry, Registrar registrar, int beatMillis) {
+    ClusterLock(
+            NodeId node,
+            Supplier<Map<String, String>> registry,
+            Registrar registrar,
+            int beatMillis,
+            LongSupplier nanoTime) {
         this.node = node;
         this.registry = registry;
         this.registrar = registrar;
         this.beatMillis = beatMillis;
+        this.nanoTime = nanoTime;
     }
 
     /** Waits until this instance holds the lock. */
@@ -146,14 +154,20 @@ final class ClusterLock {
     }
 
     private void untilItSucceeds(Runnable write) {
-        long startNanos = System.nanoTime();
+        long startNanos = nanoTime.getAsLong();
+        long leaderSeenNanos = startNanos;
         while (true) {
             try {
                 write.run();
                 return;
             } catch (ReplicaException e) {
-                if (System.nanoTime() - startNanos >= patienceFor(e).toNanos()) {
+                boolean lacksLeader = e instanceof ReplicaException.NoLeader;
+                long now = nanoTime.getAsLong();
+                if (now - (lacksLeader ? leaderSeenNanos : startNanos)
+                        >= patienceFor(e).toNanos()) {
                     throw e;
+                } else if (!lacksLeader) {
+                    leaderSeenNanos = now;
                 }
                 log.debug("could not write to the schema lock yet", e);
                 pause(beatMillis, "the cluster takes writes");
@@ -192,16 +206,16 @@ final class ClusterLock {
     private void acquire() {
         Map<NodeId, Silence> silent = new HashMap<>();
         NodeId told = null;
-        long written = System.nanoTime();
+        long written = nanoTime.getAsLong();
         for (NodeId before = before(silent); before != null; before = before(silent)) {
             pause(POLL_MILLIS, "node " + before + " has changed the schema");
-            if (System.nanoTime() - written > TimeUnit.MILLISECONDS.toNanos(beatMillis)) {
+            if (nanoTime.getAsLong() - written > TimeUnit.MILLISECONDS.toNanos(beatMillis)) {
                 if (!before.equals(told)) {
                     log.info("waiting until node {} has changed the schema", before);
                     told = before;
                 }
                 untilItSucceeds(this::writeHeartbeat);
-                written = System.nanoTime();
+                written = nanoTime.getAsLong();
             }
         }
         others().forEach((other, text) -> {

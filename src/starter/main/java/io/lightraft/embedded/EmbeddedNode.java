@@ -111,7 +111,7 @@ public final class EmbeddedNode implements AutoCloseable {
         dataSource = dataSource(properties.jdbc());
         schemaChanges = members.size() == 1
                 ? null
-                : new ClusterLock(id, this::registry, this::register, ClusterLock.HEARTBEAT_MILLIS);
+                : new ClusterLock(id, this::registry, this::register, ClusterLock.HEARTBEAT_MILLIS, System::nanoTime);
     }
 
     /**

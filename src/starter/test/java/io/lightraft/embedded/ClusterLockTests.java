@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ReplicaException;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests the schema lock among instances that share a registry. */
 class ClusterLockTests {
+    private static final ReplicaException BUSY = new ReplicaException.Busy("locked");
+    private static final ReplicaException NO_LEADER = new ReplicaException.NoLeader("no leader");
 
     private final Map<String, String> registry = new ConcurrentHashMap<>();
+    private final AtomicLong skippedNanos = new AtomicLong();
 
     private ClusterLock lock(int node) {
         return lock(node, () -> {});
@@ -31,7 +38,8 @@ class ClusterLockTests {
                         registry.put(name, value);
                     }
                 },
-                10);
+                10,
+                () -> System.nanoTime() + skippedNanos.get());
     }
 
     /** Node 2 holds the lock, and its migration keeps both from writing for more heartbeats than may be missed. */
@@ -56,6 +64,27 @@ class ClusterLockTests {
         lock.lock();
 
         assertThat(writes).hasValueGreaterThanOrEqualTo(released);
+        lock.unlock();
+    }
+
+    @Test
+    void anElectionLateInAMigrationFailsNoStartUnlessItLasts() {
+        lockFailing(List.of(BUSY, BUSY, BUSY, BUSY, NO_LEADER, BUSY, NO_LEADER));
+
+        assertThatThrownBy(() -> lockFailing(List.of(BUSY, NO_LEADER, NO_LEADER, NO_LEADER)))
+                .isSameAs(NO_LEADER);
+    }
+
+    /** Takes and releases the lock, whose first writes fail after ten seconds each. */
+    private void lockFailing(List<ReplicaException> failures) {
+        Iterator<ReplicaException> next = failures.iterator();
+        ClusterLock lock = lock(0, () -> {
+            if (next.hasNext()) {
+                skippedNanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
+                throw next.next();
+            }
+        });
+        lock.lock();
         lock.unlock();
     }
 
