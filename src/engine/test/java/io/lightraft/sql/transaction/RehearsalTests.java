@@ -123,6 +123,9 @@ class RehearsalTests {
                 assertThat(isRehearsed(pool, sql, minute, Long.MAX_VALUE))
                         .as(sql)
                         .isEqualTo(isPlain);
+                assertThat(isRehearsed(pool, sql, Duration.ZERO, Long.MAX_VALUE))
+                        .as("%s, for which only a sort shows that it ends in time", sql)
+                        .isEqualTo(isPlain && sql.startsWith("CREATE"));
                 assertThat(isRehearsed(pool, sql, minute, 50_000)).as(sql).isFalse();
             }
             for (String sql : FAILING.subList(0, FAILING.size() - 1)) {
@@ -130,8 +133,6 @@ class RehearsalTests {
                         .as(sql)
                         .isFalse();
             }
-            assertThat(isRehearsed(pool, "ALTER TABLE t DROP spare", Duration.ZERO, Long.MAX_VALUE))
-                    .isFalse();
             pool.close(EndReason.LEADER_STOPPING.ending());
         }
     }

@@ -44,8 +44,8 @@ public record Rehearsal(SqlText text, TransactionConnection reader, Duration wor
     /** All goes to a temporary file, to the write-ahead log, and to the database. */
     private static final int COPIES_ON_DISK = 3;
 
-    /** Rewriting the pages of a table takes about seven times as long as reading them. */
-    private static final int REWRITE_TIME_FACTOR = 10;
+    /** Rewriting a table, or sorting its keys, takes five to ten times as long as reading it. */
+    private static final int TIMES_A_SCAN = 10;
 
     /** Whether a statement is of one of the two kinds. */
     public static boolean isPossibleFor(SqlText text) {
@@ -81,7 +81,7 @@ public record Rehearsal(SqlText text, TransactionConnection reader, Duration wor
         if (table == null) {
             return false;
         }
-        long endNanos = System.nanoTime() + work.dividedBy(REWRITE_TIME_FACTOR).toNanos();
+        long endNanos = System.nanoTime() + work.dividedBy(TIMES_A_SCAN).toNanos();
         WorkLimit limit = reader.measureWork();
         limit.orUntil(() -> System.nanoTime() - endNanos > 0);
         reader.stopWhen(limit);
@@ -95,7 +95,7 @@ public record Rehearsal(SqlText text, TransactionConnection reader, Duration wor
         }
     }
 
-    /** Sorts the keys, which takes about as long as building the index. */
+    /** Reads the keys. Sorting them takes as long as the build, so that is done only to find duplicates, or if time is short. */
     private boolean mayBuildIndex() throws SQLException, TransactionLost {
         SchemaText.Index index = SchemaText.index(text.sql());
         Optional<String> table = SchemaText.indexedTable(text.sql());
@@ -103,8 +103,18 @@ public record Rehearsal(SqlText text, TransactionConnection reader, Duration wor
         if (table.isEmpty() || index.terms().stream().anyMatch(term -> term.startsWith("'"))) {
             return false;
         }
+        boolean isUnique = new Tokens(text.sql()).areAt(1, "UNIQUE");
+        if (!isUnique) {
+            long startNanos = System.nanoTime();
+            if (!fitsDisk("SELECT total(" + entryBytes(index) + ") FROM " + keys(table.get(), index))) {
+                return false;
+            } else if (System.nanoTime() - startNanos
+                    < work.dividedBy(TIMES_A_SCAN).toNanos()) {
+                return true;
+            }
+        }
         reader.useCache(PageCache.LARGE); // with less, the sorter's memory would grow with the table
-        return fitsDisk(sizeQuery(table.get(), index, new Tokens(text.sql()).areAt(1, "UNIQUE")));
+        return fitsDisk(sortingQuery(table.get(), index, isUnique));
     }
 
     /** Runs a query that selects how many bytes the statement writes, or NULL if it would fail. */
@@ -115,23 +125,29 @@ public record Rehearsal(SqlText text, TransactionConnection reader, Duration wor
     }
 
     /** The plus signs keep SQLite from using another index instead of a sort. */
-    private static String sizeQuery(String table, SchemaText.Index index, boolean isUnique) {
+    private static String sortingQuery(String table, SchemaText.Index index, boolean isUnique) {
+        List<String> terms = index.terms();
+        return """
+                SELECT iif(max(duplicate), NULL, total(bytes)) FROM (
+                  SELECT count(*) * (%s) AS bytes, %s AS duplicate FROM %s GROUP BY %s)""".formatted(
+                        entryBytes(index),
+                        isUnique ? "count(*) > 1 AND " + forEach(terms, "# NOTNULL", " AND ") : "0",
+                        keys(table, index),
+                        forEach(terms, "+#", ", "));
+    }
+
+    /** Returns a subquery with a row for each entry of the index. */
+    private static String keys(String table, SchemaText.Index index) {
         List<String> terms = index.terms();
         String keys = IntStream.range(0, terms.size())
                 .mapToObj(i -> "(" + terms.get(i) + ") AS " + alias(i))
                 .collect(Collectors.joining(", "));
-        return """
-                SELECT iif(max(duplicate), NULL, total(bytes)) FROM (
-                  SELECT count(*) * (%s + %s) AS bytes, %s AS duplicate
-                  FROM (SELECT %s FROM main.%s WHERE (%s
-                  )) GROUP BY %s)""".formatted(
-                        ENTRY_BYTES,
-                        forEach(terms, "ifnull(octet_length(#), 0)", " + "),
-                        isUnique ? "count(*) > 1 AND " + forEach(terms, "# NOTNULL", " AND ") : "0",
-                        keys,
-                        Token.quoted(table),
-                        Objects.requireNonNullElse(index.condition(), "1"),
-                        forEach(terms, "+#", ", "));
+        return "(SELECT %s FROM main.%s WHERE (%s))"
+                .formatted(keys, Token.quoted(table), Objects.requireNonNullElse(index.condition(), "1") + "\n");
+    }
+
+    private static String entryBytes(SchemaText.Index index) {
+        return ENTRY_BYTES + " + " + forEach(index.terms(), "ifnull(octet_length(#), 0)", " + ");
     }
 
     private static String forEach(List<String> terms, String pattern, String separator) {
