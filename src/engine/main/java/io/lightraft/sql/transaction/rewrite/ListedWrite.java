@@ -141,7 +141,7 @@ public final class ListedWrite {
         return Token.quoted("listed " + column);
     }
 
-    /** @param chunks JSON arrays of what the {@link #rowQuery} has selected, in the order of the original's rows */
+    /** Returns the write, given JSON arrays of what the {@link #rowQuery} has selected, in the order of the rows. */
     public Statement ofRows(List<byte[]> chunks) {
         List<@Nullable Object> values = new ArrayList<>(given);
         List<SqlFragment> parameters = new ArrayList<>();
