@@ -48,6 +48,8 @@ class GuardedWriteTests {
                 "CREATE TRIGGER logged AFTER INSERT ON stamped BEGIN INSERT INTO audit VALUES(new.k); END",
                 "CREATE TRIGGER stamp AFTER UPDATE OF n ON stamped"
                         + " BEGIN UPDATE stamped SET edits = edits + 1 WHERE id = new.id; END",
+                "CREATE TABLE sale(n)",
+                "CREATE TRIGGER summed AFTER INSERT ON sale BEGIN UPDATE pair SET n = n + new.n WHERE a = 1; END",
                 "CREATE TRIGGER found AFTER INSERT ON note"
                         + " BEGIN INSERT INTO words(rowid, body) VALUES(new.rowid, new.body); END",
                 "WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT " + ROWS
@@ -87,6 +89,7 @@ class GuardedWriteTests {
                         "UPDATE pair SET n = item.n + 1 FROM item WHERE item.id = a",
                         "INSERT INTO stamped(k, n) SELECT id + 2, n FROM item",
                         "INSERT INTO stamped(k, n) SELECT id, n FROM item WHERE 1 ON CONFLICT(k) DO UPDATE SET n = excluded.n",
+                        "INSERT INTO sale SELECT n FROM item",
                         "INSERT INTO note SELECT 'item ' || n FROM item WHERE n < 99999")
                 .map(sql -> Named.of(sql.substring(0, Math.min(sql.length(), 120)), sql));
     }

@@ -11,6 +11,7 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.transaction.report.LockReason;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -212,65 +213,21 @@ class RowLockTests {
     }
 
     @Test
-    void aWriteOfMoreRowsThanCanBeLockedStillLetsItsTransactionWait() {
-        try (ScriptedLeader leader = leaderWith(MANY)) {
-            leader.create("CREATE TABLE copy(a UNIQUE, b)", "CREATE TABLE job(done)", "INSERT INTO job VALUES(0)");
-            for (String write :
-                    List.of("INSERT INTO copy SELECT * FROM item", "UPDATE copy SET b = b + 1 WHERE b > 0")) {
-                Client holder = leader.client(BEGIN, "UPDATE job SET done = done + 1");
-                Client batch = leader.client(BEGIN, write, "SELECT b FROM copy WHERE a = 1 FOR UPDATE");
-                CompletableFuture<String> waiting = leader.start(() -> batch.ask("UPDATE job SET done = done + 1"));
-
-                holder.run("COMMIT");
-
-                assertThat(waiting.join()).startsWith("changed 1");
-                batch.run("COMMIT");
-            }
-            assertThat(leader.client().rows("SELECT sum(b), max(done) FROM copy, job"))
-                    .isEqualTo(6 * MANY + ":4");
-        }
-    }
-
-    @Test
-    void aWriteOfMoreRowsThanCanBeLockedFailsIfAnotherModeChangesWhatItsTransactionHasRead() {
-        try (ScriptedLeader leader = leaderWith(MANY)) {
-            Client batch = leader.client(
-                    BEGIN,
-                    "UPDATE item SET stock = stock + 1",
-                    "SELECT stock FROM item WHERE id = " + MANY,
-                    "SET TRANSACTION CONCURRENT");
-            leader.client("UPDATE item SET stock = 0 WHERE id = " + MANY);
-
-            assertThat(batch.commit()).contains("different result");
-        }
-    }
-
-    @Test
-    void aWriteOfMoreRowsThanCanBeLockedDeletesNoRowThatHasStoppedMatching() {
-        try (ScriptedLeader leader = leaderWith(MANY)) {
-            Client batch = leader.client(BEGIN, "DELETE FROM item WHERE stock = 5", "SET TRANSACTION CONCURRENT");
-            leader.client("UPDATE item SET stock = 0 WHERE id = 1");
-
-            assertThat(batch.commit()).startsWith(Answer.CONFLICT);
-        }
-    }
-
-    @Test
-    void aCascadeToMoreRowsThanCanBeLockedLeavesOtherTablesFree() {
-        try (ScriptedLeader leader = leaderWith(MANY)) {
-            leader.create(
-                    "CREATE TABLE shop(id INTEGER PRIMARY KEY)",
-                    "CREATE TABLE offer(shop REFERENCES shop ON DELETE CASCADE)",
-                    "INSERT INTO shop VALUES(1)",
-                    "INSERT INTO offer SELECT 1 FROM item");
-            Client holder = leader.client(BEGIN, "UPDATE item SET stock = 0 WHERE id = 1");
-            Client batch = leader.client(BEGIN, "DELETE FROM shop WHERE id = 1");
+    void aWriteWithMoreKeysThanCanBeLockedIsCommittedAsItRanAfterAWait() {
+        int rows = WritePlan.MAX_LISTED_ROWS + 1;
+        try (ScriptedLeader leader = leaderWith(rows)) {
+            leader.server.rowLocks().setCapacity(3 * rows);
+            leader.create("CREATE TABLE copy(a UNIQUE, b)");
+            Client holder = leader.client(BEGIN, "DELETE FROM item WHERE id = 1", "INSERT INTO item VALUES(0, 0)");
+            Client batch = leader.client(BEGIN, "INSERT INTO copy SELECT * FROM item");
+            assertThat(leader.server.rowLocks().escalations()).isOne();
             CompletableFuture<String> waiting = leader.start(() -> batch.ask("DELETE FROM item WHERE id = 1"));
 
             holder.run("COMMIT");
 
-            assertThat(waiting.join()).startsWith("changed 1");
-            assertThat(batch.run("COMMIT").rows("SELECT count(*) FROM offer")).isEqualTo("0");
+            assertThat(waiting.join()).startsWith("changed 0");
+            assertThat(batch.run("COMMIT").rows("SELECT min(a), sum(b) FROM copy"))
+                    .isEqualTo("1:" + 5 * rows);
         }
     }
 
@@ -283,7 +240,7 @@ class RowLockTests {
             assertThat(leader.server.rowLocks().escalations()).isZero();
 
             Client client = leader.client(BEGIN, "INSERT INTO keyed SELECT id, id FROM item");
-            assertThat(leader.server.rowLocks().size()).isLessThan(10);
+            assertThat(leader.server.rowLocks().size()).isLessThan(MAX_LOCKS / 4 + 10);
             assertThat(client.run("COMMIT").rows("SELECT count(*) FROM keyed")).isEqualTo("2500");
         }
     }

@@ -119,7 +119,7 @@ final class ExecutionPolicy {
         boolean isQuery = text.kind() == Kind.READ || (text.kind() == Kind.LOCAL_READ && record.locksRows());
         return switch (finding) {
             case NONE -> isQuery ? Run.ON_COMMITTED_STATE : Run.ON_SHARED_WRITER;
-            case NEEDS_WRITER -> Run.ON_SHARED_WRITER;
+            case NEEDS_WRITER, ROWIDS_TAKEN -> Run.ON_SHARED_WRITER;
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
             case TOO_SLOW ->
                 record.locksRows() && isPlainSelect(text) ? Run.ON_COPIES : new Escalate(LockReason.SLOW_STATEMENT);

@@ -92,9 +92,16 @@ final class StatementLoop {
         purpose = request.options().purpose();
         workTime = request.work();
         schemaLocks = new SchemaLocks(transaction, leader, new LockWaits(writer));
+        logging = loggingOf(statements);
+    }
+
+    private static Attempt.Logging loggingOf(RequestStatements statements) {
+        if (!statements.hasKey()) {
+            return Attempt.Logging.WRITES;
+        }
         boolean isOneWrite =
                 statements.hasNext() && statements.isAtLast() && ExecutionPolicy.writes(statements.nextText());
-        logging = statements.hasKey() && !isOneWrite ? Attempt.Logging.EVERY_STATEMENT : Attempt.Logging.WRITES;
+        return isOneWrite ? Attempt.Logging.ONE_WRITE : Attempt.Logging.EVERY_STATEMENT;
     }
 
     /** The COMMIT of a transaction that holds locks proves that this node led. For any other, each request has to. */

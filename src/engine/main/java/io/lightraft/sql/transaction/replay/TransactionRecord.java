@@ -581,6 +581,11 @@ public final class TransactionRecord {
         return listedBytes;
     }
 
+    /** Notes a table that a write without a plan affects. */
+    public void addWrittenTable(String table) {
+        writtenTables.add(table);
+    }
+
     /** Whether a write with row locks may have changed a table. ROLLBACK TO may have undone that. */
     public boolean mayHaveWritten(String table) {
         return writtenTables.contains(table);
@@ -630,7 +635,8 @@ public final class TransactionRecord {
                 RowSource.of(writer),
                 committed,
                 hashes,
-                settings().has(Setting.FOREIGN_KEYS));
+                settings().has(Setting.FOREIGN_KEYS),
+                locker.limitPerWrite());
     }
 
     public CommittedRows committedRows() {

@@ -36,7 +36,7 @@ public final class UnstableWrites {
     private Map<String, Table> tablesOfTriggers = new HashMap<>();
     private Map<String, Table> guardedTables = new HashMap<>();
 
-    /** By their positions in the log. Those with too many rows are missing. */
+    /** By their positions in the log. */
     private final NavigableMap<Integer, WrittenRows> writes = new TreeMap<>();
 
     /** The positions of the guarded writes. */
@@ -70,7 +70,7 @@ public final class UnstableWrites {
     }
 
     /**
-     * Notes that the write at a position is guarded. If it is {@linkplain #add added}, replays must write the same values.
+     * Notes that the write at a position is guarded, so that its replays must write the same values.
      *
      * @param hasLockedEachRow whether its rows are known and have hashes, so that they could be listed
      */

@@ -63,8 +63,7 @@ final class InsertPlanner {
         if (write.assigned().isEmpty()) {
             return true;
         }
-        boolean hasOneTarget = tokens.get(upsert + 2).isOther('(')
-                && tokens.find(upsert + 1, write.returning, "ON") == write.returning;
+        boolean hasOneTarget = tokens.get(upsert + 2).isOther('(') && !write.hasSeveralUpserts();
         return hasOneTarget && table.hasRowLocks() && !tokens.hasSubquery(upsert, write.returning);
     }
 

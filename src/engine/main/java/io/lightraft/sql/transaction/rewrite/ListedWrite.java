@@ -77,12 +77,13 @@ public final class ListedWrite {
         }
         boolean triggersSeeSameRows = !effects.hasEarlyTriggers()
                 && !triggersWriteOwnTable()
-                && !(mayMakeJson && schema.definitionsOf(name).stream().anyMatch(StatementPlanner::mayConsumeJson));
+                && !write.hasSeveralUpserts()
+                && !(mayMakeJson && schema.definitions().stream().anyMatch(StatementPlanner::mayConsumeJson));
         for (String written : effects.writtenByTriggers()) {
-            boolean isChecked = schema.table(written)
-                    .filter(other -> other.reportsRows() || (triggersSeeSameRows && effects.keepsIndexIn(other)))
-                    .isPresent();
-            if (!isChecked || effects.unobserved().contains(written)) {
+            boolean isReported =
+                    schema.table(written).filter(TableShape::reportsRows).isPresent()
+                            && !effects.unobserved().contains(written);
+            if (!isReported && !triggersSeeSameRows) {
                 return true;
             }
         }

@@ -204,4 +204,9 @@ final class WriteText {
         return verb == Verb.INSERT
                 && tokens.find(tokens.find(upsert(), returning, "SET"), returning, "WHERE") < returning;
     }
+
+    /** Whether it has more than one ON CONFLICT clause. */
+    boolean hasSeveralUpserts() {
+        return tokens.find(upsert() + 1, returning, "ON") < returning;
+    }
 }

@@ -37,7 +37,6 @@ public final class TouchedRows implements SQLiteUpdateListener {
     private final Map<String, Rows> tables = new LinkedHashMap<>();
     private final int limit;
 
-    /** How many locks the rows may need. */
     private long size;
 
     /** Creates a listener that keeps at most about as many rows as can be locked. */
@@ -69,11 +68,6 @@ public final class TouchedRows implements SQLiteUpdateListener {
                 rows.changes.set(position, Change.DELETED);
             }
         }
-    }
-
-    /** Notes how many keys each row of a table may lock, besides itself. */
-    void countKeys(String table, int keysPerRow) {
-        size += (long) keysPerRow * tables.getOrDefault(table, NONE).rowids.size();
     }
 
     /** Whether there are more than can be locked. Only their tables are all known then. */

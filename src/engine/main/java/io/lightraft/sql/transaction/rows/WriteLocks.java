@@ -34,17 +34,26 @@ public final class WriteLocks {
     private final RowHashes hashes;
     private final boolean enforcesForeignKeys;
     private final LockSet locks = new LockSet();
+    private final int maxLocks;
     private boolean needsHashes = true;
+    private boolean hasTooManyKeys;
+    private boolean knowsOwnRows = true;
     private boolean locksNewRowsLast = true;
 
-    /** Prepares to compare the state after the write with the committed one. */
+    /**
+     * Prepares to compare the state after the write with the committed one.
+     *
+     * @param maxLocks if its rows and keys together may need more, it locks tables instead of keys
+     */
     public WriteLocks(
             WritePlan plan,
             StatementPlanner planner,
             RowSource written,
             RowSource committed,
             RowHashes hashes,
-            boolean enforcesForeignKeys) {
+            boolean enforcesForeignKeys,
+            int maxLocks) {
+        this.maxLocks = maxLocks;
         this.plan = plan;
         this.planner = planner;
         this.written = written;
@@ -77,7 +86,12 @@ public final class WriteLocks {
     }
 
     /** Locks a table in which the write may have changed rows that nobody can name. */
-    public WriteLocks addUnknownRows(String name) throws SQLException {
+    public void addUnknownRows(String name) throws SQLException {
+        knowsOwnRows &= !AsciiCase.lower(name).equals(plan.table());
+        addTable(name);
+    }
+
+    private void addTable(String name) throws SQLException {
         Optional<TableShape> table = planner.table(name);
         if (table.isPresent()) {
             locks.add(LockKey.ofTable(table.get().name()), LockMode.UNKNOWN_ROWS);
@@ -87,7 +101,6 @@ public final class WriteLocks {
                 }
             }
         }
-        return this;
     }
 
     /** Locks what the update hook has reported, and what triggers and cascades may have changed besides. */
@@ -101,14 +114,15 @@ public final class WriteLocks {
                 addEmptied(table.get(), touched);
             }
         }
-        for (String name : touched.tables().keySet()) {
-            touched.countKeys(name, planner.table(name).map(this::keysPerRow).orElse(0));
-        }
+        hasTooManyKeys = !touched.areTooMany() && countLocks(touched) > maxLocks;
         for (Map.Entry<String, TouchedRows.Rows> rows : inOrderOfLocking(touched)) {
             Optional<TableShape> table = planner.table(rows.getKey()).filter(TableShape::reportsRows);
             if (touched.areTooMany()) {
                 addUnknownRows(rows.getKey());
             } else if (table.isPresent()) {
+                if (hasTooManyKeys && keysPerRow(table.get()) > 0) {
+                    addTable(rows.getKey());
+                }
                 addReported(table.get(), rows.getValue());
             }
         }
@@ -133,6 +147,25 @@ public final class WriteLocks {
 
     public LockSet locks() {
         return locks;
+    }
+
+    /** Whether it has a hash of each row that the write has changed in its own table. */
+    public boolean knowsOwnRows() {
+        return knowsOwnRows;
+    }
+
+    /** Whether it has locked tables in place of their new unique and foreign keys. */
+    public boolean hasTooManyKeys() {
+        return hasTooManyKeys;
+    }
+
+    private long countLocks(TouchedRows touched) throws SQLException {
+        long count = 0;
+        for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
+            long perRow = 1 + planner.table(rows.getKey()).map(this::keysPerRow).orElse(0);
+            count += perRow * rows.getValue().rowids.size();
+        }
+        return count;
     }
 
     private int keysPerRow(TableShape table) {
@@ -190,7 +223,7 @@ public final class WriteLocks {
                 locks.add(table.lockOf(row), LockMode.UPDATE);
             }
         }
-        if (table.hasKeys()) {
+        if (table.hasKeys() && !hasTooManyKeys) {
             addKeys(table, row, List.of());
         }
     }
@@ -215,7 +248,7 @@ public final class WriteLocks {
     }
 
     private void addKeysIfSet(TableShape table, RowId row) throws SQLException, TransactionEndedException {
-        if (table.hasKeys() && plan.effects().maySetKeysOf(table.name())) {
+        if (table.hasKeys() && !hasTooManyKeys && plan.effects().maySetKeysOf(table.name())) {
             addKeys(table, row, committed.row(table.keysQuery(), row.key()));
         }
     }

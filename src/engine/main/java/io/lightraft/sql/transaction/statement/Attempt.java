@@ -14,6 +14,7 @@ import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockKey;
@@ -46,6 +47,8 @@ public final class Attempt {
     /** Which statements go into the log. */
     public enum Logging {
         WRITES,
+        /** For one write with an idempotency key: its repeat gets the only result in the log. */
+        ONE_WRITE,
         /** For a request of several statements with an idempotency key: its repeat gets all results from the log. */
         EVERY_STATEMENT
     }
@@ -313,6 +316,19 @@ public final class Attempt {
         return request.logging == Logging.EVERY_STATEMENT;
     }
 
+    /** Whether the log may get statements that the client has not sent. */
+    boolean mayLogOwnStatements() {
+        return request.logging == Logging.WRITES;
+    }
+
+    /** Keeps a write that prepares the statement, whatever becomes of that. Its COMMIT waits for guards on the table. */
+    void keepOwnStatement(Execution write, String table) throws SQLException {
+        record.addWrittenTable(table);
+        SqlText text = SqlTexts.one(write.recorded().statement().sql());
+        record.addWrite(write, text, Footprint.ofRows(analysisOf(text)), Optional.empty());
+        workspace.keepWrite();
+    }
+
     /** Returns the steps that the statement may depend on, to judge by its tables. */
     BitSet neededSteps() {
         return workspace.hasAllSteps()
@@ -414,10 +430,13 @@ public final class Attempt {
                 new StatementAnalysis(TableSet.ALL, TableSet.ALL, own.get().cost()));
     }
 
-    /** It must not keep this attempt, and so the statement's rows, in memory. */
     Supplier<StatementAnalysis> analysis() {
+        return analysisOf(request.text);
+    }
+
+    /** It must not keep this attempt, and so the statement's rows, in memory. */
+    private Supplier<StatementAnalysis> analysisOf(SqlText text) {
         TransactionRecord owner = record;
-        SqlText text = request.text;
         return () -> owner.analysis(text);
     }
 

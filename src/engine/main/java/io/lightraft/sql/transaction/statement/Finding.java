@@ -7,6 +7,8 @@ public enum Finding {
     NEEDS_WRITER,
     /** SQLite would choose rowids for it that a replay could not get again. */
     UNRESERVABLE_ROWIDS,
+    /** SQLite has chosen rowids that others have reserved. The next attempt gets higher ones. */
+    ROWIDS_TAKEN,
     /** It was stopped, because it took a whole budget by itself. */
     TOO_SLOW,
     /** It is a query that is too slow, and can't run on copies of its tables either. */

@@ -14,6 +14,7 @@ import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,17 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
         List<@Nullable Object> values = new ArrayList<>(given);
         values.add(last);
         return last < Long.MAX_VALUE / 2 ? Optional.of(counting.bind(values)) : Optional.empty();
+    }
+
+    /** With row locks: returns a statement after which AUTOINCREMENT passes all reserved rowids, and later ones leave room. */
+    Statement raiseSequence(TableShape table) throws SQLException {
+        String name = table.definition().name();
+        long passed = Math.min(lastTaken(table), Long.MAX_VALUE - 1) + 1;
+        record.rowids().reserve(name, passed);
+        return new Statement(
+                "UPDATE main.sqlite_sequence SET seq = max(CAST(seq AS INTEGER), ?) WHERE name = ?",
+                List.of(passed, name),
+                Map.of());
     }
 
     private long lastTaken(TableShape table) throws SQLException {

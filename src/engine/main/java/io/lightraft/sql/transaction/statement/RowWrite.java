@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs an INSERT, UPDATE or DELETE by its {@link WritePlan}, locks what it has touched, and records it. */
 final class RowWrite {
     private static final TableSet SEQUENCES = TableSet.of("sqlite_sequence");
+    private static final Outcome RETRY = new Outcome.Unfit(Finding.ROWIDS_TAKEN);
 
     /** An UPDATE's new values go into the log only while its transaction stays below this size, far from any limit. */
     private static final long MAX_BYTES_WITH_NEW_VALUES = 1 << 20;
@@ -62,9 +63,6 @@ final class RowWrite {
 
     /** The number of the record's hashes before any trial. */
     private final int hashMark;
-
-    /** The statement before any results of its queries were put into it. */
-    private Optional<Statement> original = Optional.empty();
 
     RowWrite(Attempt attempt) {
         this.attempt = attempt;
@@ -90,7 +88,6 @@ final class RowWrite {
             values.add(record.sessionCounts().changes());
             return run(plan.withCounts().get().bind(values));
         }
-        original = original.or(() -> Optional.of(statement));
         WritePlan.Method method = record.hasTemporary(plan.table()) ? Unrepeatable.NO_EQUAL_FORM : plan.method();
         return runBy(method, plan, statement, values);
     }
@@ -262,8 +259,7 @@ final class RowWrite {
                                 .result()
                         instanceof StatementResult.Rows found
                 && found.rows().get(0).get(0) instanceof Long count
-                && found.rows().get(0).get(1) instanceof String rowids
-                && (count <= record.locker().limitPerWrite() || attempt.commitsWithLock(plan))) {
+                && found.rows().get(0).get(1) instanceof String rowids) {
             return finish(tryWithAllSteps(plan, Form.of(searched.ofRowids(rowids, values), count)));
         }
         return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
@@ -374,19 +370,8 @@ final class RowWrite {
     }
 
     private Outcome finish(Trial trial) throws SQLException, TransactionLost, TransactionEndedException {
-        boolean isRewritten = trial.form().flaw().isEmpty();
-        if (trial.touched().areTooMany() && isRewritten && !attempt.commitsWithLock(trial.plan())) {
-            undo(); // without hashes, nobody would notice that the rows which it names have changed
-            Statement statement = original.orElseThrow();
-            return runGuarded(
-                    attempt.planner().write(statement.sql()).orElseThrow(), statement, Unrepeatable.TOO_MANY_ROWS);
-        }
-        return keepIfFree(trial);
-    }
-
-    private Outcome keepIfFree(Trial trial) throws SQLException, TransactionEndedException {
         boolean isLogged = trial.hasWritten() || attempt.logsEverything();
-        boolean isTooLarge = (trial.touched().areTooMany() && !trial.locksTablesInstead())
+        boolean isTooLarge = trial.touched().areTooMany()
                 || !record.locker().hasRoomFor(trial.locks().size());
         boolean lacksHashes = trial.hasWritten() && attempt.commitsWithLock(trial.plan());
         boolean needsWriteLock = isTooLarge || lacksHashes || (isLogged && !trial.hasWritten());
@@ -396,7 +381,12 @@ final class RowWrite {
         }
         boolean isReplayed = isLogged && !needsWriteLock && record.isReplayable();
         Set<String> used = isReplayed ? definitionsUsed(trial) : Set.of();
-        Optional<Outcome> obstacle = lock(trial, used, /* needsGuards= */ isReplayed);
+        LockSet reserved = rowidsInTheWay(trial);
+        if (!reserved.isEmpty() && attempt.mayLogOwnStatements() && areInSequences(reserved, trial)) {
+            undo();
+            return skip(reserved);
+        }
+        Optional<Outcome> obstacle = lock(trial, reserved, used, /* needsGuards= */ isReplayed);
         if (obstacle.isEmpty() && lacksHashes && !isTooLarge) {
             obstacle = awaitGuards(trial.plan());
         }
@@ -413,9 +403,6 @@ final class RowWrite {
             holdTablesInstead(trial.locks());
         } else {
             locks.hold(trial.locks());
-            if (trial.locksTablesInstead()) {
-                record.services().locks().countEscalation();
-            }
         }
         StatementResult result = count(trial);
         if (isLogged) {
@@ -443,9 +430,9 @@ final class RowWrite {
         return used;
     }
 
-    private Optional<Outcome> lock(Trial trial, Set<String> used, boolean needsGuards)
+    private Optional<Outcome> lock(Trial trial, LockSet reserved, Set<String> used, boolean needsGuards)
             throws SQLException, TransactionEndedException {
-        Optional<Outcome> obstacle = makeRoom(trial);
+        Optional<Outcome> obstacle = reserved.isEmpty() ? Optional.empty() : locks.acquire(reserved);
         if (obstacle.isEmpty() && !trial.locks().isEmpty()) {
             boolean isSlow = workspace.hasWriteLock() && !trial.plan().inserts();
             obstacle = isSlow ? locks.acquireBeforeRetry(trial.locks()) : locks.acquire(trial.locks());
@@ -497,10 +484,10 @@ final class RowWrite {
     }
 
     /**
-     * Waits for uncommitted rows whose rowids SQLite could choose for it, or for its triggers. It locks its own rows later,
+     * Finds uncommitted rows whose rowids SQLite could choose for it, or for its triggers. It locks its own rows later,
      * as their holder may want them.
      */
-    private Optional<Outcome> makeRoom(Trial trial) throws SQLException {
+    private LockSet rowidsInTheWay(Trial trial) throws SQLException {
         LockSet inTheWay = new LockSet();
         for (String name : numberedBySqlite(trial)) {
             TableShape table =
@@ -517,7 +504,33 @@ final class RowWrite {
                         .ifPresent(row -> inTheWay.add(row, LockMode.KEY_SHARE));
             }
         }
-        return inTheWay.isEmpty() ? Optional.empty() : locks.acquire(inTheWay);
+        return inTheWay;
+    }
+
+    private boolean areInSequences(LockSet reserved, Trial trial) throws SQLException {
+        StatementPlanner planner = record.planner(trial.run().connection());
+        for (String name : reserved.tables()) {
+            if (!planner.table(name).orElseThrow().definition().hasAutoincrement()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Moves the counters of AUTOINCREMENT beyond the rowids of others. A table has none before its first row. */
+    private Outcome skip(LockSet reserved) throws SQLException, TransactionLost, TransactionEndedException {
+        for (String name : reserved.tables()) {
+            TransactionConnection connection = workspace.with(attempt.neededSteps());
+            Statement raise = new GeneratedRowids(record, connection)
+                    .raiseSequence(record.planner(connection).table(name).orElseThrow());
+            Execution run = attempt.write(connection, raise);
+            if (run.hasFailed() || run.after().rowsAffected() != 1) {
+                workspace.undoTrial();
+                return locks.acquire(reserved).orElse(RETRY);
+            }
+            attempt.keepOwnStatement(run, name);
+        }
+        return RETRY;
     }
 
     private Set<String> numberedBySqlite(Trial trial) {
@@ -588,7 +601,9 @@ final class RowWrite {
     private void reserveRowids(Trial trial, TableShape table) throws SQLException {
         String name = table.definition().name();
         TransactionRowids rowids = record.rowids();
-        if (trial.locksTablesInstead() && table.reportsRows()) {
+        boolean hasManyOwnRowids = trial.touched().countIn(table) > WritePlan.MAX_LISTED_ROWS
+                && trial.plan().numbering().filter(Numbering::hasComputed).isPresent();
+        if (hasManyOwnRowids) { // each gap between them would take more memory than a lock
             new GeneratedRowids(record, trial.run().connection()).reserveLast(table);
         } else if (record.canGiveUpWriteLock()) {
             // An upsert's too, which it may not have used.
@@ -611,20 +626,15 @@ final class RowWrite {
         if (isGuarded) {
             Map<String, UnstableWrites.Table> tables = unstableTables(trial, effects.written(), attempt.tablesUsed());
             boolean hasLockedEachRow =
-                    own.isPresent() && namesOwnRows(trial) && !trial.run().hasFailed();
+                    own.isPresent() && trial.knowsOwnRows() && !trial.run().hasFailed();
             record.unstable().addGuarded(position, tables, hasLockedEachRow);
         }
         Set<String> ofTriggers = unstableTablesOfTriggers(trial, own);
-        if (!trial.locksTablesInstead() && (isGuarded || !ofTriggers.isEmpty())) {
+        if (isGuarded || !ofTriggers.isEmpty()) {
             WrittenRows rows = writtenRows(trial, own);
             effects.emptied().forEach(rows::fix); // it keeps others out of those already
             record.unstable().add(position, rows, unstableTables(trial, ofTriggers, Set.of()));
         }
-    }
-
-    private static boolean namesOwnRows(Trial trial) {
-        return !trial.locksTablesInstead()
-                && !trial.locks().includes(LockKey.ofTable(trial.plan().table()), LockMode.UNKNOWN_ROWS);
     }
 
     private Map<String, UnstableWrites.Table> unstableTables(Trial trial, Set<String> written, Set<String> read)
@@ -633,9 +643,9 @@ final class RowWrite {
         LockSet guards = guardsOf(trial.plan(), written, read);
         Map<String, UnstableWrites.Table> tables = new HashMap<>();
         for (String name : written) {
-            boolean isReported = !trial.locksTablesInstead()
-                    && planner.table(name).filter(TableShape::reportsRows).isPresent();
-            boolean isNamed = name.equals(trial.plan().table()) && namesOwnRows(trial);
+            boolean isReported =
+                    planner.table(name).filter(TableShape::reportsRows).isPresent();
+            boolean isNamed = name.equals(trial.plan().table()) && trial.knowsOwnRows();
             tables.put(name, new UnstableWrites.Table(guards, isReported || isNamed));
         }
         return tables;

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * A write with row locks that has run, and is yet to be kept or undone.
  *
  * @param ownRows the rows of its table that a search or a probe has named
+ * @param knowsOwnRows whether those and the reported ones are all that it has changed in its table
  * @param hasWritten errs towards yes
  * @param locks what it needs if it is kept
  * @param emptiedRows see {@link WrittenRows#before}
@@ -44,6 +45,7 @@ record Trial(
         Execution run,
         TouchedRows touched,
         List<RowId> ownRows,
+        boolean knowsOwnRows,
         boolean hasWritten,
         LockSet locks,
         long emptiedRows) {
@@ -118,7 +120,16 @@ record Trial(
         }
         List<RowId> named = ownRows.orElse(List.of());
         if (!hasWritten && (run.hasFailed() || named.isEmpty())) {
-            return new Trial(plan, form, run, touched, List.of(), /* hasWritten= */ false, new LockSet(), emptiedRows);
+            return new Trial(
+                    plan,
+                    form,
+                    run,
+                    touched,
+                    List.of(),
+                    /* knowsOwnRows= */ true,
+                    /* hasWritten= */ false,
+                    new LockSet(),
+                    emptiedRows);
         }
         try (CommittedRows committed = record.committedRows()) {
             WriteLocks locks = record.locksOf(plan, connection, committed);
@@ -135,7 +146,11 @@ record Trial(
                 }
                 locks.addTouched(touched);
             }
-            return new Trial(plan, form, run, touched, named, hasWritten, locks.locks(), emptiedRows);
+            if (locks.hasTooManyKeys()) {
+                record.services().locks().countEscalation();
+            }
+            return new Trial(
+                    plan, form, run, touched, named, locks.knowsOwnRows(), hasWritten, locks.locks(), emptiedRows);
         }
     }
 
@@ -213,11 +228,6 @@ record Trial(
                 plan.inserts() && ownRows.size() == form.rows && !plan.effects().mayMoveRowsOf(plan.table());
         boolean isComplete = !run.hasFailed() && (run.after().rowsAffected() == form.rows || hasMetAllRows);
         return isComplete ? Optional.empty() : Optional.of(Unrepeatable.SKIPS_ROWS);
-    }
-
-    /** Whether it has too many rows to lock each, but can be replayed: it carries nothing that was read from them. */
-    boolean locksTablesInstead() {
-        return touched.areTooMany() && form.flaw.isPresent();
     }
 
     /** Whether its locks cover all that it has read and written. Of a row that it wrote twice, they have only the last keys. */
