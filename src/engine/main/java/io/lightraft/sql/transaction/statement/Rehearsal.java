@@ -146,8 +146,9 @@ public record Rehearsal(SqlText text, TransactionConnection reader, Duration wor
                 .formatted(keys, Token.quoted(table), Objects.requireNonNullElse(index.condition(), "1") + "\n");
     }
 
+    /** The plus makes SQLite read the values, and not only their lengths, so that long ones take their time. */
     private static String entryBytes(SchemaText.Index index) {
-        return ENTRY_BYTES + " + " + forEach(index.terms(), "ifnull(octet_length(#), 0)", " + ");
+        return ENTRY_BYTES + " + " + forEach(index.terms(), "ifnull(octet_length(+#), 0)", " + ");
     }
 
     private static String forEach(List<String> terms, String pattern, String separator) {
