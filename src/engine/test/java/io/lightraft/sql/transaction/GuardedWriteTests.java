@@ -3,8 +3,11 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.LongRunning;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -134,6 +137,26 @@ class GuardedWriteTests {
 
         assertThat(commit).isCompletedWithValue(Answer.OK);
         assertThat(batch.run("COMMIT").rows("SELECT min(k) FROM audit")).isEqualTo("1");
+    }
+
+    @Test
+    void largeRowsGoThroughTheLogInPartsThatAreDroppedInTheEnd() {
+        Client other = leader.client(BEGIN, "DELETE FROM item WHERE id = 1");
+        Client batch = leader.client(BEGIN, "INSERT INTO audit SELECT printf('%.300c', 'x') || n FROM item");
+        CompletableFuture<String> waiting = leader.start(() -> batch.ask("DELETE FROM item WHERE id = 1"));
+        other.run("COMMIT");
+        waiting.join();
+
+        assertThat(batch.run("COMMIT").rows("SELECT count(DISTINCT k) FROM audit WHERE k GLOB 'x*'"))
+                .isEqualTo(String.valueOf(ROWS));
+        assertThat(commands()).filteredOn(Command.Part.class::isInstance).hasSize(4);
+        leader.awaitUntil(() -> commands().stream().anyMatch(Command.Assembled.class::isInstance));
+    }
+
+    private List<Command> commands() {
+        return leader.log.entries().stream()
+                .map(entry -> CommandCodec.decode(entry.command()))
+                .toList();
     }
 
     private String contentAfter(String write) {

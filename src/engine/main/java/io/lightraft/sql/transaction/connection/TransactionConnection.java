@@ -5,6 +5,7 @@ import io.lightraft.sql.apply.CommandExecutor;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.apply.PagedQuery;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Rules;
@@ -20,6 +21,7 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
@@ -460,6 +462,12 @@ public final class TransactionConnection {
     public void execute(String sql) throws SQLException {
         areCountsUnsure = true;
         writer.execute(sql);
+    }
+
+    /** Stores a part as its entry will. */
+    public void addPart(Command.Part part) throws SQLException {
+        areCountsUnsure = true;
+        CommandParts.add(writer, part, /* logClockMillis= */ 0);
     }
 
     /** Like {@link #execute}, for a statement that may run for long. It can be interrupted. */

@@ -87,6 +87,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private final long beginIndex;
     private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
 
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+
     /** Changed only by {@link #tryMove}. */
     private volatile TransactionState state = new Starting();
 
@@ -172,6 +174,14 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         if (to.writeLock().isEmpty()) {
             from.writeLock().ifPresent(held -> held.lock().release());
         }
+        if (to instanceof Ended) {
+            ended.complete(null);
+        }
+    }
+
+    /** Runs an action on another thread once the transaction has ended, unless the node is stopping. */
+    void afterEnd(Runnable action) {
+        ended.thenRunAsync(action, leader.appenders());
     }
 
     private static boolean holds(TransactionState state, ConnectionLease lease) {

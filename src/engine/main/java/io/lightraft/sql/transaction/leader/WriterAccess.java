@@ -13,6 +13,7 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.replay.Replayer;
+import io.lightraft.sql.transaction.replay.RowListing;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
@@ -24,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** The two ways in which a transaction gets to write: a turn on the shared writer, and the write lock. */
 record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshness freshness) {
-    /** Listed rows are in memory several times while they are appended and applied. */
-    private static final long MAX_LISTED_BYTES = Runtime.getRuntime().maxMemory() / 10;
+    /** Listed rows go to a temporary file, the log, the write-ahead log and the database. */
+    private static final int COPIES_ON_DISK = 4;
 
     /** Ties the transaction to the current term, as its first write or lock does. */
     void becomeOptimistic(RequestDeadline deadline) throws TransactionEndedException {
@@ -76,18 +77,16 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             transaction.releaseLock(); // the replay begins without its writes
         }
         TransactionRecord record = transaction.record();
-        long roomBytes =
-                Math.min(MAX_LISTED_BYTES - record.listedBytes(), (leader.maxLoggedBytes() - record.loggedBytes()) / 2);
+        long maxBytes = Math.min(leader.maxLoggedBytes(), leader.spareDiskBytes() / COPIES_ON_DISK);
         transaction.beginListing();
-        try {
-            takeLock(LockReason.UNREPEATABLE_WRITE, replayer -> replayer.replayAndListRows(roomBytes), deadline);
+        try (RowListing listing = new RowListing(record, leader.machine().file(), maxBytes)) {
+            takeLock(LockReason.UNREPEATABLE_WRITE, replayer -> replayer.replayAllWith(listing), deadline);
+            transaction.releaseLock();
+            listing.replaceWrites(new StoredParts(transaction, leader));
         } finally {
             transaction.endListing();
         }
         transaction.checkSize();
-        if (record.canWait()) {
-            transaction.releaseLock();
-        }
         if (!record.needsGuards()) {
             transaction.locker().suspendGuardsAfter(0);
         }

@@ -42,17 +42,9 @@ public final class Replayer {
         StatementResult run() throws SQLException, TransactionLost, TransactionEndedException;
     }
 
-    /** Runs each write of a replay, given its position in the log. */
-    interface Observer {
-        StatementResult run(int position, Run write) throws SQLException, TransactionLost, TransactionEndedException;
-    }
-
     private final TransactionRecord record;
     private final TransactionConnection connection;
-    private Observer observer = (position, write) -> write.run();
-
-    /** How often the observer may run a write. */
-    private int runsPerWrite = 1;
+    private Optional<RowListing> listing = Optional.empty();
 
     /** The first read that was neither checked nor skipped yet. */
     private int nextRead;
@@ -69,14 +61,9 @@ public final class Replayer {
         record.markValidAt(OptionalLong.empty());
     }
 
-    /**
-     * Like {@link #replayAll}, and records the guarded writes with their rows where it can; see {@link RowListing}.
-     *
-     * @param roomBytes how much larger the record may become
-     */
-    public void replayAndListRows(long roomBytes) throws SQLException, TransactionEndedException {
-        observer = new RowListing(record, connection, roomBytes);
-        runsPerWrite = RowListing.RUNS_PER_WRITE;
+    /** Like {@link #replayAll}, and lets a listing try the guarded writes. */
+    public void replayAllWith(RowListing rows) throws SQLException, TransactionEndedException {
+        listing = Optional.of(rows);
         replayAll();
     }
 
@@ -145,6 +132,7 @@ public final class Replayer {
 
     private void replayOrConflict(Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {
         record.updateClock();
+        int runsPerWrite = listing.isPresent() ? RowListing.RUNS_PER_WRITE : 1;
         WorkLimit work = connection.limitWork(runsPerWrite * record.budget().limitOfReplay(record.locksRows()));
         int position = 0;
         try {
@@ -225,7 +213,9 @@ public final class Replayer {
 
     private StatementResult runWrite(int position, Optional<WritePlan> passesOn, String sql, Run write)
             throws SQLException, TransactionLost, TransactionEndedException {
-        return observer.run(position, () -> runAndCheck(position, passesOn, sql, write));
+        return listing.isPresent()
+                ? listing.get().run(connection, position, () -> runAndCheck(position, passesOn, sql, write))
+                : runAndCheck(position, passesOn, sql, write);
     }
 
     /** Runs the write at a position of the log, and checks the rows that it leaves if they could be others. */

@@ -2,7 +2,9 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -13,53 +15,78 @@ import io.lightraft.sql.transaction.rows.RowSource;
 import io.lightraft.sql.transaction.rows.TouchedRows;
 import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the guarded writes of a record by {@link ListedWrite}s during a replay, so that they need no guards. Each runs
- * in both forms, and is replaced only if they have the same result and leave the same rows.
+ * Replaces the guarded writes of a record by {@link ListedWrite}s, so that they need no guards. During a replay each runs
+ * in both forms, which must have the same result and leave the same rows.
+ *
+ * <p>A few rows go into the statement. More go through the log at once, as the parts of a command that is never assembled,
+ * and the statement reads them from there. So their size is not limited by any node's heap.
  */
-final class RowListing implements Replayer.Observer {
+public final class RowListing implements AutoCloseable {
     /** The original runs again if the listed form differs. */
     static final int RUNS_PER_WRITE = 3;
 
     private static final String SAVEPOINT = "_lightraft_listing";
 
-    /** Far below the limit on a value. */
-    private static final int CHUNK_BYTES = 64 << 10;
+    /** About as much as an ordinary statement may have. */
+    private static final int MAX_INLINE_BYTES = 64 << 10;
 
-    private final TransactionRecord record;
-    private final TransactionConnection connection;
-
-    /** How much the record may still grow. */
-    private long roomBytes;
-
-    RowListing(TransactionRecord record, TransactionConnection connection, long roomBytes) {
-        this.record = record;
-        this.connection = connection;
-        this.roomBytes = roomBytes;
+    /** Where parts go. */
+    public interface PartLog {
+        /** Returns once this node has applied the part, or false if that has failed. */
+        boolean append(Command.Part part) throws TransactionEndedException;
     }
 
-    @Override
-    public StatementResult run(int position, Replayer.Run original)
+    /** @param parts those of the command that the statement reads; empty if it has its rows itself */
+    private record Listed(Statement statement, UUID command, List<RowSpool.Slice> parts) {}
+
+    private record Replacement(int position, RecordedStatement statement, Listed listed) {}
+
+    private final TransactionRecord record;
+    private final RowSpool spool;
+    private final long maxBytes;
+    private final List<Replacement> replacements = new ArrayList<>();
+
+    /**
+     * Prepares a listing, for {@link Replayer#replayAllWith} and then {@link #replaceWrites}.
+     *
+     * @param database a temporary file is kept beside it
+     * @param maxBytes the limit on all parts together
+     */
+    public RowListing(TransactionRecord record, Path database, long maxBytes) {
+        this.record = record;
+        this.maxBytes = maxBytes;
+        spool = new RowSpool(database);
+    }
+
+    /** Runs the write at a position of the log, and finds its replacement if it is guarded. */
+    StatementResult run(TransactionConnection connection, int position, Replayer.Run original)
             throws SQLException, TransactionLost, TransactionEndedException {
         WrittenRows written = record.unstable().takeUntried(position).orElse(null);
         if (written == null) {
             return original.run();
         }
         RecordedStatement recorded = record.log().get(position);
-        ListedWrite form =
-                record.planner(connection).listed(recorded.statement()).orElse(null);
+        ListedWrite form = record.planner(connection)
+                .listed(recorded.statement())
+                .filter(listed -> listed.isFullyReported() || record.reads().isEmpty()) // one might answer differently
+                .orElse(null);
         if (form == null) {
             return original.run();
         }
         Counts before = connection.counts();
-        execute("SAVEPOINT", before);
+        execute(connection, "SAVEPOINT", before);
         TouchedRows touched = new TouchedRows(Integer.MAX_VALUE);
         StatementResult result;
         connection.onRowReplayed(touched);
@@ -70,72 +97,136 @@ final class RowListing implements Replayer.Observer {
         }
         Counts after = connection.counts();
         if (form.deletes()) {
-            execute("ROLLBACK TO", before);
+            execute(connection, "ROLLBACK TO", before);
         }
-        Optional<RecordedStatement> listed = chunks(form, written.keysIn(form.table(), touched), after.rowsAffected())
-                .map(chunks -> OriginalText.addTo(form.ofRows(chunks), recorded.statement()))
-                .map(statement -> new RecordedStatement(statement, recorded.moment()));
-        execute("ROLLBACK TO", before);
-        if (listed.isPresent() && doesTheSame(listed.get(), result, written)) {
-            long loggedBytes = record.loggedBytes();
-            record.replaceGuarded(position, listed.get());
-            roomBytes -= record.loggedBytes() - loggedBytes;
+        Optional<Replacement> replacement = list(
+                        connection, form, written.keysIn(form.table(), touched), after.rowsAffected())
+                .map(listed -> new Replacement(position, withTextOf(recorded, listed.statement), listed));
+        execute(connection, "ROLLBACK TO", before);
+        if (replacement.isPresent() && doesTheSame(connection, replacement.get(), result, written)) {
+            replacements.add(replacement.get());
         } else {
-            execute("ROLLBACK TO", before);
+            execute(connection, "ROLLBACK TO", before);
             result = original.run();
         }
-        execute("RELEASE", after);
+        execute(connection, "RELEASE", after);
         return result;
     }
 
-    private void execute(String savepointVerb, Counts next) throws SQLException {
+    private static RecordedStatement withTextOf(RecordedStatement original, Statement listed) {
+        return new RecordedStatement(OriginalText.addTo(listed, original.statement()), original.moment());
+    }
+
+    private static void execute(TransactionConnection connection, String savepointVerb, Counts next)
+            throws SQLException {
         connection.execute(savepointVerb + " " + SAVEPOINT);
         connection.continueFrom(next);
     }
 
-    /** Returns that many rows as JSON arrays. Empty if they are not that many, or too large. */
-    private Optional<List<byte[]>> chunks(ListedWrite form, Iterator<List<@Nullable Object>> keys, long count)
+    /** Returns the write of that many rows. Empty if they are not that many, or too large. */
+    private Optional<Listed> list(
+            TransactionConnection connection, ListedWrite form, Iterator<List<@Nullable Object>> keys, long count)
             throws SQLException {
         String query = form.rowQuery();
-        List<byte[]> chunks = new ArrayList<>();
-        ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+        List<RowSpool.Slice> parts = new ArrayList<>();
+        ByteArrayOutputStream array = new ByteArrayOutputStream();
         List<@Nullable Object> row = List.of();
-        long bytes = 0;
         for (long left = count; left > 0; left--) {
             if (keys.hasNext()) {
                 row = connection.rowIfDefined(query, keys.next().toArray());
             } else if (!form.mayRepeatRows()) {
                 return Optional.empty();
             }
-            if (row.isEmpty() || !(row.get(0) instanceof byte[] json) || bytes + json.length > roomBytes) {
+            if (row.isEmpty() || !(row.get(0) instanceof byte[] json)) {
                 return Optional.empty();
+            } else if (array.size() > 0 && array.size() + json.length + "[]".length() > Command.PART_BYTES) {
+                if (!spool(finish(array), parts)) {
+                    return Optional.empty();
+                }
             }
-            bytes += json.length + 1;
-            chunk.write(chunk.size() == 0 ? '[' : ',');
-            chunk.writeBytes(json);
-            if (left == 1 || chunk.size() >= CHUNK_BYTES) {
-                chunk.write(']');
-                chunks.add(chunk.toByteArray());
-                chunk.reset();
-            }
+            array.write(array.size() == 0 ? '[' : ',');
+            array.writeBytes(json);
         }
-        return chunks.isEmpty() || keys.hasNext() ? Optional.empty() : Optional.of(chunks);
+        if (array.size() == 0 || keys.hasNext()) {
+            return Optional.empty();
+        }
+        byte[] last = finish(array);
+        UUID command = UUID.randomUUID();
+        if (parts.isEmpty() && last.length <= MAX_INLINE_BYTES) {
+            return Optional.of(new Listed(form.ofRows(last), command, parts));
+        }
+        return spool(last, parts) ? Optional.of(new Listed(form.ofParts(command), command, parts)) : Optional.empty();
     }
 
-    private boolean doesTheSame(RecordedStatement listed, StatementResult result, WrittenRows written)
+    private static byte[] finish(ByteArrayOutputStream array) {
+        array.write(']');
+        byte[] json = array.toByteArray();
+        array.reset();
+        return json;
+    }
+
+    /** Returns false if there is no room for the part. */
+    private boolean spool(byte[] part, List<RowSpool.Slice> parts) {
+        if (part.length > Command.PART_BYTES || spool.size() + part.length > maxBytes) {
+            return false;
+        }
+        try {
+            parts.add(spool.add(part));
+            return true;
+        } catch (IOException e) {
+            return false; // the write keeps its guards
+        }
+    }
+
+    private Command.Part part(Listed listed, int number) {
+        try {
+            return new Command.Part(listed.command, number, spool.read(listed.parts.get(number)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean doesTheSame(
+            TransactionConnection connection, Replacement replacement, StatementResult result, WrittenRows written)
             throws SQLException, TransactionLost, TransactionEndedException {
+        Counts counts = connection.counts();
+        for (int number = 0; number < replacement.listed.parts.size(); number++) {
+            connection.addPart(part(replacement.listed, number));
+        }
+        connection.continueFrom(counts);
         StatementPlanner planner = record.planner(connection);
         RowSource rows = RowSource.of(connection);
         long before = WrittenRows.before(written.plan(), planner, rows);
         TouchedRows touched = new TouchedRows(Integer.MAX_VALUE);
         connection.onRowChanged(touched);
         try {
-            StatementResult own = connection.write(listed);
+            StatementResult own = connection.write(replacement.statement);
             return !(own instanceof StatementResult.Failed)
                     && ExpectedResult.of(result).matches(own)
                     && written.last().equals(written.hash(before, touched, planner, rows));
         } finally {
             connection.onRowChanged(null);
+        }
+    }
+
+    /** Changes the record. Its transaction must have given up the write lock, so that the parts can be applied. */
+    public void replaceWrites(PartLog log) throws TransactionEndedException {
+        for (Replacement replacement : replacements) {
+            for (int number = 0; number < replacement.listed.parts.size(); number++) {
+                if (!log.append(part(replacement.listed, number))) {
+                    return;
+                }
+            }
+            record.replaceGuarded(replacement.position, replacement.statement);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            spool.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -111,7 +111,6 @@ public final class TransactionRecord {
     private boolean isOneStatement;
     private boolean hasWaitedForTable;
     private long replayNanos;
-    private long listedBytes;
     private @Nullable RollbackRecovery recovery;
 
     /** The generation of the schema at its first statement. */
@@ -553,7 +552,7 @@ public final class TransactionRecord {
         return unstable.hasFixed() || !reads.isEmpty();
     }
 
-    /** Whether {@link Replayer#replayAndListRows} might let it do without guards. */
+    /** Whether a {@link RowListing} might let it do without guards. */
     public boolean hasRowsToList() {
         return unstable.hasUntried() && canWait();
     }
@@ -565,7 +564,6 @@ public final class TransactionRecord {
 
     /** Replaces the guarded write at a position of the log by one that has the same result on any later state. */
     void replaceGuarded(int position, RecordedStatement listed) {
-        long before = log.bytes();
         int step = steps.positionOf(position);
         if (steps.get(step) instanceof Step.Single write) {
             replace(step, write, listed);
@@ -573,12 +571,6 @@ public final class TransactionRecord {
             log.replace(position, listed);
         }
         unstable.removeGuarded(position);
-        listedBytes += Math.max(0, log.bytes() - before);
-    }
-
-    /** Returns how much the log has grown by {@link #replaceGuarded}. The steps have another copy of that. */
-    public long listedBytes() {
-        return listedBytes;
     }
 
     /** Notes a table that a write without a plan affects. */
@@ -712,7 +704,7 @@ public final class TransactionRecord {
                         + (long) KEY_BYTES * hashes.keyCount()
                         + (long) UNSTABLE_WRITE_BYTES * unstable.size()
                 : 0;
-        return HeapCost.ofArrays(log.end().statements(), log.bytes()) + listedBytes + unbounded;
+        return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
     }
 
     /** Returns the locks with which its COMMIT waits for the guards of others. */

@@ -1,12 +1,14 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.text.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ public final class ListedWrite {
     private final WriteText write;
     private final TableShape table;
     private final WriteEffects effects;
+    private final boolean isFullyReported;
 
     /** The values of the original's parameters. */
     private final List<@Nullable Object> given;
@@ -34,7 +37,13 @@ public final class ListedWrite {
     /** As SQL: the key of a row, followed by the columns that it is given. */
     private final List<String> columns;
 
-    private ListedWrite(WriteText write, TableShape table, WriteEffects effects, List<@Nullable Object> given) {
+    private ListedWrite(
+            WriteText write,
+            TableShape table,
+            WriteEffects effects,
+            boolean isFullyReported,
+            List<@Nullable Object> given) {
+        this.isFullyReported = isFullyReported;
         this.write = write;
         this.table = table;
         this.effects = effects;
@@ -58,7 +67,7 @@ public final class ListedWrite {
             return Optional.empty();
         }
         WriteEffects effects = WriteEffects.of(write, schema);
-        ListedWrite listed = new ListedWrite(write, table, effects, given);
+        ListedWrite listed = new ListedWrite(write, table, effects, reportsAllOfTriggers(effects, schema), given);
         boolean hasValues = listed.returning().sources().stream().allMatch(source -> source < given.size());
         if (!hasValues || effects.mayRollBack() || listed.mayDifferUnnoticed(mayMakeJson, schema)) {
             return Optional.empty();
@@ -68,7 +77,7 @@ public final class ListedWrite {
     }
 
     /** The update hook misses the old key of a moved row, what REPLACE deletes, generated columns and some tables. */
-    private boolean mayDifferUnnoticed(boolean mayMakeJson, StatementPlanner schema) throws SQLException {
+    private boolean mayDifferUnnoticed(boolean mayMakeJson, StatementPlanner schema) {
         String name = table.name();
         if (effects.mayMoveRowsOf(name)
                 || (effects.mayReplaceRowsOf(name) && triggersWriteOwnTable())
@@ -78,16 +87,24 @@ public final class ListedWrite {
         boolean triggersSeeSameRows = !effects.hasEarlyTriggers()
                 && !triggersWriteOwnTable()
                 && !write.hasSeveralUpserts()
+                && (table.reportsRows() || !write.mayLeaveMetRow())
                 && !(mayMakeJson && schema.definitions().stream().anyMatch(StatementPlanner::mayConsumeJson));
+        return !isFullyReported && !triggersSeeSameRows;
+    }
+
+    private static boolean reportsAllOfTriggers(WriteEffects effects, StatementPlanner schema) throws SQLException {
         for (String written : effects.writtenByTriggers()) {
-            boolean isReported =
-                    schema.table(written).filter(TableShape::reportsRows).isPresent()
-                            && !effects.unobserved().contains(written);
-            if (!isReported && !triggersSeeSameRows) {
-                return true;
+            if (schema.table(written).filter(TableShape::reportsRows).isEmpty()
+                    || effects.unobserved().contains(written)) {
+                return false;
             }
         }
-        return false;
+        return true;
+    }
+
+    /** Whether the update hook reports all that its triggers do. Otherwise their random numbers may differ unnoticed. */
+    public boolean isFullyReported() {
+        return isFullyReported;
     }
 
     private boolean triggersWriteOwnTable() {
@@ -142,17 +159,32 @@ public final class ListedWrite {
         return Token.quoted("listed " + column);
     }
 
-    /** Returns the write, given JSON arrays of what the {@link #rowQuery} has selected, in the order of the rows. */
-    public Statement ofRows(List<byte[]> chunks) {
+    /** Returns the write, given a JSON array of what the {@link #rowQuery} has selected, in the order of the rows. */
+    public Statement ofRows(byte[] array) {
+        return reading(
+                SqlFragment.of("SELECT")
+                        .then(SqlFragment.parameter(given.size()))
+                        .then("AS bytes"),
+                array);
+    }
+
+    /** Like {@link #ofRows}, for arrays that are stored as the parts of a command. */
+    public Statement ofParts(UUID command) {
+        SqlFragment arrays = SqlFragment.of("SELECT bytes FROM main." + CommandParts.TABLE + " WHERE command =")
+                .then(SqlFragment.parameter(given.size()))
+                .then("ORDER BY number");
+        return reading(arrays, command.toString());
+    }
+
+    private Statement reading(SqlFragment arrays, Object parameter) {
         List<@Nullable Object> values = new ArrayList<>(given);
-        List<SqlFragment> parameters = new ArrayList<>();
-        chunks.forEach(chunk -> parameters.add(SqlFragment.row(List.of(chunk), values)));
+        values.add(parameter);
         String results = IntStream.range(0, columns.size())
                 .mapToObj(ListedWrite::decoded)
                 .collect(Collectors.joining(", "));
-        SqlFragment rows = SqlFragment.of("SELECT " + results + " FROM (VALUES")
-                .then(SqlFragment.join(", ", parameters))
-                .then(") CROSS JOIN json_each(CAST(column1 AS TEXT))");
+        SqlFragment rows = SqlFragment.of("SELECT " + results + " FROM (")
+                .then(arrays)
+                .then(") CROSS JOIN json_each(CAST(bytes AS TEXT))");
         SqlFragment body = switch (write.verb) {
             case INSERT -> insert(rows);
             case UPDATE -> update(rows);

@@ -58,15 +58,21 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
         return last < Long.MAX_VALUE / 2 ? Optional.of(counting.bind(values)) : Optional.empty();
     }
 
-    /** With row locks: returns a statement after which AUTOINCREMENT passes all reserved rowids, and later ones leave room. */
-    Statement raiseSequence(TableShape table) throws SQLException {
+    /**
+     * With row locks: returns a statement after which AUTOINCREMENT passes all reserved rowids, and later ones leave room.
+     * Empty if it has passed that one already.
+     */
+    Optional<Statement> raiseSequence(TableShape table, long inTheWay) throws SQLException {
+        if (inTheWay <= lastRowid(table)) {
+            return Optional.empty();
+        }
         String name = table.definition().name();
         long passed = Math.min(lastTaken(table), Long.MAX_VALUE - 1) + 1;
         record.rowids().reserve(name, passed);
-        return new Statement(
+        return Optional.of(new Statement(
                 "UPDATE main.sqlite_sequence SET seq = max(CAST(seq AS INTEGER), ?) WHERE name = ?",
                 List.of(passed, name),
-                Map.of());
+                Map.of()));
     }
 
     private long lastTaken(TableShape table) throws SQLException {
@@ -141,14 +147,9 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
         for (String name : record.rowids().markCommitting()) {
             Optional<TableShape> table = record.planner(connection).table(name).filter(TableShape::reportsRows);
             if (table.isPresent()) {
-                reserveLast(table.get());
+                record.rowids().reserve(table.get().definition().name(), lastRowid(table.get()));
             }
         }
-    }
-
-    /** Keeps the rowids of others above all that a table has on the connection. */
-    void reserveLast(TableShape table) throws SQLException {
-        record.rowids().reserve(table.definition().name(), lastRowid(table));
     }
 
     /** Empty unless it is an INSERT that may leave a rowid to SQLite. An expression counts as a rowid if none can be given. */

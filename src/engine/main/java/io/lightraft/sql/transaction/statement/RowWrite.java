@@ -517,20 +517,31 @@ final class RowWrite {
         return true;
     }
 
-    /** Moves the counters of AUTOINCREMENT beyond the rowids of others. A table has none before its first row. */
+    /** Moves the counters of AUTOINCREMENT beyond the rowids of others, or else waits for those. */
     private Outcome skip(LockSet reserved) throws SQLException, TransactionLost, TransactionEndedException {
-        for (String name : reserved.tables()) {
-            TransactionConnection connection = workspace.with(attempt.neededSteps());
-            Statement raise = new GeneratedRowids(record, connection)
-                    .raiseSequence(record.planner(connection).table(name).orElseThrow());
-            Execution run = attempt.write(connection, raise);
-            if (run.hasFailed() || run.after().rowsAffected() != 1) {
-                workspace.undoTrial();
+        for (LockSet.Lock row : reserved) {
+            if (!raiseSequence(row.key())) {
                 return locks.acquire(reserved).orElse(RETRY);
             }
-            attempt.keepOwnStatement(run, name);
         }
         return RETRY;
+    }
+
+    /** Returns false if that would not help, or if the table has no counter yet, as before its first row. */
+    private boolean raiseSequence(LockKey row) throws SQLException, TransactionLost, TransactionEndedException {
+        TransactionConnection connection = workspace.with(attempt.neededSteps());
+        TableShape table = record.planner(connection).table(row.table()).orElseThrow();
+        Optional<Statement> raise = new GeneratedRowids(record, connection).raiseSequence(table, row.id());
+        if (raise.isEmpty()) {
+            return false;
+        }
+        Execution run = attempt.write(connection, raise.get());
+        if (run.hasFailed() || run.after().rowsAffected() != 1) {
+            workspace.undoTrial();
+            return false;
+        }
+        attempt.keepOwnStatement(run, row.table());
+        return true;
     }
 
     private Set<String> numberedBySqlite(Trial trial) {
@@ -604,7 +615,11 @@ final class RowWrite {
         boolean hasManyOwnRowids = trial.touched().countIn(table) > WritePlan.MAX_LISTED_ROWS
                 && trial.plan().numbering().filter(Numbering::hasComputed).isPresent();
         if (hasManyOwnRowids) { // each gap between them would take more memory than a lock
-            new GeneratedRowids(record, trial.run().connection()).reserveLast(table);
+            LongSummaryStatistics inserted = new LongSummaryStatistics();
+            trial.touched().forEachInserted(table, inserted);
+            if (inserted.getCount() > 0) {
+                rowids.reserve(name, inserted.getMax());
+            }
         } else if (record.canGiveUpWriteLock()) {
             // An upsert's too, which it may not have used.
             trial.form()
