@@ -70,8 +70,12 @@ public final class RowListing implements AutoCloseable {
         spool = new RowSpool(database);
     }
 
-    /** Runs the write at a position of the log, and finds its replacement if it is guarded. */
-    StatementResult run(TransactionConnection connection, int position, Replayer.Run original)
+    /**
+     * Runs the write at a position of the log, and finds its replacement if it is guarded.
+     *
+     * @param unchecked like the original, but without comparing its rows. Those of the replacement are compared instead
+     */
+    StatementResult run(TransactionConnection connection, int position, Replayer.Run original, Replayer.Run unchecked)
             throws SQLException, TransactionLost, TransactionEndedException {
         WrittenRows written = record.unstable().takeUntried(position).orElse(null);
         if (written == null) {
@@ -89,11 +93,11 @@ public final class RowListing implements AutoCloseable {
         execute(connection, "SAVEPOINT", before);
         TouchedRows touched = new TouchedRows(Integer.MAX_VALUE);
         StatementResult result;
-        connection.onRowReplayed(touched);
+        connection.onRowChanged(touched);
         try {
-            result = original.run();
+            result = unchecked.run();
         } finally {
-            connection.onRowReplayed(null);
+            connection.onRowChanged(null);
         }
         Counts after = connection.counts();
         if (form.deletes()) {
@@ -131,6 +135,7 @@ public final class RowListing implements AutoCloseable {
         List<RowSpool.Slice> parts = new ArrayList<>();
         ByteArrayOutputStream array = new ByteArrayOutputStream();
         List<@Nullable Object> row = List.of();
+        boolean mayHaveBlobs = false;
         for (long left = count; left > 0; left--) {
             if (keys.hasNext()) {
                 row = connection.rowIfDefined(query, keys.next().toArray());
@@ -144,6 +149,7 @@ public final class RowListing implements AutoCloseable {
                     return Optional.empty();
                 }
             }
+            mayHaveBlobs = mayHaveBlobs || ListedWrite.mayHaveBlob(json);
             array.write(array.size() == 0 ? '[' : ',');
             array.writeBytes(json);
         }
@@ -153,9 +159,11 @@ public final class RowListing implements AutoCloseable {
         byte[] last = finish(array);
         UUID command = UUID.randomUUID();
         if (parts.isEmpty() && last.length <= MAX_INLINE_BYTES) {
-            return Optional.of(new Listed(form.ofRows(last), command, parts));
+            return Optional.of(new Listed(form.ofRows(last, mayHaveBlobs), command, parts));
         }
-        return spool(last, parts) ? Optional.of(new Listed(form.ofParts(command), command, parts)) : Optional.empty();
+        return spool(last, parts)
+                ? Optional.of(new Listed(form.ofParts(command, mayHaveBlobs), command, parts))
+                : Optional.empty();
     }
 
     private static byte[] finish(ByteArrayOutputStream array) {

@@ -141,18 +141,23 @@ public final class ListedWrite {
 
     /** Selects a row by its key, as the bytes of a JSON array. A text that is not valid UTF-8 would change in Java. */
     public String rowQuery() {
-        String values = columns.stream().map(ListedWrite::encoded).collect(Collectors.joining(" || ',' || "));
-        return table.ofRow(List.of("CAST('[' || " + values + " || ']' AS BLOB)"));
+        String values = columns.stream().map(ListedWrite::encoded).collect(Collectors.joining(", "));
+        return table.ofRow(List.of("CAST(json_array(" + values + ") AS BLOB)"));
     }
 
-    /** JSON has no blobs, so each becomes an array. {@code quote} keeps all digits of a real. */
+    /** JSON has no blobs, so each becomes an array. */
     private static String encoded(String column) {
-        return "CASE typeof(%1$s) WHEN 'null' THEN 'null' WHEN 'text' THEN json_quote(%1$s)".formatted(column)
-                + " WHEN 'blob' THEN '[\"' || hex(%1$s) || '\"]' ELSE quote(%1$s) END".formatted(column);
+        return "iif(typeof(%1$s) = 'blob', json_array(hex(%1$s)), %1$s)".formatted(column);
     }
 
-    private static String decoded(int column) {
-        return "coalesce(unhex(value ->> '$[%1$d][0]'), value ->> %1$d) AS %2$s".formatted(column, alias(column));
+    /** Whether a result of the {@link #rowQuery} may have a blob. Rows without any are read in half the time. */
+    public static boolean mayHaveBlob(byte[] row) {
+        return IntStream.range(1, row.length).anyMatch(at -> row[at] == '[');
+    }
+
+    private static String decoded(int column, boolean mayBeBlob) {
+        String value = mayBeBlob ? "coalesce(unhex(value ->> '$[%1$d][0]'), value ->> %1$d)" : "value ->> %1$d";
+        return value.formatted(column) + " AS " + alias(column);
     }
 
     private static String alias(int column) {
@@ -160,27 +165,28 @@ public final class ListedWrite {
     }
 
     /** Returns the write, given a JSON array of what the {@link #rowQuery} has selected, in the order of the rows. */
-    public Statement ofRows(byte[] array) {
+    public Statement ofRows(byte[] array, boolean mayHaveBlobs) {
         return reading(
                 SqlFragment.of("SELECT")
                         .then(SqlFragment.parameter(given.size()))
                         .then("AS bytes"),
-                array);
+                array,
+                mayHaveBlobs);
     }
 
     /** Like {@link #ofRows}, for arrays that are stored as the parts of a command. */
-    public Statement ofParts(UUID command) {
+    public Statement ofParts(UUID command, boolean mayHaveBlobs) {
         SqlFragment arrays = SqlFragment.of("SELECT bytes FROM main." + CommandParts.TABLE + " WHERE command =")
                 .then(SqlFragment.parameter(given.size()))
                 .then("ORDER BY number");
-        return reading(arrays, command.toString());
+        return reading(arrays, command.toString(), mayHaveBlobs);
     }
 
-    private Statement reading(SqlFragment arrays, Object parameter) {
+    private Statement reading(SqlFragment arrays, Object parameter, boolean mayHaveBlobs) {
         List<@Nullable Object> values = new ArrayList<>(given);
         values.add(parameter);
         String results = IntStream.range(0, columns.size())
-                .mapToObj(ListedWrite::decoded)
+                .mapToObj(column -> decoded(column, mayHaveBlobs))
                 .collect(Collectors.joining(", "));
         SqlFragment rows = SqlFragment.of("SELECT " + results + " FROM (")
                 .then(arrays)
