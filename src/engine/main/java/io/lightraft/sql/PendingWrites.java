@@ -141,7 +141,7 @@ final class PendingWrites {
             return Optional.empty();
         }
         Command command = CommandCodec.decode(encoded.duplicate());
-        return command instanceof Command.Assembled whole
+        return command instanceof Command.Assembled whole && !whole.onlyDrops()
                 ? assemble(whole, SqliteConnections.jdbc(reader.connection))
                 : Optional.of(command);
     }

@@ -45,7 +45,7 @@ final class LoadWatch {
             seen.put(part.command(), CommandCodec.isLoad(part.bytes(), 0));
         }
         return command instanceof Command.Assembled whole
-                && whole.parts() != Integer.MAX_VALUE // this value means that the sender gave up
+                && !whole.onlyDrops()
                 && seen.getOrDefault(whole.command(), true);
     }
 }

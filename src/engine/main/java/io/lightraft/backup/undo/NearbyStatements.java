@@ -68,7 +68,7 @@ public final class NearbyStatements {
 
     private void add(CommittedEntry entry, long clockMillis) {
         Command command = BackupLog.command(entry);
-        if (command instanceof Command.Load || command instanceof Command.Assembled) {
+        if (command instanceof Command.Load || (command instanceof Command.Assembled whole && !whole.onlyDrops())) {
             String text = command instanceof Command.Load
                     ? StatementText.LOAD
                     : "(a database load, an import or a very long write)";

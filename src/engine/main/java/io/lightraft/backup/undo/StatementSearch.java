@@ -65,7 +65,9 @@ public final class StatementSearch implements AutoCloseable {
             Command command = BackupLog.command(entry);
             Matches inLog = new Matches(entry.index(), clockMillis);
             EntryStatements.list(command, inLog);
-            if (!inLog.kept.isEmpty() || command instanceof Command.Assembled || command instanceof Command.Load) {
+            if (!inLog.kept.isEmpty()
+                    || (command instanceof Command.Assembled whole && !whole.onlyDrops())
+                    || command instanceof Command.Load) {
                 Matches replayed = new Matches(entry.index(), clockMillis);
                 Outcome outcome = replay(entry, replayed);
                 (outcome == null ? inLog : replayed).report(outcome, found);

@@ -181,7 +181,7 @@ public final class Undo {
     }
 
     private static boolean mayChangeSchema(Command command) {
-        if (command instanceof Command.Assembled || command instanceof Command.Load) {
+        if ((command instanceof Command.Assembled whole && !whole.onlyDrops()) || command instanceof Command.Load) {
             return true;
         }
         List<Statement> statements = new ArrayList<>();

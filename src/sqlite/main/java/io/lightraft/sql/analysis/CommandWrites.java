@@ -105,6 +105,7 @@ public final class CommandWrites {
 
     private static boolean affectsNoQuery(Command command) {
         return command instanceof Command.Part
+                || (command instanceof Command.Assembled whole && whole.onlyDrops())
                 || command instanceof Command.HashContent
                 || (command instanceof Command.Register register && register.isOfSchemaLock());
     }
@@ -143,7 +144,7 @@ public final class CommandWrites {
         }
         TableSet writes = writes(text);
         if (writes.isAll() && compiled <= MAX_COMPILED && staysInItsTable(text)) {
-            addIfIsolated(text.head());
+            addIfIsolated(SqlHead.of(sql));
         } else {
             written = written.union(writes);
         }
@@ -151,11 +152,13 @@ public final class CommandWrites {
 
     /**
      * Whether a statement whose program tells nothing writes only its own table, if that is isolated. A change of rows may
-     * name a table or column that an earlier statement adds. A renamed table gets the children of its new name.
+     * name a table or column that an earlier statement adds, or read its rows from the stored parts, which clients
+     * may not. A renamed table gets the children of its new name.
      */
     private boolean staysInItsTable(SqlText text) {
         if (text.kind() != SqlText.Kind.WRITE) {
-            return false;
+            SqlHead head = SqlHead.of(text.sql());
+            return text.kind() == SqlText.Kind.REFUSED && head.countsRows() && !head.changesSchema();
         } else if (text.head().verb().equals("ALTER")) {
             return SqlLexer.tokens(text.sql()).stream().map(Token::text).noneMatch(catalog::mayPassOnWrites);
         }

@@ -26,6 +26,8 @@ public final class Deletions {
             return build.step() == Step.ABANDON || build.step() == Step.CLEAN_UP;
         } else if (command instanceof Command.Register register) {
             return register.isOfSchemaLock();
+        } else if (command instanceof Command.Assembled whole) {
+            return whole.onlyDrops();
         }
         Set<String> verbs = writingVerbs(command);
         return !verbs.isEmpty() && DELETING.containsAll(verbs);

@@ -100,7 +100,16 @@ public sealed interface Command {
     record Part(UUID command, int number, byte[] bytes) implements Command {}
 
     /** Runs the command whose encoding consists of the parts 0 to {@code parts - 1}. */
-    record Assembled(UUID command, int parts) implements Command {}
+    record Assembled(UUID command, int parts) implements Command {
+        /** Returns a command that only drops the parts, as its count is never complete. */
+        public static Assembled dropping(UUID command) {
+            return new Assembled(command, Integer.MAX_VALUE);
+        }
+
+        public boolean onlyDrops() {
+            return parts == Integer.MAX_VALUE;
+        }
+    }
 
     /**
      * Replaces the whole database. Lightraft's own tables stay as they are.

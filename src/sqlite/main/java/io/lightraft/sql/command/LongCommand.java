@@ -73,8 +73,8 @@ public final class LongCommand {
             }
             underWay.forEach(last -> await(last, log, deadline));
         } catch (RuntimeException e) {
-            // This part count can never be complete, so the nodes drop the parts. Nobody waits for the entry.
-            log.append(CommandCodec.encode(new Command.Assembled(id, Integer.MAX_VALUE)), false);
+            // Nobody waits for this entry.
+            log.append(CommandCodec.encode(Command.Assembled.dropping(id)), false);
             throw e;
         }
         return log.append(CommandCodec.encode(new Command.Assembled(id, count)), true);

@@ -13,6 +13,7 @@ import io.lightraft.sql.text.SqlTexts;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -147,6 +148,19 @@ class CommandWritesTests {
         assertThat(writes(importInto("fresh", "CREATE TABLE fresh(a)"))).hasToString("[fresh, sqlite_sequence]");
         assertThat(Stream.of("parent", "child", "search").map(table -> writes(importInto(table))))
                 .containsOnly(TableSet.ALL);
+    }
+
+    @Test
+    void aWriteOfRowsFromStoredPartsAndTheirRemovalAffectOnlyItsTable() {
+        Command drop = Command.Assembled.dropping(UUID.randomUUID());
+
+        assertThat(writes(fromParts("other"), drop)).hasToString("[other, sqlite_sequence]");
+        assertThat(writes(fromParts("child"))).isEqualTo(TableSet.ALL);
+    }
+
+    private static Command fromParts(String table) {
+        String sql = "/* original */ INSERT INTO " + table + "(rowid) SELECT number FROM main._lightraft_parts";
+        return new Command.Write(List.of(Statement.of(sql)), Command.Mode.EACH);
     }
 
     @Test
