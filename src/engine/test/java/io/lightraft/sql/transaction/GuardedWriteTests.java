@@ -153,6 +153,34 @@ class GuardedWriteTests {
         leader.awaitUntil(() -> commands().stream().anyMatch(Command.Assembled.class::isInstance));
     }
 
+    @Test
+    void aWriteOfManyColumnsIsListedToo() {
+        String columns =
+                IntStream.range(0, 300).mapToObj(i -> "c" + i + " DEFAULT " + i).collect(Collectors.joining(", "));
+        leader.client("CREATE TABLE wide(k UNIQUE, " + columns + ")");
+        Client other = leader.client(BEGIN, "UPDATE item SET n = 0 WHERE id = 1");
+        Client batch = leader.client(
+                BEGIN, "INSERT INTO wide(k) SELECT n FROM item WHERE id = 1 ON CONFLICT DO UPDATE SET c0 = 1");
+        CompletableFuture<String> waiting = leader.start(() -> batch.ask("DELETE FROM item WHERE id = 1"));
+        other.run("COMMIT");
+        waiting.join();
+
+        assertThat(batch.run("COMMIT").rows("SELECT k, c126, c299 FROM wide")).isEqualTo("1:126:299");
+    }
+
+    @Test
+    void aRowThatIsTooLargeToListKeepsItsGuardAndItsTransaction() {
+        Client other = leader.client(BEGIN, "INSERT INTO stamped(k) VALUES(3)");
+        Client batch = leader.client(
+                BEGIN, "INSERT INTO copy(k, v) VALUES(3, zeroblob(17000000)) ON CONFLICT DO UPDATE SET n = 1");
+        CompletableFuture<String> waiting = leader.start(() -> batch.ask("INSERT INTO stamped(k) VALUES(3)"));
+        other.run("ROLLBACK");
+
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(batch.run("COMMIT").rows("SELECT length(v) FROM copy WHERE k = 3"))
+                .isEqualTo("17000000");
+    }
+
     private List<Command> commands() {
         return leader.log.entries().stream()
                 .map(entry -> CommandCodec.decode(entry.command()))

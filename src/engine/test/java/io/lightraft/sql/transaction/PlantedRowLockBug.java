@@ -34,8 +34,8 @@ enum PlantedRowLockBug {
             "rows/WriteLocks.java", "!isOwn || !locksNewRowsLast", "isOwn && !locksNewRowsLast", "triggers that count"),
     LISTED_ROWS_ARE_NOT_COMPARED(
             "replay/RowListing.java",
-            "written.last().equals(written.hash(before, touched, planner, rows))",
-            "true",
+            "ran(replacement.position, written.hash(before, touched, planner, rows))",
+            "size() >= 0",
             "writes that take guards"),
     A_DEADLOCK_ALSO_ENDS_THE_WAITER(
             "leader/LockWaits.java",

@@ -7,34 +7,35 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.RowListing;
 import io.lightraft.sql.transaction.report.WaitReason;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Stores the listed rows of a transaction on all nodes until it ends. If its leader fails first, they expire. */
-record StoredParts(LeaderTransaction transaction, LeaderServices leader) implements RowListing.PartLog {
-    /** For one part, which may have to wait for the holder of the write lock. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+/**
+ * Stores the listed rows of a transaction on all nodes until it ends. If its leader fails first, they expire.
+ *
+ * @param timeout for each part, which may have to wait for the holder of the write lock
+ */
+record StoredParts(LeaderTransaction transaction, LeaderServices leader, Duration timeout)
+        implements RowListing.PartLog {
+    /** Outlasts most holders of the write lock. Nobody waits for it. */
+    private static final Duration DROP_TIMEOUT = Duration.ofMinutes(10);
 
     @Override
     public boolean append(Command.Part part) throws TransactionEndedException {
         if (part.number() == 0) {
-            UUID command = part.command();
-            transaction.afterEnd(() -> drop(command));
+            Command drop = Command.Assembled.dropping(part.command());
+            transaction.afterEnd(() -> propose(drop, DROP_TIMEOUT));
         }
         try {
-            transaction.await(WaitReason.LEADER, propose(part), TIMEOUT);
+            transaction.await(WaitReason.LEADER, propose(part, timeout), timeout);
             return true;
-        } catch (ReplicaException e) {
+        } catch (ReplicaException.DiskFull e) {
             return false;
+        } catch (ReplicaException.OutcomeUnknown e) {
+            throw new ReplicaException.Busy("busy: the deadline passed. The statement was not run; retry it.");
         }
     }
 
-    /** This count of parts is never complete, so the nodes drop them. Nobody waits for that. */
-    private void drop(UUID command) {
-        propose(new Command.Assembled(command, Integer.MAX_VALUE));
-    }
-
-    private CompletableFuture<?> propose(Command command) {
-        return leader.replicator().propose(CommandCodec.encode(command), TIMEOUT);
+    private CompletableFuture<?> propose(Command command, Duration limit) {
+        return leader.replicator().propose(CommandCodec.encode(command), limit);
     }
 }

@@ -77,12 +77,14 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
             transaction.releaseLock(); // the replay begins without its writes
         }
         TransactionRecord record = transaction.record();
-        long maxBytes = Math.min(leader.maxLoggedBytes(), leader.spareDiskBytes() / COPIES_ON_DISK);
+        long maxBytes =
+                Math.min(leader.maxLoggedBytes() - record.bytesInParts(), leader.spareDiskBytes() / COPIES_ON_DISK);
+        StoredParts parts = new StoredParts(transaction, leader, deadline.remainingWithGrace());
         transaction.beginListing();
         try (RowListing listing = new RowListing(record, leader.machine().file(), maxBytes)) {
             takeLock(LockReason.UNREPEATABLE_WRITE, replayer -> replayer.replayAllWith(listing), deadline);
             transaction.releaseLock();
-            listing.replaceWrites(new StoredParts(transaction, leader));
+            listing.replaceWrites(parts);
         } finally {
             transaction.endListing();
         }

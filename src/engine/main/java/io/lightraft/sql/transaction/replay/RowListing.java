@@ -4,6 +4,7 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
@@ -44,7 +45,7 @@ public final class RowListing implements AutoCloseable {
 
     /** Where parts go. */
     public interface PartLog {
-        /** Returns once this node has applied the part, or false if that has failed. */
+        /** Returns once this node has applied the part, or false if the disk is full. After other failures it throws. */
         boolean append(Command.Part part) throws TransactionEndedException;
     }
 
@@ -77,7 +78,7 @@ public final class RowListing implements AutoCloseable {
      */
     StatementResult run(TransactionConnection connection, int position, Replayer.Run original, Replayer.Run unchecked)
             throws SQLException, TransactionLost, TransactionEndedException {
-        WrittenRows written = record.unstable().takeUntried(position).orElse(null);
+        WrittenRows written = record.unstable().untriedAt(position).orElse(null);
         if (written == null) {
             return original.run();
         }
@@ -87,6 +88,7 @@ public final class RowListing implements AutoCloseable {
                 .filter(listed -> listed.isFullyReported() || record.reads().isEmpty()) // one might answer differently
                 .orElse(null);
         if (form == null) {
+            record.unstable().keepGuarded(position);
             return original.run();
         }
         Counts before = connection.counts();
@@ -110,6 +112,7 @@ public final class RowListing implements AutoCloseable {
         if (replacement.isPresent() && doesTheSame(connection, replacement.get(), result, written)) {
             replacements.add(replacement.get());
         } else {
+            record.unstable().keepGuarded(position);
             execute(connection, "ROLLBACK TO", before);
             result = original.run();
         }
@@ -134,15 +137,15 @@ public final class RowListing implements AutoCloseable {
         String query = form.rowQuery();
         List<RowSpool.Slice> parts = new ArrayList<>();
         ByteArrayOutputStream array = new ByteArrayOutputStream();
-        List<@Nullable Object> row = List.of();
+        byte[] json = new byte[0];
         boolean mayHaveBlobs = false;
         for (long left = count; left > 0; left--) {
             if (keys.hasNext()) {
-                row = connection.rowIfDefined(query, keys.next().toArray());
+                json = read(connection, query, keys.next());
             } else if (!form.mayRepeatRows()) {
                 return Optional.empty();
             }
-            if (row.isEmpty() || !(row.get(0) instanceof byte[] json)) {
+            if (json.length == 0) {
                 return Optional.empty();
             } else if (array.size() > 0 && array.size() + json.length + "[]".length() > Command.PART_BYTES) {
                 if (!spool(finish(array), parts)) {
@@ -164,6 +167,19 @@ public final class RowListing implements AutoCloseable {
         return spool(last, parts)
                 ? Optional.of(new Listed(form.ofParts(command, mayHaveBlobs), command, parts))
                 : Optional.empty();
+    }
+
+    /** Returns nothing if the row is gone, or too large for JSON. */
+    private static byte[] read(TransactionConnection connection, String query, List<@Nullable Object> key)
+            throws SQLException {
+        try {
+            return ListedWrite.joined(connection.rowIfDefined(query, key.toArray()));
+        } catch (SQLException e) {
+            if (SqlErrors.isPrimary(e, SqlErrors.TOO_BIG)) {
+                return new byte[0];
+            }
+            throw e;
+        }
     }
 
     private static byte[] finish(ByteArrayOutputStream array) {
@@ -211,7 +227,7 @@ public final class RowListing implements AutoCloseable {
             StatementResult own = connection.write(replacement.statement);
             return !(own instanceof StatementResult.Failed)
                     && ExpectedResult.of(result).matches(own)
-                    && written.last().equals(written.hash(before, touched, planner, rows));
+                    && record.unstable().ran(replacement.position, written.hash(before, touched, planner, rows));
         } finally {
             connection.onRowChanged(null);
         }
@@ -220,13 +236,22 @@ public final class RowListing implements AutoCloseable {
     /** Changes the record. Its transaction must have given up the write lock, so that the parts can be applied. */
     public void replaceWrites(PartLog log) throws TransactionEndedException {
         for (Replacement replacement : replacements) {
-            for (int number = 0; number < replacement.listed.parts.size(); number++) {
-                if (!log.append(part(replacement.listed, number))) {
-                    return;
-                }
+            if (store(replacement.listed, log)) {
+                record.replaceGuarded(replacement.position, replacement.statement);
+            } else {
+                record.unstable().keepGuarded(replacement.position);
             }
-            record.replaceGuarded(replacement.position, replacement.statement);
         }
+    }
+
+    private boolean store(Listed listed, PartLog log) throws TransactionEndedException {
+        for (int number = 0; number < listed.parts.size(); number++) {
+            if (!log.append(part(listed, number))) {
+                return false;
+            }
+            record.addPart(listed.parts.get(number).length());
+        }
+        return true;
     }
 
     @Override

@@ -111,6 +111,7 @@ public final class TransactionRecord {
     private boolean isOneStatement;
     private boolean hasWaitedForTable;
     private long replayNanos;
+    private long bytesInParts;
     private @Nullable RollbackRecovery recovery;
 
     /** The generation of the schema at its first statement. */
@@ -571,6 +572,15 @@ public final class TransactionRecord {
             log.replace(position, listed);
         }
         unstable.removeGuarded(position);
+    }
+
+    /** Returns the size of the listed rows that the nodes store for it. */
+    public long bytesInParts() {
+        return bytesInParts;
+    }
+
+    void addPart(long bytes) {
+        bytesInParts += bytes;
     }
 
     /** Notes a table that a write without a plan affects. */

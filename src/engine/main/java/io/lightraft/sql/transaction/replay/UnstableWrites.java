@@ -103,14 +103,20 @@ public final class UnstableWrites {
         return !untried.isEmpty();
     }
 
-    /** Returns the guarded write at a position, unless it was returned before or can't be listed. */
-    Optional<WrittenRows> takeUntried(int position) {
-        return untried.remove(position) ? at(position) : Optional.empty();
+    /** Returns the guarded write at a position, unless it can't be listed. */
+    Optional<WrittenRows> untriedAt(int position) {
+        return untried.contains(position) ? at(position) : Optional.empty();
+    }
+
+    /** Notes that the write at a position has to stay as it is. */
+    void keepGuarded(int position) {
+        untried.remove(position);
     }
 
     /** Notes that the write at a position now lists its rows. */
     void removeGuarded(int position) {
         guarded.remove(position);
+        untried.remove(position);
         if (at(position)
                 .filter(write -> write.plan().effects().writtenByTriggers().isEmpty())
                 .isPresent()) {

@@ -3,9 +3,11 @@ package io.lightraft.sql.transaction.rewrite;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.text.Token;
+import java.io.ByteArrayOutputStream;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class ListedWrite {
     /** The alias of the listed rows. */
     private static final String ROWS = Token.quoted("listed rows");
+
+    /** What a function of SQLite takes at most. */
+    private static final int MAX_ARGUMENTS = 100;
 
     private final WriteText write;
     private final TableShape table;
@@ -139,10 +144,31 @@ public final class ListedWrite {
                 && !effects.mayReplaceRowsOf(table.name());
     }
 
-    /** Selects a row by its key, as the bytes of a JSON array. A text that is not valid UTF-8 would change in Java. */
+    /** Selects a row by its key, as the bytes of JSON arrays. A text that is not valid UTF-8 would change in Java. */
     public String rowQuery() {
-        String values = columns.stream().map(ListedWrite::encoded).collect(Collectors.joining(", "));
-        return table.ofRow(List.of("CAST(json_array(" + values + ") AS BLOB)"));
+        List<String> arrays = new ArrayList<>();
+        for (int from = 0; from < columns.size(); from += MAX_ARGUMENTS) {
+            arrays.add(columns.stream()
+                    .skip(from)
+                    .limit(MAX_ARGUMENTS)
+                    .map(ListedWrite::encoded)
+                    .collect(Collectors.joining(", ", "CAST(json_array(", ") AS BLOB)")));
+        }
+        return table.ofRow(arrays);
+    }
+
+    /** Makes one JSON array of a result of the {@link #rowQuery}. It is empty if there is no row. */
+    public static byte[] joined(List<@Nullable Object> arrays) {
+        ByteArrayOutputStream row = new ByteArrayOutputStream();
+        for (Object value : arrays) {
+            byte[] array = (byte[]) Objects.requireNonNull(value);
+            row.write(row.size() == 0 ? '[' : ',');
+            row.write(array, 1, array.length - "[]".length());
+        }
+        if (row.size() > 0) {
+            row.write(']');
+        }
+        return row.toByteArray();
     }
 
     /** JSON has no blobs, so each becomes an array. */
@@ -150,7 +176,7 @@ public final class ListedWrite {
         return "iif(typeof(%1$s) = 'blob', json_array(hex(%1$s)), %1$s)".formatted(column);
     }
 
-    /** Whether a result of the {@link #rowQuery} may have a blob. Rows without any are read in half the time. */
+    /** Whether a {@link #joined} row may have a blob. Rows without any are read in half the time. */
     public static boolean mayHaveBlob(byte[] row) {
         return IntStream.range(1, row.length).anyMatch(at -> row[at] == '[');
     }
@@ -164,7 +190,7 @@ public final class ListedWrite {
         return Token.quoted("listed " + column);
     }
 
-    /** Returns the write, given a JSON array of what the {@link #rowQuery} has selected, in the order of the rows. */
+    /** Returns the write, given a JSON array of the {@link #joined} rows in their order. */
     public Statement ofRows(byte[] array, boolean mayHaveBlobs) {
         return reading(
                 SqlFragment.of("SELECT")
