@@ -162,7 +162,8 @@ public final class WriteLocks {
     private long countLocks(TouchedRows touched) throws SQLException {
         long count = 0;
         for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
-            long perRow = 1 + planner.table(rows.getKey()).map(this::keysPerRow).orElse(0);
+            long perRow =
+                    1L + planner.table(rows.getKey()).map(this::keysPerRow).orElse(0);
             count += perRow * rows.getValue().rowids.size();
         }
         return count;
