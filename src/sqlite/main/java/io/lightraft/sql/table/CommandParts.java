@@ -12,7 +12,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * Stores the parts of commands that are too long for one entry, until the command is run. A transaction also keeps
- * rows here, which one of its logged statements reads. A command's parts are dropped if no new part has arrived for an hour, by the log's clock. Used on the apply thread.
+ * rows here, which one of its logged statements reads. A command's parts are dropped if no new part has arrived for an hour,
+ * by the log's clock.
  */
 public final class CommandParts {
 

@@ -146,6 +146,9 @@ public final class RowLocks {
         }
 
         public boolean guardsBlockOthers() {
+            if (!used) {
+                return false;
+            }
             synchronized (table) {
                 return table.guardsBlockOthers(this);
             }

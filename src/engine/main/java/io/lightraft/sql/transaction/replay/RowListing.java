@@ -189,7 +189,7 @@ public final class RowListing implements AutoCloseable {
         return json;
     }
 
-    /** Returns false if there is no room for the part. */
+    /** Returns false if the part exceeds a size limit, or can't be written. */
     private boolean spool(byte[] part, List<RowSpool.Slice> parts) {
         if (part.length > Command.PART_BYTES || spool.size() + part.length > maxBytes) {
             return false;

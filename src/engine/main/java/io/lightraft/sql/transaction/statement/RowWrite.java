@@ -609,7 +609,7 @@ final class RowWrite {
         attempt.keep(trial.run(), Footprint.ofRows(attempt.analysis(), plan, covering), Optional.of(plan));
     }
 
-    private void reserveRowids(Trial trial, TableShape table) throws SQLException {
+    private void reserveRowids(Trial trial, TableShape table) {
         String name = table.definition().name();
         TransactionRowids rowids = record.rowids();
         boolean hasManyOwnRowids = trial.touched().countIn(table) > WritePlan.MAX_LISTED_ROWS
