@@ -36,7 +36,7 @@ enum PlantedRowLockBug {
             "replay/RowListing.java",
             "ran(replacement.position, written.hash(before, touched, planner, rows))",
             "size() >= 0",
-            "writes that take guards"),
+            "triggers that see skipped rows"),
     A_DEADLOCK_ALSO_ENDS_THE_WAITER(
             "leader/LockWaits.java",
             "transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());",

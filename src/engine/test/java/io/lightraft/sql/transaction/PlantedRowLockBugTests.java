@@ -43,7 +43,9 @@ class PlantedRowLockBugTests {
     /** Is loaded together with the bug. */
     public static final class Search {
 
-        private static final int SEEDS = 25;
+        /** Requests that wake up together race, so a script that finds a bug may miss it the next time. */
+        private static final int SEEDS = 100;
+
         private static final int TURNS = 150;
 
         private Search() {}
@@ -54,7 +56,7 @@ class PlantedRowLockBugTests {
                     .findFirst()
                     .orElseThrow();
             for (long seed = 1; seed <= SEEDS; seed++) {
-                // The same scripts that pass without a bug.
+                // The first ones are the scripts that pass without a bug.
                 Random random = new Random(new Random(seed).nextLong() + name.hashCode());
                 Script script = Script.generate(
                         subject, Collections.nCopies(3 + (int) (seed % 3), Mode.READ_COMMITTED), TURNS, random);
