@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A write that takes guards is committed as it ran, although others change its tables before that. */
 @LongRunning
@@ -31,7 +32,7 @@ class GuardedWriteTests {
                    (SELECT group_concat(concat_ws(' ', a, b, n)) FROM pair),
                    (SELECT group_concat(concat_ws(' ', id, k, n, edits)) FROM stamped WHERE k > 0),
                    (SELECT count(*) || ' ' || total(k) FROM audit WHERE k > 0),
-                   (SELECT count(*) FROM words('item')),
+                   (SELECT count(*) || ' ' || total(rowid) FROM words('item')),
                    (SELECT sum(n) FROM item WHERE id > 1)""";
 
     private ScriptedLeader leader;
@@ -55,6 +56,14 @@ class GuardedWriteTests {
                 "CREATE TRIGGER summed AFTER INSERT ON sale BEGIN UPDATE pair SET n = n + new.n WHERE a = 1; END",
                 "CREATE TRIGGER found AFTER INSERT ON note"
                         + " BEGIN INSERT INTO words(rowid, body) VALUES(new.rowid, new.body); END",
+                "CREATE VIEW priced AS SELECT k, v, copy.n, item.n AS price FROM copy, item WHERE item.id = 1 AND k > 0",
+                "CREATE TRIGGER added INSTEAD OF INSERT ON priced BEGIN INSERT INTO audit VALUES(new.k); END",
+                "CREATE TRIGGER changed INSTEAD OF UPDATE ON priced"
+                        + " BEGIN UPDATE copy SET v = new.v, n = new.n WHERE k = old.k; END",
+                "CREATE TRIGGER removed INSTEAD OF DELETE ON priced BEGIN DELETE FROM copy WHERE k = old.k; END",
+                "CREATE TABLE doubled(k UNIQUE ON CONFLICT ROLLBACK)",
+                "CREATE TRIGGER twice AFTER INSERT ON doubled BEGIN UPDATE doubled SET k = -2 * k WHERE rowid = new.rowid;"
+                        + " INSERT INTO audit VALUES(new.k); END",
                 "WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT " + ROWS
                         + ") INSERT INTO item SELECT i, i FROM s",
                 "INSERT INTO copy VALUES(1, 'one', 1), (2, 'two', 2)",
@@ -92,6 +101,18 @@ class GuardedWriteTests {
                         "UPDATE pair SET n = item.n + 1 FROM item WHERE item.id = a",
                         "INSERT INTO stamped(k, n) SELECT id + 2, n FROM item",
                         "INSERT INTO stamped(k, n) SELECT id, n FROM item WHERE 1 ON CONFLICT(k) DO UPDATE SET n = excluded.n",
+                        "REPLACE INTO item SELECT id % 50 + 2, n FROM item ORDER BY id DESC",
+                        "INSERT INTO pair SELECT id, 'x', n + 1 FROM item WHERE 1"
+                                + " ON CONFLICT DO UPDATE SET n = excluded.n WHERE a = 1",
+                        "INSERT INTO doubled SELECT n FROM item",
+                        "INSERT INTO copy SELECT id + 2, iif(id = 1, printf('%.*c', 3000000, 'x') || n, ''), n FROM item",
+                        "UPDATE copy SET n = n + 1 WHERE k = 1 RETURNING (SELECT sum(item.n) FROM item)",
+                        "INSERT INTO copy(k) VALUES(3) RETURNING rowid, (SELECT count(*) FROM copy)",
+                        "INSERT INTO priced(k) SELECT n FROM item",
+                        "UPDATE priced SET n = n + price",
+                        "DELETE FROM priced WHERE k = price",
+                        "INSERT INTO words(rowid, body) SELECT id, 'item' FROM item WHERE n < 99999",
+                        "INSERT INTO words SELECT 'item' FROM item WHERE n < 99999",
                         "INSERT INTO sale SELECT n FROM item",
                         "INSERT INTO note SELECT 'item ' || n FROM item WHERE n < 99999")
                 .map(sql -> Named.of(sql.substring(0, Math.min(sql.length(), 120)), sql));
@@ -124,6 +145,53 @@ class GuardedWriteTests {
 
         assertThat(nested).isCompletedWithValue(Answer.OK);
         assertThat(outer.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
+    }
+
+    @Test
+    void aReplaceThatWritesAUniqueKeyTwiceIsListedToo() {
+        afterAWaitForTheTransactionThatChangesThem(
+                "REPLACE INTO copy SELECT id % 50 + 1, 'new', n FROM item ORDER BY id DESC");
+    }
+
+    @Test
+    void aSubqueryInReturningSeesTheWrite() {
+        assertThat(leader.client(BEGIN, "UPDATE copy SET n = 10 WHERE k = 2")
+                        .askBriefly("UPDATE copy SET n = 5 WHERE k = 1 RETURNING k, (SELECT sum(n) FROM copy)"))
+                .isEqualTo("[1:15]");
+    }
+
+    @Test
+    void theRandomNumbersThatItHasReturnedAreCommitted() {
+        Client client = leader.client(BEGIN);
+        String returned = client.rows("UPDATE copy SET n = random() RETURNING n + 0 * (SELECT random() WHERE k)");
+
+        assertThat(client.run("COMMIT").rows("SELECT n FROM copy")).isEqualTo(returned);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO pair SELECT id, 'y', n FROM item",
+                "DELETE FROM pair WHERE b = 'z' AND a IN (SELECT n FROM item)"
+            })
+    void withMoreRowsWithoutRowidsThanItCanLock(String write) {
+        leader.client("INSERT INTO pair SELECT id, 'z', n FROM item");
+        leader.server.rowLocks().setCapacity(ROWS);
+
+        afterAWaitForTheTransactionThatChangesThem(write);
+    }
+
+    @Test
+    void aDeleteOfRowsThatItCouldNotLockLosesNoUpdateOfThem() {
+        leader.client("INSERT INTO pair SELECT id, 'z', n FROM item");
+        leader.server.rowLocks().setCapacity(ROWS);
+        Client other = leader.client(BEGIN, "UPDATE item SET n = 0 WHERE id = 1");
+        Client purge = leader.client(BEGIN, "DELETE FROM pair WHERE b = 'z' AND n > 0");
+        CompletableFuture<String> waiting = leader.start(() -> purge.ask("DELETE FROM item WHERE id = 1"));
+        other.run("UPDATE pair SET n = 0 WHERE a = 7 AND b = 'z'", "COMMIT");
+        waiting.join();
+
+        assertThat(purge.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
     }
 
     @Test

@@ -223,7 +223,12 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Begins a query whose rows are too many for {@link #read}. */
     public PagedQuery openQuery(RecordedStatement recorded) throws SQLException {
-        return runner.openQuery(recorded);
+        return runner.open(recorded, /* writes= */ false);
+    }
+
+    /** Begins a write that has succeeded before, for the rows that it returns. Nothing checks it, so it must be undone. */
+    public PagedQuery openWrite(RecordedStatement recorded) throws SQLException {
+        return runner.open(recorded, /* writes= */ true);
     }
 
     static StatementResult checkedRead(StatementResult result) throws TransactionLost {

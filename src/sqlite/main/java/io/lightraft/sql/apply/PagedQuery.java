@@ -25,14 +25,11 @@ public final class PagedQuery implements AutoCloseable {
     private boolean finished;
 
     /** @param refusal the answer, if the query must not run */
-    PagedQuery(WriteConnection writer, NodeFunctions ofNode, Statement statement, @Nullable StatementResult refusal)
-            throws SQLException {
+    PagedQuery(WriteConnection writer, NodeFunctions ofNode, Statement statement, @Nullable StatementResult refusal) {
         this.refusal = refusal;
         this.writer = writer;
         this.ofNode = ofNode;
         this.statement = statement;
-        writer.execute("PRAGMA query_only = 1");
-        ofNode.reading(true);
     }
 
     /** Returns the next rows, up to the one with which they reach that size, or the query's failure. */

@@ -187,10 +187,14 @@ final class StatementRunner implements AutoCloseable {
         return result;
     }
 
-    PagedQuery openQuery(RecordedStatement recorded) throws SQLException {
+    PagedQuery open(RecordedStatement recorded, boolean writes) throws SQLException {
         counts.prepareForStatement();
         functions.use(recorded.moment().clockMillis(), recorded.moment().seed(), 0);
         Statement query = recorded.statement();
+        if (!writes) {
+            writer.execute("PRAGMA query_only = 1");
+            ofNode.reading(true);
+        }
         return new PagedQuery(
                 writer,
                 ofNode,

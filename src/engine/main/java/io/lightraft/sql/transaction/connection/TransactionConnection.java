@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteErrorCode;
@@ -390,6 +391,25 @@ public final class TransactionConnection {
             closePages();
         }
         return page;
+    }
+
+    /**
+     * Runs a write that has succeeded before, for the rows that it returns, however many they are. The caller must undo it.
+     *
+     * @return false if it has failed, or if the receiver has refused a row
+     */
+    public boolean writeForRows(RecordedStatement recorded, Predicate<List<@Nullable Object>> receiver)
+            throws SQLException, CommandExecutor.TransactionLost {
+        areCountsUnsure = true;
+        try (PagedQuery write = executor.openWrite(recorded)) {
+            while (!write.isFinished()) {
+                if (!(watched(() -> write.next(PAGE_BYTES)) instanceof StatementResult.Rows page)
+                        || !page.rows().stream().allMatch(receiver)) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     public boolean hasMorePages() {

@@ -214,7 +214,7 @@ public final class Replayer {
     private StatementResult runWrite(int position, Optional<WritePlan> passesOn, String sql, Run write)
             throws SQLException, TransactionLost, TransactionEndedException {
         return listing.isPresent()
-                ? listing.get().run(connection, position, () -> runAndCheck(position, passesOn, sql, write), write)
+                ? listing.get().run(connection, position, () -> runAndCheck(position, passesOn, sql, write))
                 : runAndCheck(position, passesOn, sql, write);
     }
 

@@ -4,7 +4,6 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.RecordedStatement;
-import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
@@ -15,24 +14,17 @@ import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rows.RowSource;
 import io.lightraft.sql.transaction.rows.TouchedRows;
 import io.lightraft.sql.transaction.rows.WrittenRows;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the guarded writes of a record by {@link ListedWrite}s, so that they need no guards. During a replay each runs
- * in both forms, which must have the same result and leave the same rows.
- *
- * <p>A few rows go into the statement. More go through the log at once, as the parts of a command that is never assembled,
- * and the statement reads them from there. So their size is not limited by any node's heap.
+ * Replaces the guarded writes of a record by {@link ListedWrite}s, so that they need no guards. During a replay each first
+ * returns its rows and is undone. Its listed form must then have the result, and leave the rows, of its first run.
  */
 public final class RowListing implements AutoCloseable {
     /** The original runs again if the listed form differs. */
@@ -40,23 +32,16 @@ public final class RowListing implements AutoCloseable {
 
     private static final String SAVEPOINT = "_lightraft_listing";
 
-    /** About as much as an ordinary statement may have. */
-    private static final int MAX_INLINE_BYTES = 64 << 10;
-
     /** Where parts go. */
     public interface PartLog {
         /** Returns once this node has applied the part, or false if the disk is full. After other failures it throws. */
         boolean append(Command.Part part) throws TransactionEndedException;
     }
 
-    /** @param parts those of the command that the statement reads; empty if it has its rows itself */
-    private record Listed(Statement statement, UUID command, List<RowSpool.Slice> parts) {}
-
-    private record Replacement(int position, RecordedStatement statement, Listed listed) {}
+    private record Replacement(int position, RecordedStatement statement, ListedRows rows) {}
 
     private final TransactionRecord record;
     private final RowSpool spool;
-    private final long maxBytes;
     private final List<Replacement> replacements = new ArrayList<>();
 
     /**
@@ -67,61 +52,31 @@ public final class RowListing implements AutoCloseable {
      */
     public RowListing(TransactionRecord record, Path database, long maxBytes) {
         this.record = record;
-        this.maxBytes = maxBytes;
-        spool = new RowSpool(database);
+        spool = new RowSpool(database, maxBytes);
     }
 
-    /**
-     * Runs the write at a position of the log, and finds its replacement if it is guarded.
-     *
-     * @param unchecked like the original, but without comparing its rows. Those of the replacement are compared instead
-     */
-    StatementResult run(TransactionConnection connection, int position, Replayer.Run original, Replayer.Run unchecked)
+    /** Runs the write at a position of the log, or its replacement if it is guarded and has one. */
+    StatementResult run(TransactionConnection connection, int position, Replayer.Run original)
             throws SQLException, TransactionLost, TransactionEndedException {
-        WrittenRows written = record.unstable().untriedAt(position).orElse(null);
-        if (written == null) {
-            return original.run();
-        }
-        RecordedStatement recorded = record.log().get(position);
-        ListedWrite form = record.planner(connection)
-                .listed(recorded.statement())
-                .filter(listed -> listed.isFullyReported() || record.reads().isEmpty()) // one might answer differently
-                .orElse(null);
-        if (form == null) {
-            record.unstable().keepGuarded(position);
+        UnstableWrites.FirstRun first = record.unstable().untriedAt(position).orElse(null);
+        if (first == null) {
             return original.run();
         }
         Counts before = connection.counts();
         execute(connection, "SAVEPOINT", before);
-        TouchedRows touched = new TouchedRows(Integer.MAX_VALUE);
-        StatementResult result;
-        connection.onRowChanged(touched);
-        try {
-            result = unchecked.run();
-        } finally {
-            connection.onRowChanged(null);
-        }
-        Counts after = connection.counts();
-        if (form.deletes()) {
-            execute(connection, "ROLLBACK TO", before);
-        }
-        Optional<Replacement> replacement = list(
-                        connection, form, written.keysIn(form.table(), touched), after.rowsAffected())
-                .map(listed -> new Replacement(position, withTextOf(recorded, listed.statement), listed));
+        Optional<Replacement> replacement = list(connection, position, first);
         execute(connection, "ROLLBACK TO", before);
-        if (replacement.isPresent() && doesTheSame(connection, replacement.get(), result, written)) {
-            replacements.add(replacement.get());
+        Optional<StatementResult> same =
+                replacement.isPresent() ? runIfSame(connection, replacement.get(), first) : Optional.empty();
+        if (same.isPresent()) {
+            replacements.add(replacement.orElseThrow());
         } else {
             record.unstable().keepGuarded(position);
             execute(connection, "ROLLBACK TO", before);
-            result = original.run();
         }
-        execute(connection, "RELEASE", after);
+        StatementResult result = same.isPresent() ? same.get() : original.run();
+        execute(connection, "RELEASE", connection.counts());
         return result;
-    }
-
-    private static RecordedStatement withTextOf(RecordedStatement original, Statement listed) {
-        return new RecordedStatement(OriginalText.addTo(listed, original.statement()), original.moment());
     }
 
     private static void execute(TransactionConnection connection, String savepointVerb, Counts next)
@@ -130,94 +85,36 @@ public final class RowListing implements AutoCloseable {
         connection.continueFrom(next);
     }
 
-    /** Returns the write of that many rows. Empty if they are not that many, or too large. */
-    private Optional<Listed> list(
-            TransactionConnection connection, ListedWrite form, Iterator<List<@Nullable Object>> keys, long count)
-            throws SQLException {
-        String query = form.rowQuery();
-        List<RowSpool.Slice> parts = new ArrayList<>();
-        ByteArrayOutputStream array = new ByteArrayOutputStream();
-        byte[] json = new byte[0];
-        boolean mayHaveBlobs = false;
-        for (long left = count; left > 0; left--) {
-            if (keys.hasNext()) {
-                json = read(connection, query, keys.next());
-            } else if (!form.mayRepeatRows()) {
-                return Optional.empty();
-            }
-            if (json.length == 0) {
-                return Optional.empty();
-            } else if (array.size() > 0 && array.size() + json.length + "[]".length() > Command.PART_BYTES) {
-                if (!spool(finish(array), parts)) {
-                    return Optional.empty();
-                }
-            }
-            mayHaveBlobs = mayHaveBlobs || ListedWrite.mayHaveBlob(json);
-            array.write(array.size() == 0 ? '[' : ',');
-            array.writeBytes(json);
-        }
-        if (array.size() == 0 || keys.hasNext()) {
+    /** Empty if the write has no listed form, or its rows are too large. The caller must undo what it has written. */
+    private Optional<Replacement> list(TransactionConnection connection, int position, UnstableWrites.FirstRun first)
+            throws SQLException, TransactionLost {
+        RecordedStatement recorded = record.log().get(position);
+        ListedWrite form = record.planner(connection)
+                .listed(recorded.statement(), first.hasHashes())
+                .filter(listed -> listed.isFullyReported() || record.reads().isEmpty()) // one might answer differently
+                .orElse(null);
+        if (form == null) {
             return Optional.empty();
         }
-        byte[] last = finish(array);
-        UUID command = UUID.randomUUID();
-        if (parts.isEmpty() && last.length <= MAX_INLINE_BYTES) {
-            return Optional.of(new Listed(form.ofRows(last, mayHaveBlobs), command, parts));
-        }
-        return spool(last, parts)
-                ? Optional.of(new Listed(form.ofParts(command, mayHaveBlobs), command, parts))
-                : Optional.empty();
+        ListedRows rows = new ListedRows(form, spool);
+        boolean hasAll = connection.writeForRows(
+                new RecordedStatement(form.returningRows(), recorded.moment()),
+                returned -> form.joined(returned).map(rows::add).orElse(false));
+        return (hasAll ? rows.finish() : Optional.<Statement>empty())
+                .map(listed -> OriginalText.addTo(listed, recorded.statement()))
+                .map(listed -> new Replacement(position, new RecordedStatement(listed, recorded.moment()), rows));
     }
 
-    /** Returns nothing if the row is gone, or too large for JSON. */
-    private static byte[] read(TransactionConnection connection, String query, List<@Nullable Object> key)
-            throws SQLException {
-        try {
-            return ListedWrite.joined(connection.rowIfDefined(query, key.toArray()));
-        } catch (SQLException e) {
-            if (SqlErrors.isPrimary(e, SqlErrors.TOO_BIG)) {
-                return new byte[0];
-            }
-            throw e;
-        }
-    }
-
-    private static byte[] finish(ByteArrayOutputStream array) {
-        array.write(']');
-        byte[] json = array.toByteArray();
-        array.reset();
-        return json;
-    }
-
-    /** Returns false if the part exceeds a size limit, or can't be written. */
-    private boolean spool(byte[] part, List<RowSpool.Slice> parts) {
-        if (part.length > Command.PART_BYTES || spool.size() + part.length > maxBytes) {
-            return false;
-        }
-        try {
-            parts.add(spool.add(part));
-            return true;
-        } catch (IOException e) {
-            return false; // the write keeps its guards
-        }
-    }
-
-    private Command.Part part(Listed listed, int number) {
-        try {
-            return new Command.Part(listed.command, number, spool.read(listed.parts.get(number)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private boolean doesTheSame(
-            TransactionConnection connection, Replacement replacement, StatementResult result, WrittenRows written)
+    /** Empty if it does something else than the first run. */
+    private Optional<StatementResult> runIfSame(
+            TransactionConnection connection, Replacement replacement, UnstableWrites.FirstRun first)
             throws SQLException, TransactionLost, TransactionEndedException {
         Counts counts = connection.counts();
-        for (int number = 0; number < replacement.listed.parts.size(); number++) {
-            connection.addPart(part(replacement.listed, number));
+        for (int index = 0; index < replacement.rows.partCount(); index++) {
+            connection.addPart(replacement.rows.part(index));
         }
         connection.continueFrom(counts);
+        WrittenRows written = record.unstable().at(replacement.position).orElseThrow();
         StatementPlanner planner = record.planner(connection);
         RowSource rows = RowSource.of(connection);
         long before = WrittenRows.before(written.plan(), planner, rows);
@@ -225,9 +122,9 @@ public final class RowListing implements AutoCloseable {
         connection.onRowChanged(touched);
         try {
             StatementResult own = connection.write(replacement.statement);
-            return !(own instanceof StatementResult.Failed)
-                    && ExpectedResult.of(result).matches(own)
+            boolean isSame = first.result().matches(own)
                     && record.unstable().ran(replacement.position, written.hash(before, touched, planner, rows));
+            return isSame ? Optional.of(own) : Optional.empty();
         } finally {
             connection.onRowChanged(null);
         }
@@ -236,7 +133,7 @@ public final class RowListing implements AutoCloseable {
     /** Changes the record. Its transaction must have given up the write lock, so that the parts can be applied. */
     public void replaceWrites(PartLog log) throws TransactionEndedException {
         for (Replacement replacement : replacements) {
-            if (store(replacement.listed, log)) {
+            if (store(replacement.rows, log)) {
                 record.replaceGuarded(replacement.position, replacement.statement);
             } else {
                 record.unstable().keepGuarded(replacement.position);
@@ -244,12 +141,13 @@ public final class RowListing implements AutoCloseable {
         }
     }
 
-    private boolean store(Listed listed, PartLog log) throws TransactionEndedException {
-        for (int number = 0; number < listed.parts.size(); number++) {
-            if (!log.append(part(listed, number))) {
+    private boolean store(ListedRows rows, PartLog log) throws TransactionEndedException {
+        for (int index = 0; index < rows.partCount(); index++) {
+            Command.Part part = rows.part(index);
+            if (!log.append(part)) {
                 return false;
             }
-            record.addPart(listed.parts.get(number).length());
+            record.addPart(part.bytes().length);
         }
         return true;
     }

@@ -10,6 +10,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,26 +20,32 @@ final class RowSpool implements AutoCloseable {
     record Slice(long offset, int length) {}
 
     private final Path database;
+    private final long maxBytes;
     private @Nullable FileChannel file;
     private long size;
 
-    RowSpool(Path database) {
+    RowSpool(Path database, long maxBytes) {
         this.database = database;
+        this.maxBytes = maxBytes;
     }
 
-    long size() {
-        return size;
-    }
-
-    Slice add(byte[] bytes) throws IOException {
-        if (file == null) {
-            Path path = Path.of(database + ".rows-" + UUID.randomUUID());
-            file = FileChannel.open(path, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE);
+    /** Empty if they exceed the limit, or can't be written. */
+    Optional<Slice> add(byte[] bytes) {
+        if (size + bytes.length > maxBytes) {
+            return Optional.empty();
         }
-        Channels.newOutputStream(file.position(size)).write(bytes);
+        try {
+            if (file == null) {
+                Path path = Path.of(database + ".rows-" + UUID.randomUUID());
+                file = FileChannel.open(path, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE);
+            }
+            Channels.newOutputStream(file.position(size)).write(bytes);
+        } catch (IOException e) {
+            return Optional.empty(); // the write keeps its guards
+        }
         Slice slice = new Slice(size, bytes.length);
         size += bytes.length;
-        return slice;
+        return Optional.of(slice);
     }
 
     byte[] read(Slice slice) throws IOException {

@@ -30,6 +30,13 @@ public final class UnstableWrites {
         }
     }
 
+    /**
+     * What {@link RowListing} needs to know of a guarded write that has succeeded.
+     *
+     * @param hasHashes whether the transaction has a hash of each row that it has changed in its table
+     */
+    public record FirstRun(ExpectedResult result, boolean hasHashes) {}
+
     /** What {@link #rollBack} takes. */
     record Tables(Map<String, Table> ofTriggers, Map<String, Table> guarded) {}
 
@@ -43,7 +50,7 @@ public final class UnstableWrites {
     private final NavigableSet<Integer> guarded = new TreeSet<>();
 
     /** Those of them that {@link RowListing} has yet to try. */
-    private final NavigableSet<Integer> untried = new TreeSet<>();
+    private final NavigableMap<Integer, FirstRun> untried = new TreeMap<>();
 
     private final Map<String, List<WrittenRows>> unfixed = new HashMap<>();
 
@@ -72,14 +79,12 @@ public final class UnstableWrites {
     /**
      * Notes that the write at a position is guarded, so that its replays must write the same values.
      *
-     * @param hasLockedEachRow whether its rows are known and have hashes, so that they could be listed
+     * @param run empty if it has failed partway, so that it can't be listed
      */
-    public void addGuarded(int position, Map<String, Table> written, boolean hasLockedEachRow) {
+    public void addGuarded(int position, Map<String, Table> written, Optional<FirstRun> run) {
         guarded.add(position);
         written.forEach((name, table) -> guardedTables.merge(name, table, Table::and));
-        if (hasLockedEachRow) {
-            untried.add(position);
-        }
+        run.ifPresent(first -> untried.put(position, first));
     }
 
     /** Returns the writes whose triggers have changed a table, and that aren't {@linkplain WrittenRows#fix fixed} in it. */
@@ -96,16 +101,17 @@ public final class UnstableWrites {
     /** Notes a replay of the write {@link #at} a position. Returns false if it has left other rows than it has to. */
     boolean ran(int position, WrittenRows.Hashes now) {
         WrittenRows write = at(position).orElseThrow();
-        return (!guarded.contains(position) || now.values() == write.last().values()) && write.ran(now);
+        boolean needsSameValues = guarded.contains(position) || write.plan().searchesView();
+        return (!needsSameValues || now.values() == write.last().values()) && write.ran(now);
     }
 
     boolean hasUntried() {
         return !untried.isEmpty();
     }
 
-    /** Returns the guarded write at a position, unless it can't be listed. */
-    Optional<WrittenRows> untriedAt(int position) {
-        return untried.contains(position) ? at(position) : Optional.empty();
+    /** Empty unless the write at a position is guarded, and might be listed. */
+    Optional<FirstRun> untriedAt(int position) {
+        return Optional.ofNullable(untried.get(position));
     }
 
     /** Notes that the write at a position has to stay as it is. */
@@ -139,7 +145,7 @@ public final class UnstableWrites {
     void rollBack(int logEnd, Tables earlier) {
         writes.tailMap(logEnd).clear();
         guarded.tailSet(logEnd).clear();
-        untried.tailSet(logEnd).clear();
+        untried.tailMap(logEnd).clear();
         tablesOfTriggers = new HashMap<>(earlier.ofTriggers);
         guardedTables = new HashMap<>(guarded.isEmpty() ? Map.of() : earlier.guarded);
     }

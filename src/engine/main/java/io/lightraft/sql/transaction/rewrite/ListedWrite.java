@@ -7,94 +7,73 @@ import java.io.ByteArrayOutputStream;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of any write that names the rows which it has left in its table, with their values, and so depends on no other
- * data. The rows travel as JSON, so their number is not limited by that of parameters.
+ * The form of any write that names the rows which it has written, with their values, and so depends on no other data. A
+ * variant of the write returns them in their order, before its triggers can change them. They travel as JSON, so their
+ * number is not limited by that of parameters.
  *
- * <p>It need not do the same as the original, as when a trigger has changed those rows again. So the caller must run both,
- * and compare their results and the rows that the update hook reports. A write has no such form if it could differ in
- * anything else.
+ * <p>It need not do the same as the original, as when a BEFORE trigger has seen rows that were then skipped. So the caller
+ * must run it, and compare its result and the rows that the update hook reports. A write has no such form if it could
+ * differ in anything else.
  */
 public final class ListedWrite {
+    /** An array that is longer than a part continues in the next ones. So only every so many numbers begin an array. */
+    public static final int PARTS_PER_ARRAY = 64;
+
     /** The alias of the listed rows. */
     private static final String ROWS = Token.quoted("listed rows");
 
     /** What a function of SQLite takes at most. */
     private static final int MAX_ARGUMENTS = 100;
 
+    private final Statement original;
     private final WriteText write;
-    private final TableShape table;
-    private final WriteEffects effects;
+    private final ListedColumns columns;
     private final boolean isFullyReported;
 
     /** The values of the original's parameters. */
     private final List<@Nullable Object> given;
 
-    /** As SQL: the key of a row, followed by the columns that it is given. */
-    private final List<String> columns;
-
     private ListedWrite(
+            Statement original,
             WriteText write,
-            TableShape table,
-            WriteEffects effects,
+            ListedColumns columns,
             boolean isFullyReported,
             List<@Nullable Object> given) {
-        this.isFullyReported = isFullyReported;
+        this.original = original;
         this.write = write;
-        this.table = table;
-        this.effects = effects;
+        this.columns = columns;
+        this.isFullyReported = isFullyReported;
         this.given = given;
-        columns = Stream.concat(table.keyTerms().stream(), valueColumns().map(Token::quoted))
-                .toList();
     }
 
     /**
-     * @param given the values of its parameters; only those in RETURNING are needed
+     * @param write the original's text, or its outline
      * @param mayMakeJson whether it may compute JSON, which is mere text once it is listed
+     * @param hasHashes whether the transaction has a hash of each row that it has changed in its table
      */
     static Optional<ListedWrite> of(
-            WriteText write, List<@Nullable Object> given, boolean mayMakeJson, StatementPlanner schema)
+            Statement original, WriteText write, boolean mayMakeJson, boolean hasHashes, StatementPlanner schema)
             throws SQLException {
-        TableShape table = schema.table(write.table).orElse(null);
-        if (table == null
-                || table.isVirtual()
-                || !table.hasRowLocks()
-                || write.tokens.hasSubquery(write.returning, write.order())) {
-            return Optional.empty();
-        }
         WriteEffects effects = WriteEffects.of(write, schema);
-        ListedWrite listed = new ListedWrite(write, table, effects, reportsAllOfTriggers(effects, schema), given);
-        boolean hasValues = listed.returning().sources().stream().allMatch(source -> source < given.size());
-        if (!hasValues || effects.mayRollBack() || listed.mayDifferUnnoticed(mayMakeJson, schema)) {
+        boolean isFullyReported = reportsAllOfTriggers(effects, schema);
+        if (write.tokens.hasSubquery(write.returning, write.order())
+                || (mayMakeJson && effects.written().stream().anyMatch(schema::mayConsumeJsonIn))
+                || (!isFullyReported && !triggersSeeSameRows(write, effects, mayMakeJson, schema))) {
             return Optional.empty();
         }
+        List<@Nullable Object> given =
+                write.source.parameters().valuesOf(original).orElse(List.of());
         write.source.keepColumnNames(write.returning + 1, write.order(), schema);
-        return Optional.of(listed);
-    }
-
-    /** The update hook misses the old key of a moved row, what REPLACE deletes, generated columns and some tables. */
-    private boolean mayDifferUnnoticed(boolean mayMakeJson, StatementPlanner schema) {
-        String name = table.name();
-        if (effects.mayMoveRowsOf(name)
-                || (effects.mayReplaceRowsOf(name) && triggersWriteOwnTable())
-                || (mayMakeJson && effects.written().stream().anyMatch(schema::mayConsumeJsonIn))) {
-            return true;
-        }
-        boolean triggersSeeSameRows = !effects.hasEarlyTriggers()
-                && !triggersWriteOwnTable()
-                && !write.hasSeveralUpserts()
-                && (table.reportsRows() || !write.mayLeaveMetRow())
-                && !(mayMakeJson && schema.definitions().stream().anyMatch(StatementPlanner::mayConsumeJson));
-        return !isFullyReported && !triggersSeeSameRows;
+        return ListedColumns.of(write, effects, hasHashes, schema)
+                .map(columns -> new ListedWrite(original, write, columns, isFullyReported, given))
+                .filter(listed -> listed.returning().sources().stream().allMatch(source -> source < given.size()));
     }
 
     private static boolean reportsAllOfTriggers(WriteEffects effects, StatementPlanner schema) throws SQLException {
@@ -107,73 +86,62 @@ public final class ListedWrite {
         return true;
     }
 
+    /** A table's BEFORE triggers also see the rows that are skipped, and those that an upsert has tried to insert. */
+    private static boolean triggersSeeSameRows(
+            WriteText write, WriteEffects effects, boolean mayMakeJson, StatementPlanner schema) {
+        boolean isView = !effects.written().contains(write.table);
+        return (isView ? write.verb == WriteText.Verb.INSERT : !effects.hasEarlyTriggers())
+                && !effects.writtenByTriggers().contains(write.table)
+                && !write.hasSeveralUpserts()
+                && !(mayMakeJson && schema.definitions().stream().anyMatch(StatementPlanner::mayConsumeJson));
+    }
+
     /** Whether the update hook reports all that its triggers do. Otherwise their random numbers may differ unnoticed. */
     public boolean isFullyReported() {
         return isFullyReported;
     }
 
-    private boolean triggersWriteOwnTable() {
-        return effects.writtenByTriggers().contains(table.name());
-    }
-
-    /** An INSERT gets its defaults too, which may be random, unless a trigger may have changed them since. */
-    private Stream<String> valueColumns() {
-        Set<String> assigned = write.assigned();
-        boolean inserts = write.verb == WriteText.Verb.INSERT;
-        List<String> named = inserts && triggersWriteOwnTable() ? write.columns(table) : List.of();
-        return table.storedColumns().stream()
-                .filter(column -> !table.isKeyAmong(Set.of(column)))
-                .filter(column ->
-                        assigned.contains(column) || (inserts && (named.isEmpty() || named.contains(column))));
-    }
-
-    public TableShape table() {
-        return table;
-    }
-
-    /** Whether its rows have to be read before the write. */
-    public boolean deletes() {
-        return write.verb == WriteText.Verb.DELETE;
-    }
-
-    /** Whether a row may be listed again to no effect, to make up the count of an upsert that has met it several times. */
-    public boolean mayRepeatRows() {
-        return write.verb == WriteText.Verb.INSERT
-                && !write.assigned().isEmpty()
-                && !effects.passesOn()
-                && !effects.mayReplaceRowsOf(table.name());
-    }
-
-    /** Selects a row by its key, as the bytes of JSON arrays. A text that is not valid UTF-8 would change in Java. */
-    public String rowQuery() {
+    /** Returns the original, with the rows to list in its first results. A text that is not valid UTF-8 stays bytes. */
+    public Statement returningRows() {
+        List<String> all = columns.all();
         List<String> arrays = new ArrayList<>();
-        for (int from = 0; from < columns.size(); from += MAX_ARGUMENTS) {
-            arrays.add(columns.stream()
+        for (int from = 0; from < all.size(); from += MAX_ARGUMENTS) {
+            arrays.add(all.stream()
                     .skip(from)
                     .limit(MAX_ARGUMENTS)
                     .map(ListedWrite::encoded)
-                    .collect(Collectors.joining(", ", "CAST(json_array(", ") AS BLOB)")));
+                    .collect(Collectors.joining(
+                            ", ", "iif(" + columns.areKnown() + ", CAST(json_array(", ") AS BLOB), NULL)")));
         }
-        return table.ofRow(arrays);
+        String results = String.join(", ", arrays);
+        boolean hasReturning = write.returning < write.order();
+        int at = write.tokens
+                .get(hasReturning ? write.returning : write.returning - 1)
+                .end();
+        String sql = original.sql().substring(0, at)
+                + (hasReturning ? " " + results + "," : " RETURNING " + results + " ")
+                + original.sql().substring(at);
+        return new Statement(sql, original.positional(), original.named());
     }
 
-    /** Makes one JSON array of a result of the {@link #rowQuery}. It is empty if there is no row. */
-    public static byte[] joined(List<@Nullable Object> arrays) {
+    /** Makes one JSON array of a row that {@link #returningRows} has returned. Empty if it can't be listed. */
+    public Optional<byte[]> joined(List<@Nullable Object> returned) {
         ByteArrayOutputStream row = new ByteArrayOutputStream();
-        for (Object value : arrays) {
-            byte[] array = (byte[]) Objects.requireNonNull(value);
-            row.write(row.size() == 0 ? '[' : ',');
+        for (int result = 0; result * MAX_ARGUMENTS < columns.size(); result++) {
+            if (!(returned.get(result) instanceof byte[] array)) {
+                return Optional.empty();
+            }
+            row.write(result == 0 ? '[' : ',');
             row.write(array, 1, array.length - "[]".length());
         }
-        if (row.size() > 0) {
-            row.write(']');
-        }
-        return row.toByteArray();
+        row.write(']');
+        return Optional.of(row.toByteArray());
     }
 
-    /** JSON has no blobs, so each becomes an array. */
+    /** JSON has no blobs, so each becomes an array. A text that was computed as JSON must not become part of it. */
     private static String encoded(String column) {
-        return "iif(typeof(%1$s) = 'blob', json_array(hex(%1$s)), %1$s)".formatted(column);
+        return "CASE typeof(%1$s) WHEN 'blob' THEN json_array(hex(%1$s)) WHEN 'text' THEN %1$s || '' ELSE %1$s END"
+                .formatted(column);
     }
 
     /** Whether a {@link #joined} row may have a blob. Rows without any are read in half the time. */
@@ -202,7 +170,10 @@ public final class ListedWrite {
 
     /** Like {@link #ofRows}, for arrays that are stored as the parts of a command. */
     public Statement ofParts(UUID command, boolean mayHaveBlobs) {
-        SqlFragment arrays = SqlFragment.of("SELECT bytes FROM main." + CommandParts.TABLE + " WHERE command =")
+        SqlFragment arrays = SqlFragment.of("""
+                        SELECT (SELECT group_concat(bytes, '') FROM main.%1$s
+                                WHERE command = first.command AND number BETWEEN first.number AND first.number + %2$d - 1) AS bytes
+                        FROM main.%1$s AS first WHERE number %% %2$d = 0 AND command =""".formatted(CommandParts.TABLE, PARTS_PER_ARRAY))
                 .then(SqlFragment.parameter(given.size()))
                 .then("ORDER BY number");
         return reading(arrays, command.toString(), mayHaveBlobs);
@@ -231,7 +202,7 @@ public final class ListedWrite {
 
     private SqlFragment insert(SqlFragment rows) {
         SqlFragment insert =
-                SqlFragment.of("(" + String.join(", ", columns) + ")").then(rows);
+                SqlFragment.of("(" + String.join(", ", columns.all()) + ")").then(rows);
         String assignments = write.assigned().stream()
                 .sorted()
                 .map(Token::quoted)
@@ -239,28 +210,35 @@ public final class ListedWrite {
                 .collect(Collectors.joining(", "));
         return assignments.isEmpty()
                 ? insert
-                : insert.then("WHERE 1 ON CONFLICT(" + table.keyList("") + ") DO UPDATE SET " + assignments);
+                : insert.then("WHERE 1 ON CONFLICT(" + key("") + ") DO UPDATE SET " + assignments);
     }
 
     /** The OFFSET keeps the subquery apart. SQLite would otherwise read all listed rows for each row of the table. */
     private SqlFragment update(SqlFragment rows) {
-        String assignments = IntStream.range(table.keyWidth(), columns.size())
-                .mapToObj(i -> columns.get(i) + " = " + alias(i))
+        String assignments = IntStream.range(0, columns.values().size())
+                .mapToObj(i ->
+                        columns.values().get(i) + " = " + alias(columns.key().size() + i))
                 .collect(Collectors.joining(", "));
-        String key = table.keyList(write.tokens.name(write.afterTarget - 1));
+        String key = key(Token.quoted(write.tokens.name(write.afterTarget - 1)) + ".");
         return SqlFragment.of("SET " + assignments + " FROM (")
                 .then(rows)
-                .then("LIMIT -1 OFFSET 0) AS " + ROWS + " WHERE (" + key + ") = (" + listedKey() + ")");
+                .then("LIMIT -1 OFFSET 0) AS " + ROWS + " WHERE (" + key + ") IS (" + listedKey() + ")");
     }
 
     private SqlFragment delete(SqlFragment rows) {
-        return SqlFragment.of("WHERE (" + table.keyList("") + ") IN (SELECT " + listedKey() + " FROM (")
+        return SqlFragment.of("WHERE (" + key("") + ") IN (SELECT " + listedKey() + " FROM (")
                 .then(rows)
                 .then("))");
     }
 
+    private String key(String prefix) {
+        return columns.key().stream().map(term -> prefix + term).collect(Collectors.joining(", "));
+    }
+
     private String listedKey() {
-        return IntStream.range(0, table.keyWidth()).mapToObj(ListedWrite::alias).collect(Collectors.joining(", "));
+        return IntStream.range(0, columns.key().size())
+                .mapToObj(ListedWrite::alias)
+                .collect(Collectors.joining(", "));
     }
 
     private SqlFragment returning() {

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Plans statements with the help of one connection, and keeps the plans in a {@link Cache}. */
 public final class StatementPlanner {
@@ -37,6 +38,9 @@ public final class StatementPlanner {
     private static final Pattern JSON_CONSUMER = Pattern.compile(
             "(jsonb?_(?!(valid|type|extract|array_length|error_position)\\b)\\w+|subtype)[\"`\\]]?\\s*[(/-]",
             Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern RANDOM_FUNCTION =
+            Pattern.compile("(random(blob)?|uuid[47])[\"`\\]]?\\s*[(/-]", Pattern.CASE_INSENSITIVE);
 
     /** The plans for one version of the schema, which connections share. Thread-safe. */
     public static final class Cache {
@@ -85,17 +89,43 @@ public final class StatementPlanner {
         return Optional.ofNullable(known);
     }
 
-    /** Returns the form of a write that lists its rows, if it has one. SQLite must accept the write. */
-    public Optional<ListedWrite> listed(Statement statement) throws SQLException {
+    /**
+     * Returns the form of a write that lists its rows, if it has one. SQLite must accept the write.
+     *
+     * @param hasHashes whether the transaction has a hash of each row that it has changed in its table
+     */
+    public Optional<ListedWrite> listed(Statement statement, boolean hasHashes) throws SQLException {
+        boolean isLong = statement.sql().length() > MAX_REWRITTEN_CHARS;
+        WriteText write = isLong ? WriteText.outlineOf(statement.sql()) : new WriteText(statement.sql());
+        return ListedWrite.of(
+                statement, write, isLong || mayMakeJson(write.tokens, 0, write.returning), hasHashes, this);
+    }
+
+    /**
+     * Returns a write that changes the same rows as one with RETURNING, and returns NULL for each. Empty if what it has left
+     * out may draw random numbers, which the rest would then get.
+     */
+    public Optional<Statement> withoutResults(Statement statement) {
         if (statement.sql().length() > MAX_REWRITTEN_CHARS) {
-            return ListedWrite.of(WriteText.outlineOf(statement.sql()), List.of(), /* mayMakeJson= */ true, this);
+            return Optional.empty();
         }
         WriteText write = new WriteText(statement.sql());
-        return ListedWrite.of(
-                write,
-                write.source.parameters().valuesOf(statement).orElse(List.of()),
-                mayMakeJson(write.tokens, 0, write.returning),
-                this);
+        String results = write.source.cut(write.returning, write.order()).sql();
+        boolean mayBeRandom = Stream.concat(
+                        Stream.of(write.source.cut(0, write.start).sql(), results),
+                        cache.catalog.objectsNamedIn(statement.sql()).stream()
+                                .filter(object -> object.type() == SchemaObject.Type.VIEW)
+                                .map(SchemaObject::sql))
+                .anyMatch(RANDOM_FUNCTION.asPredicate());
+        SqlFragment silent = write.source
+                .cut(0, write.returning)
+                .then("RETURNING NULL")
+                .then(write.source.cut(write.order(), write.tokens.size()));
+        return write.source
+                .parameters()
+                .valuesOf(statement)
+                .filter(values -> !mayBeRandom)
+                .map(silent::bind);
     }
 
     private WritePlan planLong(WriteText outline) throws SQLException {
@@ -251,6 +281,26 @@ public final class StatementPlanner {
     /** Returns the CREATE statements of a table or view and of its triggers. The name is in lower case. */
     public Set<String> definitionsOf(String table) {
         return cache.definitionsByTable.getOrDefault(table, Set.of());
+    }
+
+    /** Returns the columns of a view in lower case, and none for any other name. */
+    List<String> columnsOfView(String name) throws SQLException {
+        SchemaObject object = cache.catalog.find(name);
+        if (object == null || object.type() != SchemaObject.Type.VIEW) {
+            return List.of();
+        }
+        return SchemaReader.of(connection).columns(object.name()).stream()
+                .map(column -> AsciiCase.lower(column.name()))
+                .toList();
+    }
+
+    /** Returns all names that occur in the triggers of a table or view, in lower case like its own. */
+    Set<String> namesInTriggersOf(String table) {
+        return cache.catalog.objects(SchemaObject.Type.TRIGGER).stream()
+                .filter(trigger -> AsciiCase.lower(trigger.table()).equals(table))
+                .map(trigger -> new Tokens(trigger.sql()))
+                .flatMap(tokens -> tokens.names(0, tokens.size()).stream())
+                .collect(Collectors.toSet());
     }
 
     public SchemaCatalog catalog() {

@@ -27,6 +27,11 @@ public record WritePlan(
     /** The most rows that are listed in a rewritten statement. */
     public static final int MAX_LISTED_ROWS = 10_000;
 
+    /** Whether it finds its rows in a view, where they have neither a key nor a count. */
+    public boolean searchesView() {
+        return !inserts && !effects.written().contains(table);
+    }
+
     public sealed interface Method permits Unrepeatable, Keyed, Searched, Computed, Returned, Selected, Values {}
 
     /** An UPDATE or DELETE with a whole unique key, which is recorded as it is. */

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
 /**
@@ -61,9 +60,12 @@ final class WriteText {
         returning = tokens.find(afterTarget, order(), "RETURNING");
     }
 
-    /** Reads a long statement without what is in its parentheses, apart from the columns of {@code SET (a, b) =}. */
+    /**
+     * Reads a long statement without what is in its parentheses, apart from the columns of {@code SET (a, b) =}. Its other
+     * tokens keep their offsets.
+     */
     static WriteText outlineOf(String sql) {
-        StringJoiner outline = new StringJoiner(" ");
+        StringBuilder outline = new StringBuilder();
         SqlLexer lexer = new SqlLexer(sql);
         boolean isAmongRows = false;
         int depth = 0;
@@ -76,14 +78,23 @@ final class WriteText {
                 depth--;
             } else if (depth == 0 && !(isAmongRows && token.isOther(','))) {
                 if (previous != null && previous.isOther(')')) {
-                    outline.add(token.isOther('=') ? sql.substring(open, previous.end()) : "()");
+                    copy(sql, open, token.isOther('=') ? previous.start() : open + 1, outline);
+                    copy(sql, previous.start(), previous.end(), outline);
                 }
-                outline.add(sql.substring(token.start(), token.end()));
+                copy(sql, token.start(), token.end(), outline);
                 isAmongRows = token.isWord("VALUES");
             }
             previous = token;
         }
+        if (previous != null && previous.isOther(')')) {
+            copy(sql, open, open + 1, outline);
+            copy(sql, previous.start(), previous.end(), outline);
+        }
         return new WriteText(outline.toString());
+    }
+
+    private static void copy(String sql, int from, int to, StringBuilder outline) {
+        outline.append(" ".repeat(from - outline.length())).append(sql, from, to);
     }
 
     /** The ORDER BY or LIMIT of an UPDATE or DELETE. */

@@ -10,7 +10,6 @@ import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,18 +55,6 @@ public final class WrittenRows {
 
     public WritePlan plan() {
         return plan;
-    }
-
-    /** Returns the keys of the rows that a run has written in the write's own table, each once. */
-    public Iterator<List<@Nullable Object>> keysIn(TableShape table, TouchedRows touched) {
-        if (table.reportsRows()) {
-            return touched.keysIn(table).iterator();
-        }
-        LongSet seen = new LongSet();
-        return ownRows.stream()
-                .filter(row -> seen.add(row.id()))
-                .map(RowId::key)
-                .iterator();
     }
 
     public boolean isFixedIn(String table) {

@@ -640,9 +640,10 @@ final class RowWrite {
         int position = record.nextPosition();
         if (isGuarded) {
             Map<String, UnstableWrites.Table> tables = unstableTables(trial, effects.written(), attempt.tablesUsed());
-            boolean hasLockedEachRow =
-                    own.isPresent() && trial.knowsOwnRows() && !trial.run().hasFailed();
-            record.unstable().addGuarded(position, tables, hasLockedEachRow);
+            Optional<UnstableWrites.FirstRun> first = Optional.of(trial.run())
+                    .filter(run -> !run.hasFailed())
+                    .map(run -> new UnstableWrites.FirstRun(ExpectedResult.of(run.result()), trial.knowsOwnRows()));
+            record.unstable().addGuarded(position, tables, first);
         }
         Set<String> ofTriggers = unstableTablesOfTriggers(trial, own);
         if (isGuarded || !ofTriggers.isEmpty()) {
@@ -737,6 +738,6 @@ final class RowWrite {
                                 .isPresent());
         record.setSessionCounts(new Counts(
                 hasInserted ? after.rowid() : record.sessionCounts().rowid(), after.changes(), after.rowsAffected()));
-        return attempt.withSessionRowid(run.result());
+        return attempt.withSessionRowid(trial.answer());
     }
 }

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write with row locks that has run, and is yet to be kept or undone.
  *
+ * @param answer for the client; the run has other rows if it has left out a subquery in RETURNING
  * @param ownRows the rows of its table that a search or a probe has named
  * @param knowsOwnRows whether those and the reported ones are all that it has changed in its table
  * @param hasWritten errs towards yes
@@ -43,6 +44,7 @@ record Trial(
         WritePlan plan,
         Form form,
         Execution run,
+        StatementResult answer,
         TouchedRows touched,
         List<RowId> ownRows,
         boolean knowsOwnRows,
@@ -105,13 +107,17 @@ record Trial(
         long emptiedRows = WrittenRows.before(plan, record.planner(connection), RowSource.of(connection));
         TouchedRows touched = new TouchedRows(Math.min(
                 record.locker().room() + record.hashes().size(), record.locker().limitPerWrite()));
+        Optional<Answered> answered = answerFirst(attempt, connection, plan, form, seed);
+        Statement recorded = answered.map(Answered::rest).orElse(form.statement);
         Execution run;
         connection.onRowChanged(touched);
         try {
-            run = attempt.write(connection, OriginalText.addTo(form.statement, attempt.request.statement()), seed);
+            run = attempt.write(connection, OriginalText.addTo(recorded, attempt.request.statement()), seed);
         } finally {
             connection.onRowChanged(null);
         }
+        StatementResult answer =
+                answered.filter(first -> !run.hasFailed()).map(Answered::answer).orElse(run.result());
         // A full-text table flushes earlier writes during any statement, which the hook reports.
         boolean hasFoundNothing = form.searched.filter(List::isEmpty).isPresent();
         boolean hasWritten = !hasFoundNothing && hasWritten(plan, run, touched);
@@ -124,6 +130,7 @@ record Trial(
                     plan,
                     form,
                     run,
+                    answer,
                     touched,
                     List.of(),
                     /* knowsOwnRows= */ true,
@@ -150,8 +157,36 @@ record Trial(
                 record.services().locks().countEscalation();
             }
             return new Trial(
-                    plan, form, run, touched, named, locks.knowsOwnRows(), hasWritten, locks.locks(), emptiedRows);
+                    plan,
+                    form,
+                    run,
+                    answer,
+                    touched,
+                    named,
+                    locks.knowsOwnRows(),
+                    hasWritten,
+                    locks.locks(),
+                    emptiedRows);
         }
+    }
+
+    /** @param rest the write without what it returns */
+    private record Answered(StatementResult answer, Statement rest) {}
+
+    /** A replay must give each recorded result again. So a subquery in RETURNING runs beforehand, and is not recorded. */
+    private static Optional<Answered> answerFirst(
+            Attempt attempt, TransactionConnection connection, WritePlan plan, Form form, long seed)
+            throws SQLException, TransactionLost {
+        if (plan.method() != Unrepeatable.SUBQUERY_IN_RETURNING
+                || !attempt.mayLogOwnStatements()
+                || attempt.needsChecks()
+                || !attempt.record.isReplayable()) {
+            return Optional.empty();
+        }
+        Optional<Statement> rest = attempt.record.planner(connection).withoutResults(form.statement);
+        return rest.isPresent() && attempt.probe(connection, form.statement, seed) instanceof StatementResult.Rows rows
+                ? Optional.of(new Answered(rows, rest.get()))
+                : Optional.empty();
     }
 
     /** Returns the rows of its table that the update hook will miss. Empty if nobody can tell them. */
@@ -200,8 +235,8 @@ record Trial(
             return false;
         }
         int reported = touched.countIn(table.get());
-        return (reported == 0 || plan.effects().mayReplaceRowsOf(plan.table()))
-                && reported < run.after().rowsAffected();
+        boolean mayLackKeys = table.get().hasKeys() && plan.effects().mayReplaceRowsOf(plan.table());
+        return (reported == 0 || mayLackKeys) && reported < run.after().rowsAffected();
     }
 
     /** OR FAIL and triggers can write without a count. */
