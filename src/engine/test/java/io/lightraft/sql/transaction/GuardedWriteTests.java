@@ -57,7 +57,7 @@ class GuardedWriteTests {
                 "CREATE TRIGGER found AFTER INSERT ON note"
                         + " BEGIN INSERT INTO words(rowid, body) VALUES(new.rowid, new.body); END",
                 "CREATE VIEW priced AS SELECT k, v, copy.n, item.n AS price FROM copy, item WHERE item.id = 1 AND k > 0",
-                "CREATE TRIGGER added INSTEAD OF INSERT ON priced BEGIN INSERT INTO audit VALUES(new.k); END",
+                "CREATE TRIGGER added INSTEAD OF INSERT ON priced BEGIN INSERT INTO audit VALUES(new.k + ifnull(new.price, 0)); END",
                 "CREATE TRIGGER changed INSTEAD OF UPDATE ON priced"
                         + " BEGIN UPDATE copy SET v = new.v, n = new.n WHERE k = old.k; END",
                 "CREATE TRIGGER removed INSTEAD OF DELETE ON priced BEGIN DELETE FROM copy WHERE k = old.k; END",
@@ -109,8 +109,6 @@ class GuardedWriteTests {
                         "UPDATE copy SET n = n + 1 WHERE k = 1 RETURNING (SELECT sum(item.n) FROM item)",
                         "INSERT INTO copy(k) VALUES(3) RETURNING rowid, (SELECT count(*) FROM copy)",
                         "INSERT INTO priced(k) SELECT n FROM item",
-                        "UPDATE priced SET n = n + price",
-                        "DELETE FROM priced WHERE k = price",
                         "INSERT INTO words(rowid, body) SELECT id, 'item' FROM item WHERE n < 99999",
                         "INSERT INTO words SELECT 'item' FROM item WHERE n < 99999",
                         "INSERT INTO sale SELECT n FROM item",
@@ -147,10 +145,15 @@ class GuardedWriteTests {
         assertThat(outer.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
     }
 
-    @Test
-    void aReplaceThatWritesAUniqueKeyTwiceIsListedToo() {
-        afterAWaitForTheTransactionThatChangesThem(
-                "REPLACE INTO copy SELECT id % 50 + 1, 'new', n FROM item ORDER BY id DESC");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "REPLACE INTO copy SELECT id % 50 + 1, 'new', n FROM item ORDER BY id DESC",
+                "UPDATE priced SET n = n + price",
+                "DELETE FROM priced WHERE k = price"
+            })
+    void afterAWaitThatItsTableLockOrGuardGivesWayTo(String write) {
+        afterAWaitForTheTransactionThatChangesThem(write);
     }
 
     @Test

@@ -571,7 +571,11 @@ public final class TransactionRecord {
         } else {
             log.replace(position, listed);
         }
-        unstable.removeGuarded(position);
+        if (unstable.at(position).orElseThrow().plan().searchesView()) {
+            unstable.keepGuarded(position); // nothing locks the view's rows, so a replay may find others
+        } else {
+            unstable.removeGuarded(position);
+        }
     }
 
     /** Returns the size of the listed rows that the nodes store for it. */

@@ -101,8 +101,7 @@ public final class UnstableWrites {
     /** Notes a replay of the write {@link #at} a position. Returns false if it has left other rows than it has to. */
     boolean ran(int position, WrittenRows.Hashes now) {
         WrittenRows write = at(position).orElseThrow();
-        boolean needsSameValues = guarded.contains(position) || write.plan().searchesView();
-        return (!needsSameValues || now.values() == write.last().values()) && write.ran(now);
+        return (!guarded.contains(position) || now.values() == write.last().values()) && write.ran(now);
     }
 
     boolean hasUntried() {
@@ -114,7 +113,7 @@ public final class UnstableWrites {
         return Optional.ofNullable(untried.get(position));
     }
 
-    /** Notes that the write at a position has to stay as it is. */
+    /** Notes that the write at a position keeps its guards. */
     void keepGuarded(int position) {
         untried.remove(position);
     }

@@ -29,7 +29,7 @@ record ListedColumns(List<String> key, List<String> values, String areKnown) {
             throws SQLException {
         TableShape table = schema.table(write.table).orElse(null);
         if (table == null) {
-            return ofView(write, schema);
+            return ofView(write, effects.namedInOwnTriggers(), schema);
         } else if (!table.hasRowLocks() || table.isKeyAmong(write.assigned())) {
             return Optional.empty();
         }
@@ -64,9 +64,9 @@ record ListedColumns(List<String> key, List<String> values, String areKnown) {
     }
 
     /** A view has no key, but its triggers treat rows alike that agree in the columns that they name. */
-    private static Optional<ListedColumns> ofView(WriteText write, StatementPlanner schema) throws SQLException {
+    private static Optional<ListedColumns> ofView(WriteText write, Set<String> named, StatementPlanner schema)
+            throws SQLException {
         List<String> all = schema.columnsOfView(write.table);
-        Set<String> named = schema.namesInTriggersOf(write.table);
         Set<String> assigned = write.assigned();
         List<String> key = all.stream()
                 .filter(column -> write.verb != Verb.INSERT && named.contains(column) && !assigned.contains(column))

@@ -63,7 +63,10 @@ public final class ListedWrite {
             throws SQLException {
         WriteEffects effects = WriteEffects.of(write, schema);
         boolean isFullyReported = reportsAllOfTriggers(effects, schema);
-        if (write.tokens.hasSubquery(write.returning, write.order())
+        // A listed UPDATE has another order, and a listed upsert tries other values. Their trial must not end the
+        // transaction.
+        if ((effects.mayRollBack() && !write.assigned().isEmpty())
+                || write.tokens.hasSubquery(write.returning, write.order())
                 || (mayMakeJson && effects.written().stream().anyMatch(schema::mayConsumeJsonIn))
                 || (!isFullyReported && !triggersSeeSameRows(write, effects, mayMakeJson, schema))) {
             return Optional.empty();
@@ -90,7 +93,9 @@ public final class ListedWrite {
     private static boolean triggersSeeSameRows(
             WriteText write, WriteEffects effects, boolean mayMakeJson, StatementPlanner schema) {
         boolean isView = !effects.written().contains(write.table);
-        return (isView ? write.verb == WriteText.Verb.INSERT : !effects.hasEarlyTriggers())
+        return (isView
+                        ? write.verb == WriteText.Verb.INSERT && !effects.triggersSkipRows()
+                        : !effects.hasEarlyTriggers())
                 && !effects.writtenByTriggers().contains(write.table)
                 && !write.hasSeveralUpserts()
                 && !(mayMakeJson && schema.definitions().stream().anyMatch(StatementPlanner::mayConsumeJson));

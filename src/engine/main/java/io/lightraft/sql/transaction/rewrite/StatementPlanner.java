@@ -16,6 +16,7 @@ import io.lightraft.sql.text.Tokens;
 import io.lightraft.sql.transaction.lock.LockMode;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -102,30 +103,29 @@ public final class StatementPlanner {
     }
 
     /**
-     * Returns a write that changes the same rows as one with RETURNING, and returns NULL for each. Empty if what it has left
-     * out may draw random numbers, which the rest would then get.
+     * Returns a write that changes the same rows as one with RETURNING, and returns NULL for each. Empty if a replay needs
+     * the results: they may show what triggers have written, or draw random numbers that the rest would then get.
      */
-    public Optional<Statement> withoutResults(Statement statement) {
+    public Optional<Statement> withoutResults(Statement statement, WriteEffects effects) {
         if (statement.sql().length() > MAX_REWRITTEN_CHARS) {
             return Optional.empty();
         }
         WriteText write = new WriteText(statement.sql());
-        String results = write.source.cut(write.returning, write.order()).sql();
-        boolean mayBeRandom = Stream.concat(
-                        Stream.of(write.source.cut(0, write.start).sql(), results),
-                        cache.catalog.objectsNamedIn(statement.sql()).stream()
-                                .filter(object -> object.type() == SchemaObject.Type.VIEW)
-                                .map(SchemaObject::sql))
-                .anyMatch(RANDOM_FUNCTION.asPredicate());
-        SqlFragment silent = write.source
-                .cut(0, write.returning)
+        SourceText source = write.source;
+        String results = source.cut(0, write.start)
+                .then(source.cut(write.returning, write.order()))
+                .sql();
+        Stream<String> views = cache.catalog.objectsNamedIn(results).stream()
+                .filter(object -> object.type() == SchemaObject.Type.VIEW)
+                .map(SchemaObject::sql);
+        if (Stream.concat(Stream.of(results), views).anyMatch(RANDOM_FUNCTION.asPredicate())
+                || !Collections.disjoint(tablesNamedIn(results, cache.catalog), effects.writtenByTriggers())) {
+            return Optional.empty();
+        }
+        SqlFragment silent = source.cut(0, write.returning)
                 .then("RETURNING NULL")
-                .then(write.source.cut(write.order(), write.tokens.size()));
-        return write.source
-                .parameters()
-                .valuesOf(statement)
-                .filter(values -> !mayBeRandom)
-                .map(silent::bind);
+                .then(source.cut(write.order(), write.tokens.size()));
+        return source.parameters().valuesOf(statement).map(silent::bind);
     }
 
     private WritePlan planLong(WriteText outline) throws SQLException {
@@ -292,15 +292,6 @@ public final class StatementPlanner {
         return SchemaReader.of(connection).columns(object.name()).stream()
                 .map(column -> AsciiCase.lower(column.name()))
                 .toList();
-    }
-
-    /** Returns all names that occur in the triggers of a table or view, in lower case like its own. */
-    Set<String> namesInTriggersOf(String table) {
-        return cache.catalog.objects(SchemaObject.Type.TRIGGER).stream()
-                .filter(trigger -> AsciiCase.lower(trigger.table()).equals(table))
-                .map(trigger -> new Tokens(trigger.sql()))
-                .flatMap(tokens -> tokens.names(0, tokens.size()).stream())
-                .collect(Collectors.toSet());
     }
 
     public SchemaCatalog catalog() {

@@ -9,6 +9,7 @@ import io.lightraft.sql.transaction.rewrite.WriteText.Verb;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,9 +34,11 @@ public final class WriteEffects {
     /** The virtual tables in which what its triggers write depends on the rows that are there. */
     private final Set<String> unstableVirtual = new HashSet<>();
 
+    private final Set<String> namedInOwnTriggers = new HashSet<>();
     private Optional<Set<String>> onlyColumns = Optional.empty();
     private boolean passesOn;
     private boolean hasEarlyTriggers;
+    private boolean triggersSkipRows;
     private boolean escapesHook;
     private boolean mayRollBack;
     private boolean triggersRead;
@@ -123,6 +126,16 @@ public final class WriteEffects {
     /** Whether it has BEFORE or INSTEAD OF triggers, which can write although its count is 0. */
     public boolean hasEarlyTriggers() {
         return hasEarlyTriggers;
+    }
+
+    /** Whether a trigger has RAISE(IGNORE), after which RETURNING leaves the row out. */
+    boolean triggersSkipRows() {
+        return triggersSkipRows;
+    }
+
+    /** Returns all names in the triggers that it sets off itself. */
+    Set<String> namedInOwnTriggers() {
+        return namedInOwnTriggers;
     }
 
     /** Whether it may write although the update hook reports nothing. */
@@ -306,6 +319,10 @@ public final class WriteEffects {
             }
             mayRollBack |= tokens.names(on, end).contains("rollback");
             mayFailPartly |= tokens.names(on, end).contains("fail");
+            triggersSkipRows |= tokens.names(on, end).containsAll(List.of("raise", "ignore"));
+            if (change.cause == Cause.STATEMENT) {
+                namedInOwnTriggers.addAll(tokens.names(on, end));
+            }
             othersAffectOwnTable |= !Collections.disjoint(tokens.names(on, end), WritePlanner.COUNT_FUNCTIONS);
             boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
             hasEarlyTriggers |= !isAfter;

@@ -183,7 +183,7 @@ record Trial(
                 || !attempt.record.isReplayable()) {
             return Optional.empty();
         }
-        Optional<Statement> rest = attempt.record.planner(connection).withoutResults(form.statement);
+        Optional<Statement> rest = attempt.record.planner(connection).withoutResults(form.statement, plan.effects());
         return rest.isPresent() && attempt.probe(connection, form.statement, seed) instanceof StatementResult.Rows rows
                 ? Optional.of(new Answered(rows, rest.get()))
                 : Optional.empty();
