@@ -143,6 +143,23 @@ class LargeTransactionTests {
     }
 
     @Test
+    void aTransactionThatFillsTheHeapKeepsTheWriteLockInsteadOfWhatAReplayNeeds() {
+        leader.create("CREATE TRIGGER logged AFTER INSERT ON part BEGIN INSERT INTO other VALUES(new.id); END");
+        leader.server.rowLocks().setMaxRecordBytes(20_000);
+        Client batch = leader.client(BEGIN, "INSERT INTO part(id) VALUES(0)", "SAVEPOINT early");
+        for (int round = 0; round < 2; round++) {
+            batch.run("ROLLBACK TO early");
+            for (int id = 1; id <= 100; id++) {
+                batch.run("INSERT INTO part(id) VALUES(" + id + ")");
+            }
+            assertThat(batch.holdsLock()).isTrue();
+        }
+
+        assertThat(batch.run("COMMIT").rows("SELECT count(*), sum(a) FROM other"))
+                .isEqualTo("101:5050");
+    }
+
+    @Test
     void savepointsSurviveTheMergingOfOlderWrites() {
         Client batch = leader.client(BEGIN);
         String increment = "UPDATE item SET n = n + 1 WHERE id = 1";

@@ -45,6 +45,10 @@ public final class HeapBudget {
         return new HeapBudget(Math.max(heapBytes / 2, heapBytes / 10 * 9 - RESERVED_BYTES));
     }
 
+    public long bytes() {
+        return bytes;
+    }
+
     /** Returns an empty claim. Close it when its objects are no longer needed. */
     public Claim claim() {
         return new Claim();

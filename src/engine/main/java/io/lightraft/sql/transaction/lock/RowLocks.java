@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.lock;
 
 import io.lightraft.common.DurationStats;
+import io.lightraft.sql.memory.HeapBudget;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,9 @@ public final class RowLocks {
 
     private volatile int capacity =
             (int) Math.min(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LOCK, Integer.MAX_VALUE / 8);
+
+    /** The rest of the budget is for the transaction's own requests. */
+    private volatile long maxRecordBytes = HeapBudget.OF_PROCESS.bytes() / 10 * 9;
 
     /** One transaction's access to the locks. */
     public final class Locker {
@@ -169,6 +173,15 @@ public final class RowLocks {
     /** Sets how many locks all transactions may hold. Beyond that they lock tables instead of rows. */
     public void setCapacity(int locks) {
         capacity = locks;
+    }
+
+    /** Returns how much heap a transaction may take. Beyond that it keeps the write lock, and nothing for replays. */
+    public long maxRecordBytes() {
+        return maxRecordBytes;
+    }
+
+    public void setMaxRecordBytes(long bytes) {
+        maxRecordBytes = bytes;
     }
 
     public Locker newLocker(UUID transaction) {

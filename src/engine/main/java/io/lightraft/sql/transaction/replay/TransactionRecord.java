@@ -507,6 +507,31 @@ public final class TransactionRecord {
         }
     }
 
+    /** Whether it is about to be refused more heap, so that it must {@link #forgetReplays}. */
+    public boolean fillsHeap() {
+        return heapBytes() > services.locks().maxRecordBytes();
+    }
+
+    /** Like {@link #makeUnreplayable}, but frees all that a replay needs. Not even ROLLBACK TO undoes that. */
+    public void forgetReplays() {
+        replays = Replays.NOWHERE;
+        steps.truncate(0);
+        reads.clear();
+        hashes.truncate(0);
+        unstable.clear();
+        savepoints.replaceAll(saved -> new Savepoint(
+                saved.name,
+                saved.end,
+                0,
+                0,
+                0,
+                saved.locks,
+                saved.settings,
+                replays,
+                unstable.tables(),
+                saved.definitions));
+    }
+
     /** Stops keeping what a replay needs if that has become too much, unless its row locks rely on replays. */
     public void trim(ReplayBudget.Retention retention) {
         if ((recordsReads() || replaysNeedWriteLock()) && budget.exceeds(retention)) {

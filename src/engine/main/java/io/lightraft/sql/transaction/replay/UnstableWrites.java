@@ -137,6 +137,11 @@ public final class UnstableWrites {
         return !guarded.isEmpty() || writes.values().stream().anyMatch(WrittenRows::isFixedAnywhere);
     }
 
+    void clear() {
+        rollBack(0, new Tables(Map.of(), Map.of()));
+        unfixed.clear();
+    }
+
     Tables tables() {
         return new Tables(Map.copyOf(tablesOfTriggers), Map.copyOf(guardedTables));
     }

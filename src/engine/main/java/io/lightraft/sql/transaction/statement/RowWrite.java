@@ -371,7 +371,9 @@ final class RowWrite {
 
     private Outcome finish(Trial trial) throws SQLException, TransactionLost, TransactionEndedException {
         boolean isLogged = trial.hasWritten() || attempt.logsEverything();
-        boolean isTooLarge = trial.touched().areTooMany()
+        boolean fillsHeap = isLogged && record.fillsHeap();
+        boolean isTooLarge = fillsHeap
+                || trial.touched().areTooMany()
                 || !record.locker().hasRoomFor(trial.locks().size());
         boolean lacksHashes = trial.hasWritten() && attempt.commitsWithLock(trial.plan());
         boolean needsWriteLock = isTooLarge || lacksHashes || (isLogged && !trial.hasWritten());
@@ -394,7 +396,9 @@ final class RowWrite {
             undo();
             return obstacle.get();
         }
-        if (isTooLarge || lacksHashes) {
+        if (fillsHeap) {
+            record.forgetReplays();
+        } else if (isTooLarge || lacksHashes) {
             record.makeUnreplayable();
         } else if (needsWriteLock) {
             record.checkAllReads();
