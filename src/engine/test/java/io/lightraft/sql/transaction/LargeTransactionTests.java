@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A READ COMMITTED transaction may make others wait for its size, but doesn't fail for it. */
@@ -123,6 +124,32 @@ class LargeTransactionTests {
         leader.client(BEGIN, "INSERT INTO item VALUES(0, 0)", "COMMIT");
 
         assertThat(purge.run("COMMIT").rows("SELECT id FROM item")).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            VIRTUAL TABLE t USING fts5(v)         | UPDATE t SET v = 'new' WHERE t MATCH 'old'
+            VIRTUAL TABLE t USING fts4(v)         | DELETE FROM t WHERE rowid IN (SELECT id FROM item WHERE n = 0)
+            TABLE t(id INTEGER PRIMARY KEY, v)    | UPDATE t SET id = -id, v = 'new'
+            TABLE t(v)                            | UPDATE t SET rowid = -rowid, v = 'new' WHERE v = 'old'
+            """)
+    void aLargeWriteWhoseRowsOnlyItsSearchCanNameLeavesTheOthersFree(String table, String write) {
+        leader.create("CREATE " + table, "INSERT INTO t(rowid, v) SELECT id, 'old' FROM item");
+        Client batch = leader.client(BEGIN, write, "SET TRANSACTION CONCURRENT");
+
+        assertThat(leader.start(() -> leader.client(
+                                BEGIN,
+                                "INSERT INTO t(rowid, v) VALUES(900000, 'old')",
+                                "INSERT INTO item VALUES(900000, 0)",
+                                "UPDATE item SET n = 1 WHERE id = 1")
+                        .ask("COMMIT")))
+                .isCompletedWithValue(Answer.OK);
+        CompletableFuture<String> waiting =
+                leader.start(() -> leader.client(BEGIN).ask("DELETE FROM t WHERE rowid = 7"));
+
+        assertThat(waiting).isNotDone();
+        assertThat(batch.run("COMMIT").rows("SELECT rowid FROM t WHERE v = 'old'"))
+                .isEqualTo("900000");
     }
 
     @Test

@@ -174,11 +174,8 @@ final class WritePlanner {
                 source.cut(write.returning, write.order()));
     }
 
-    /** Empty if the update hook can't tell the rows afterwards. */
     private Optional<SqlFragment> largeSearch(SqlFragment query) {
-        if (!table().reportsRows()
-                || table().isKeyAmong(write.assigned())
-                || schema.catalog().find("json_each") != null) {
+        if (!table().definition().hasRowid() || schema.catalog().find("json_each") != null) {
             return Optional.empty();
         }
         return Optional.of(source.cut(0, write.start)

@@ -260,7 +260,12 @@ final class RowWrite {
                         instanceof StatementResult.Rows found
                 && found.rows().get(0).get(0) instanceof Long count
                 && found.rows().get(0).get(1) instanceof String rowids) {
-            return finish(tryWithAllSteps(plan, Form.of(searched.ofRowids(rowids, values), count)));
+            Statement ofRowids = searched.ofRowids(rowids, values);
+            if (plan.ownRows() instanceof WritePlan.Reported) {
+                return finish(tryWithAllSteps(plan, Form.of(ofRowids, count)));
+            } else if (2 * count <= record.locker().limitPerWrite()) { // a row that moves takes two locks
+                return finish(tryWithAllSteps(plan, Form.ofSearch(ofRowids, RowId.ofRowids(rowids))));
+            }
         }
         return runGuarded(plan, statement, Unrepeatable.TOO_MANY_ROWS);
     }

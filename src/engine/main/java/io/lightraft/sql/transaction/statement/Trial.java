@@ -6,6 +6,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.LongSet;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
@@ -267,13 +268,19 @@ record Trial(
 
     /** Whether its locks cover all that it has read and written. Of a row that it wrote twice, they have only the last keys. */
     boolean isSelfContained(Optional<TableShape> table) {
-        long distinctRows = table.filter(TableShape::reportsRows).isPresent()
-                ? touched.countIn(table.get())
-                : ownRows.stream().mapToLong(RowId::id).distinct().count();
         return hasWritten
                 && flaw().isEmpty()
                 && !plan.effects().passesOn()
-                && distinctRows >= form.rows
+                && distinctRows(table) >= form.rows
                 && !locks.hasTable();
+    }
+
+    private int distinctRows(Optional<TableShape> table) {
+        if (table.filter(TableShape::reportsRows).isPresent()) {
+            return touched.countIn(table.get());
+        }
+        LongSet ids = new LongSet();
+        ownRows.forEach(row -> ids.add(row.id()));
+        return ids.size();
     }
 }
