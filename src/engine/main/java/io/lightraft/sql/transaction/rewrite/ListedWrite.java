@@ -26,6 +26,12 @@ public final class ListedWrite {
     /** An array that is longer than a part continues in the next ones. So only every so many numbers begin an array. */
     public static final int PARTS_PER_ARRAY = 64;
 
+    private static final String ARRAYS_OF_COMMAND = """
+            SELECT (SELECT group_concat(bytes, '') FROM main.%1$s
+                    WHERE command = head.command AND number >= head.number AND number < head.number + %2$d) AS bytes
+            FROM main.%1$s AS head WHERE number %% %2$d = 0 AND command =\
+            """.formatted(CommandParts.TABLE, PARTS_PER_ARRAY);
+
     /** The alias of the listed rows. */
     private static final String ROWS = Token.quoted("listed rows");
 
@@ -63,9 +69,9 @@ public final class ListedWrite {
             throws SQLException {
         WriteEffects effects = WriteEffects.of(write, schema);
         boolean isFullyReported = reportsAllOfTriggers(effects, schema);
-        // A listed UPDATE has another order, and a listed upsert tries other values. Their trial must not end the
-        // transaction.
-        if ((effects.mayRollBack() && !write.assigned().isEmpty())
+        // A listed UPDATE has another order, and a listed upsert tries other values.
+        boolean mayEndTransaction = effects.mayRollBack() && !write.assigned().isEmpty();
+        if (mayEndTransaction
                 || write.tokens.hasSubquery(write.returning, write.order())
                 || (mayMakeJson && effects.written().stream().anyMatch(schema::mayConsumeJsonIn))
                 || (!isFullyReported && !triggersSeeSameRows(write, effects, mayMakeJson, schema))) {
@@ -93,9 +99,10 @@ public final class ListedWrite {
     private static boolean triggersSeeSameRows(
             WriteText write, WriteEffects effects, boolean mayMakeJson, StatementPlanner schema) {
         boolean isView = !effects.written().contains(write.table);
-        return (isView
-                        ? write.verb == WriteText.Verb.INSERT && !effects.triggersSkipRows()
-                        : !effects.hasEarlyTriggers())
+        boolean seeOnlyReturnedRows = isView
+                ? write.verb == WriteText.Verb.INSERT && !effects.triggersSkipRows()
+                : !effects.hasEarlyTriggers();
+        return seeOnlyReturnedRows
                 && !effects.writtenByTriggers().contains(write.table)
                 && !write.hasSeveralUpserts()
                 && !(mayMakeJson && schema.definitions().stream().anyMatch(StatementPlanner::mayConsumeJson));
@@ -175,10 +182,7 @@ public final class ListedWrite {
 
     /** Like {@link #ofRows}, for arrays that are stored as the parts of a command. */
     public Statement ofParts(UUID command, boolean mayHaveBlobs) {
-        SqlFragment arrays = SqlFragment.of("""
-                        SELECT (SELECT group_concat(bytes, '') FROM main.%1$s
-                                WHERE command = first.command AND number BETWEEN first.number AND first.number + %2$d - 1) AS bytes
-                        FROM main.%1$s AS first WHERE number %% %2$d = 0 AND command =""".formatted(CommandParts.TABLE, PARTS_PER_ARRAY))
+        SqlFragment arrays = SqlFragment.of(ARRAYS_OF_COMMAND)
                 .then(SqlFragment.parameter(given.size()))
                 .then("ORDER BY number");
         return reading(arrays, command.toString(), mayHaveBlobs);
