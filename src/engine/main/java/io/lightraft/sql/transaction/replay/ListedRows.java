@@ -35,7 +35,7 @@ final class ListedRows {
         this.spool = spool;
     }
 
-    /** Adds a {@linkplain ListedWrite#joined row}. Returns false if there is no room for it. */
+    /** Appends a row from {@link ListedWrite#joined}. Returns false if a size limit is exceeded or the disk write fails. */
     boolean add(byte[] row) {
         if (array.size() > 0 && array.size() + row.length + "[]".length() > Command.PART_BYTES && !spool(endArray())) {
             return false;
@@ -46,7 +46,7 @@ final class ListedRows {
         return true;
     }
 
-    /** Returns the write of all rows. Empty if there are none, or if there is no room for the last. */
+    /** Builds the statement that writes all rows. Empty if there are no rows, or the last array can't be spooled. */
     Optional<Statement> finish() {
         if (array.size() == 0) {
             return Optional.empty();

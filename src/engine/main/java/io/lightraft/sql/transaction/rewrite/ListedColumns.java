@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param key finds the row again
  * @param values the other columns that it is given
- * @param areKnown the condition that RETURNING tells them all
+ * @param areKnown a SQL condition that is false if RETURNING doesn't report the row's real values
  */
 record ListedColumns(List<String> key, List<String> values, String areKnown) {
     private static final String ALWAYS = "1";
@@ -54,7 +54,7 @@ record ListedColumns(List<String> key, List<String> values, String areKnown) {
                 Stream.concat(table.keyTerms().stream(), oldValues).toList(), givenOf(write, others), ALWAYS);
     }
 
-    /** RETURNING tells only what a virtual table was given, and -1 for a rowid that was left to it. */
+    /** On a virtual table, RETURNING reports only the supplied values, and -1 for a generated rowid. */
     private static Optional<ListedColumns> ofVirtualTable(WriteText write, TableShape table) {
         List<String> named = quoted(write.columns(table));
         boolean namesRowid = !Collections.disjoint(write.columns(table), TableDefinition.ROWID_ALIASES);

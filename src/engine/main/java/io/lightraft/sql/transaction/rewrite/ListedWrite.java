@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * differ in anything else.
  */
 public final class ListedWrite {
-    /** An array that is longer than a part continues in the next ones. So only every so many numbers begin an array. */
+    /** The part numbers reserved for each JSON array, so that a large one can span several parts. */
     public static final int PARTS_PER_ARRAY = 64;
 
     private static final String ARRAYS_OF_COMMAND = """
