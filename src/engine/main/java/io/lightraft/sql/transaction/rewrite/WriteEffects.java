@@ -317,13 +317,14 @@ public final class WriteEffects {
                 readByTriggers.addAll(
                         schema.tablesNamedIn(trigger.cut(on + 2, end).sql()));
             }
-            mayRollBack |= tokens.names(on, end).contains("rollback");
-            mayFailPartly |= tokens.names(on, end).contains("fail");
-            triggersSkipRows |= tokens.names(on, end).containsAll(List.of("raise", "ignore"));
+            Set<String> names = tokens.names(on, end);
+            mayRollBack |= names.contains("rollback");
+            mayFailPartly |= names.contains("fail");
+            triggersSkipRows |= names.containsAll(List.of("raise", "ignore"));
             if (change.cause == Cause.STATEMENT) {
-                namedInOwnTriggers.addAll(tokens.names(on, end));
+                namedInOwnTriggers.addAll(names);
             }
-            othersAffectOwnTable |= !Collections.disjoint(tokens.names(on, end), WritePlanner.COUNT_FUNCTIONS);
+            othersAffectOwnTable |= !Collections.disjoint(names, WritePlanner.COUNT_FUNCTIONS);
             boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
             hasEarlyTriggers |= !isAfter;
             boolean precedesRowid = !isAfter && change.verb == Verb.INSERT && change.table.equals(target);
