@@ -17,6 +17,7 @@ import java.net.InetAddress;
 import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -199,6 +201,51 @@ class PeerLifeTests {
                 .hasSize(2)
                 .anyMatch(line -> line.contains(": 500"))
                 .anyMatch(line -> line.contains(": 502"));
+    }
+
+    @Test
+    void aRefusalThatComesAfterTheTimeoutLeavesNoConnectionOpen() throws Exception {
+        int timeoutMillis = 50;
+        TransportConfig config = TransportConfig.of(TestNode.CLUSTER, 3, "1.0", UUID.randomUUID(), timeoutMillis);
+        AtomicInteger closed = new AtomicInteger();
+        AtomicInteger leftOpen = new AtomicInteger();
+        try (ServerSocket slow = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                TestNode three = TestNode.create(config, 0, directory)) {
+            DumbPeer.inThread(() -> {
+                while (true) {
+                    Socket socket = slow.accept();
+                    DumbPeer.inThread(() -> {
+                        try (socket) {
+                            boolean isClosed = closesWithin(socket, timeoutMillis * 3 / 2) || refuse(socket);
+                            (isClosed ? closed : leftOpen).incrementAndGet();
+                        }
+                    });
+                }
+            });
+            three.start(List.of(three.peer(), new Peer(2, "127.0.0.1", slow.getLocalPort())));
+
+            await().atMost(Duration.ofSeconds(60)).until(() -> closed.get() + leftOpen.get() >= 60);
+        }
+        assertThat(leftOpen).hasValue(0);
+    }
+
+    /** Answers as a node that is starting, and returns whether the other end then closes the connection. */
+    private static boolean refuse(Socket socket) throws IOException {
+        String refusal = "HTTP/1.1 503 \r\nContent-Length: 8\r\n\r\nstarting";
+        socket.getOutputStream().write(refusal.getBytes(StandardCharsets.US_ASCII));
+        return closesWithin(socket, 2000);
+    }
+
+    private static boolean closesWithin(Socket socket, int millis) throws IOException {
+        socket.setSoTimeout(millis);
+        try {
+            socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+            return true;
+        } catch (SocketTimeoutException open) {
+            return false;
+        } catch (SocketException reset) {
+            return true;
+        }
     }
 
     /** Accepts every connection, sends a fixed response (or several in turn), and then reads for ever. */

@@ -15,6 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import okhttp3.Call;
+import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import okhttp3.Response;
@@ -68,11 +69,28 @@ final class StreamSender {
     record Shared(
             TransportConfig config, OkHttpClient client, FrameCodec codec, FrameHandler handler, LongSupplier epochs) {}
 
+    /** The response of a peer that has refused or ended a stream. */
+    private static final class Answer extends IOException {
+
+        private final int status;
+        private final String text;
+        private final @Nullable String appliedIndex;
+
+        Answer(Response response) throws IOException {
+            status = response.code();
+            text = response.peekBody(MAX_REASON_BYTES).string();
+            appliedIndex = response.header(StreamHead.APPLIED);
+        }
+    }
+
     StreamSender(Shared shared, PeerLink link, Lane lane) {
         this.config = shared.config();
         this.link = link;
         this.lane = lane;
-        this.client = shared.client();
+        this.client = shared.client()
+                .newBuilder()
+                .addNetworkInterceptor(StreamSender::throwAnswer)
+                .build();
         this.handler = shared.handler();
         this.epochs = shared.epochs();
         this.queue = new FrameQueue(config.maxQueuedFrames(), config.maxQueuedBytes());
@@ -214,13 +232,13 @@ final class StreamSender {
             if (closed) {
                 return StreamFailure.of("closed");
             }
-            try (Response response = current.execute()) {
-                if (response.code() == PeerRefusedException.NOT_A_MEMBER) {
-                    reportNotAMember(response.header(StreamHead.APPLIED));
-                }
-                return StreamFailure.answered(
-                        response.code(), response.peekBody(MAX_REASON_BYTES).string());
+            current.execute().close();
+            return FAILED;
+        } catch (Answer answer) {
+            if (answer.status == PeerRefusedException.NOT_A_MEMBER) {
+                reportNotAMember(answer.appliedIndex);
             }
+            return StreamFailure.answered(answer.status, answer.text);
         } catch (IOException e) {
             String cancelled = cancelReason;
             return cancelled == null ? StreamFailure.of(e) : StreamFailure.of(cancelled);
@@ -230,6 +248,16 @@ final class StreamSender {
                 log.error("Sending to node {} ({}) failed", peer.nodeId(), lane.label(), e);
             }
             return StreamFailure.of(e.toString());
+        }
+    }
+
+    /**
+     * Ends the call with an exception, as only that always closes the connection. Closing the response leaves it open
+     * if the response came after the wait for "100 Continue" had timed out.
+     */
+    private static Response throwAnswer(Interceptor.Chain chain) throws IOException {
+        try (Response response = chain.proceed(chain.request())) {
+            throw new Answer(response);
         }
     }
 
