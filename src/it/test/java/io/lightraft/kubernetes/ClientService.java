@@ -26,6 +26,9 @@ import java.util.function.IntFunction;
  */
 final class ClientService implements AutoCloseable {
 
+    /** Stands for the status of a request that failed or timed out. */
+    static final int NO_ANSWER = 0;
+
     private static final String LOGIN = "Basic "
             + Base64.getEncoder().encodeToString(("admin:" + Example.PASSWORD).getBytes(StandardCharsets.UTF_8));
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -62,7 +65,7 @@ final class ClientService implements AutoCloseable {
             return send(request(pod, path).timeout(Duration.ofSeconds(2)).build())
                     .statusCode();
         } catch (IOException noAnswer) {
-            return 0;
+            return NO_ANSWER;
         }
     }
 

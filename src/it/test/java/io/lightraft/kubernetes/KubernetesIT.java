@@ -49,7 +49,7 @@ class KubernetesIT {
     private static ClientService service;
 
     @BeforeAll
-    static void beginsWhenTheLastNameIsKnown() throws IOException {
+    static void beginsWhenTheNamesAreKnown() throws IOException {
         example = new Example();
         FileSystemUtils.deleteRecursively(DIRECTORY);
         try {
@@ -65,11 +65,13 @@ class KubernetesIT {
         for (int i = 0; i < PODS; i++) {
             int pod = i;
             until("pod " + i + " lives", TIMEOUT, () -> probe("livenessProbe", pod) == 200);
-            assertThat(probe("readinessProbe", pod)).isEqualTo(503);
+            assertThat(answerTo("readinessProbe", pod)).isEqualTo(503);
         }
-        for (int i = 0; i < PODS; i++) {
-            assertThat(probe("readinessProbe", 0)).isEqualTo(503);
-            assertThat(probe("livenessProbe", 0)).isEqualTo(200);
+        network.name(0);
+        assertThat(answerTo("readinessProbe", 0)).isEqualTo(503);
+        assertThat(answerTo("livenessProbe", 0)).isEqualTo(200);
+        // From the second name on a cluster may begin: the third pod can call the two others.
+        for (int i = 1; i < PODS; i++) {
             network.name(i);
         }
         print("from the last name to a cluster", untilReady(SECONDS));
@@ -223,6 +225,14 @@ class KubernetesIT {
 
     private static int probe(String name, int pod) {
         return service.get(pod, String.valueOf(example.container(name + ".httpGet.path")));
+    }
+
+    /** Repeats a probe that times out, as Kubernetes does, and returns the status of the first answer. */
+    private static int answerTo(String name, int pod) {
+        return await("pod " + pod + " answers its " + name)
+                .atMost(SECONDS)
+                .pollDelay(Duration.ZERO)
+                .until(() -> probe(name, pod), status -> status != ClientService.NO_ANSWER);
     }
 
     private interface Condition {
