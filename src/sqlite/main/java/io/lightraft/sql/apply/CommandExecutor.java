@@ -63,6 +63,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final EntrySavepoint savepoint;
     private final KnownFailures known;
     private final TableRebuild rebuild;
+    private final LargeDeletes deletes;
     private final Rules rules;
     private final ChangeRecorder feed;
     private boolean changedSchema;
@@ -87,6 +88,7 @@ public final class CommandExecutor implements AutoCloseable {
         savepoint = new EntrySavepoint(counts, rules);
         known = new KnownFailures(writer);
         rebuild = new TableRebuild(writer, counts);
+        deletes = new LargeDeletes(writer, runner, counts);
         feed = new ChangeRecorder(writer, rules, runner.budget(), applies);
     }
 
@@ -300,7 +302,7 @@ public final class CommandExecutor implements AutoCloseable {
         CachedStatement text = writer.cache().get(statement.sql());
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
             Call call = new Call(statement, text, recorded.moment(), 0, shortcuts);
-            return StatementFacts.of(text).mayChangeManyRows() ? runWithBulkCache(call) : runRecorded(call);
+            return StatementFacts.of(text).mayChangeManyRows() ? runLarge(call) : runRecorded(call);
         }
         counts.prepareForStatement();
         try (PreparedStatement prepared = text.prepare()) {
@@ -319,14 +321,34 @@ public final class CommandExecutor implements AutoCloseable {
         }
     }
 
+    private StatementResult runLarge(Call call) throws TransactionLost, SQLException {
+        StatementResult result = mayBeLargeDelete(call)
+                ? deletes.run(
+                        call.statement,
+                        call.text,
+                        call.moment,
+                        instead -> runWithBulkCache(new Call(
+                                instead, writer.cache().get(instead.sql()), call.moment, call.number, call.shortcuts)))
+                : runWithBulkCache(call);
+        StatementFacts.of(call.text).changedRows(counts.rowsAffected());
+        return result;
+    }
+
+    private boolean mayBeLargeDelete(Call call) throws SQLException {
+        return call.shortcuts != Shortcuts.NONE
+                && call.text.head().verb().equals("DELETE")
+                && !feed.isWatching()
+                && StatementFacts.of(call.text).mayBeBulkWrite()
+                && runner.isPlainWrite(call.text)
+                && known.check(call.statement, call.number).isEmpty();
+    }
+
     /** The size of the cache shows in no result: SQLite's sorter, which it also bounds, is stable. */
     private StatementResult runWithBulkCache(Call call) throws TransactionLost, SQLException {
         PageCache.BULK.applyTo(writer.connection());
         Cleanup shrink = () -> PageCache.LARGE.applyTo(writer.connection());
         try (shrink) {
-            StatementResult result = runRecorded(call);
-            StatementFacts.of(call.text).changedRows(counts.rowsAffected());
-            return result;
+            return runRecorded(call);
         }
     }
 

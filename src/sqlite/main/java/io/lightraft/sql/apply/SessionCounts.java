@@ -78,6 +78,12 @@ final class SessionCounts {
         hasDeferred = false;
     }
 
+    /** Continues as after a plain write that has left these values, whatever Lightraft's own writes have left. */
+    void continueAfterOwnWrites(Counts left) {
+        begin(left.rowid(), left.changes(), left.rowsAffected());
+        hasDeferred = true;
+    }
+
     /** Prepares for a statement that may see the session's values. */
     void prepareForStatement() throws SQLException {
         rowidSource = RowidSource.SQLITE;

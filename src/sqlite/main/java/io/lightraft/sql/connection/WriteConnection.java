@@ -95,6 +95,11 @@ public final class WriteConnection implements AutoCloseable {
         connection.addUpdateListener(allListeners);
     }
 
+    /** Tells the listeners of a row that was deleted while they were paused. */
+    public void reportDeleted(String table, long rowid) {
+        tellListeners(SQLiteUpdateListener.Type.DELETE, "main", table, rowid);
+    }
+
     private void tellListeners(SQLiteUpdateListener.Type type, String schema, String table, long rowid) {
         for (SQLiteUpdateListener listener : updateListeners) {
             listener.onUpdate(type, schema, table, rowid);

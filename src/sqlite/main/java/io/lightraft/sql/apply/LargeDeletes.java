@@ -1,0 +1,211 @@
+package io.lightraft.sql.apply;
+
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.CachedStatement;
+import io.lightraft.sql.connection.PageCache;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.CurrentSchema;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.Tokens;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A shortcut for a DELETE from a table whose indexes don't fit into the page cache. SQLite deletes row by row, and so
+ * writes a page of each index for each row. This finds the rows first, and {@link IndexedTable} then writes each page
+ * once. Like every shortcut it never shows in a result, so each node decides for itself.
+ */
+final class LargeDeletes {
+
+    private static final String ROWIDS = "temp." + SqlText.RESERVED_PREFIX + "_deleted";
+
+    /** What a key of one number takes in an index. */
+    private static final int KEY_BYTES = 16;
+
+    private static final int PAGE_BYTES = 4096;
+
+    private static final StatementResult.Failed MISSING_KEY =
+            new StatementResult.Failed(SqlErrors.ERROR, "an index lacks a row of its table; run REINDEX");
+
+    /** Runs a statement without this shortcut. */
+    interface Ordinary {
+        StatementResult run(Statement statement) throws TransactionLost, SQLException;
+    }
+
+    private final WriteConnection writer;
+    private final StatementRunner runner;
+    private final SessionCounts counts;
+    private final CurrentSchema schema;
+    private final CurrentSchema.Fact<Map<String, Optional<IndexedTable>>> tables;
+
+    LargeDeletes(WriteConnection writer, StatementRunner runner, SessionCounts counts) throws SQLException {
+        this.writer = writer;
+        this.runner = runner;
+        this.counts = counts;
+        schema = runner.currentSchema();
+        tables = schema.fact(HashMap::new);
+        writer.execute("CREATE TABLE " + ROWIDS + "(id INTEGER PRIMARY KEY)");
+    }
+
+    /**
+     * Runs a DELETE that is a plain write.
+     *
+     * @throws Inconclusive if the shortcut has failed, for example on a full disk
+     */
+    StatementResult run(Statement delete, CachedStatement text, Moment moment, Ordinary ordinary)
+            throws TransactionLost, SQLException {
+        Optional<IndexedTable> table = largeTableOf(text);
+        Optional<Statement> search = table.isEmpty() ? Optional.empty() : searchFor(delete, table.get(), moment);
+        if (table.isEmpty() || search.isEmpty()) {
+            return ordinary.run(delete);
+        }
+        Counts before = counts.current();
+        long draws = runner.randomDraws();
+        StatementResult found = find(search.get(), text, moment);
+        counts.continueAfterOwnWrites(before);
+        if (!(found instanceof StatementResult.Changed rows) || runner.randomDraws() != draws) {
+            return ordinary.run(delete);
+        }
+        long count = rows.rowsAffected();
+        boolean fitsCache = count * table.get().indexes().size() * PAGE_BYTES <= PageCache.BULK.bytes();
+        // Read again: a stale list of indexes would damage the file.
+        Optional<IndexedTable> trees =
+                fitsCache ? Optional.empty() : read(table.get().name());
+        if (trees.isEmpty() || writer.number("PRAGMA defer_foreign_keys") != 0) {
+            return ordinary.run(Statement.of(
+                    "DELETE FROM " + table.get().sql() + " WHERE " + table.get().rowid() + " IN " + ROWIDS));
+        }
+        remove(trees.get(), count, text);
+        counts.continueAfterOwnWrites(new Counts(before.rowid(), count, count));
+        return new StatementResult.Changed(count, before.rowid());
+    }
+
+    /** Estimates the number of rows by their rowids, as counting would read an index. */
+    private Optional<IndexedTable> largeTableOf(CachedStatement text) throws SQLException {
+        String name = text.head().table();
+        if (name == null
+                || !schema.temporary().isEmpty()
+                || runner.staleness(text).isPresent()) {
+            return Optional.empty();
+        }
+        Map<String, Optional<IndexedTable>> known = tables.get();
+        if (!known.containsKey(name)) {
+            known.put(name, read(name));
+        }
+        Optional<IndexedTable> table = known.get(name);
+        if (table.isEmpty()) {
+            return table;
+        }
+        String rows = "SELECT (SELECT max(%1$s) FROM %2$s) - (SELECT min(%1$s) FROM %2$s)"
+                .formatted(table.get().rowid(), table.get().sql());
+        long rowsInCache =
+                PageCache.BULK.bytes() / KEY_BYTES / table.get().indexes().size();
+        return writer.number(rows) > rowsInCache ? table : Optional.empty();
+    }
+
+    /** Deleting a row must do nothing else. That of a child can, by ending a violation of a deferred key. */
+    private Optional<IndexedTable> read(String name) throws SQLException {
+        SchemaObject table = schema.main().find(name);
+        if (table == null || !table.isStoredTable() || table.isInternal()) {
+            return Optional.empty();
+        }
+        Tokens definition = new Tokens(table.sql());
+        boolean doesMore = schema.main().mayPassOnWrites(name)
+                || !schema.main().childrenOf(name).isEmpty()
+                || definition.names(0, definition.size()).contains("deferred");
+        return doesMore ? Optional.empty() : IndexedTable.read(SchemaReader.of(writer.connection()), table);
+    }
+
+    /**
+     * Returns an INSERT that collects the rowids. It must have the DELETE's plan, since the plan decides on which rows
+     * an expression is evaluated, and so whether it fails.
+     */
+    private Optional<Statement> searchFor(Statement delete, IndexedTable table, Moment moment) throws SQLException {
+        Tokens tokens = new Tokens(delete.sql());
+        int where = tokens.find(0, tokens.size(), "WHERE");
+        if (!tokens.areAt(0, "DELETE") || where == tokens.size()) {
+            return Optional.empty();
+        }
+        List<String> plan = planOf(delete, moment);
+        boolean listsRowids = plan.size() == 1 && plan.get(0).endsWith("(rowid=?)");
+        if (plan.isEmpty() || listsRowids) {
+            return Optional.empty();
+        }
+        int end = tokens.find(where, tokens.size(), at -> tokens.get(at).kind() == Token.Kind.SEMICOLON);
+        String source = delete.sql()
+                .substring(tokens.get(1).start(), tokens.get(where - 1).end());
+        String condition = delete.sql()
+                .substring(tokens.get(where).start(), tokens.get(end - 1).end());
+        // Unlike a DELETE, a query may scan an index instead of the table.
+        for (String hint : List.of(" ", " NOT INDEXED ")) {
+            String sql = "INSERT INTO %s SELECT %s %s%s%s ORDER BY +%2$s"
+                    .formatted(ROWIDS, table.rowid(), source, hint, condition);
+            Statement search = new Statement(sql, delete.positional(), delete.named());
+            List<String> sorted = planOf(search, moment);
+            if (sorted.size() == plan.size() + 1
+                    && sorted.subList(0, plan.size()).equals(plan)) {
+                return Optional.of(search);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether an index covers a search makes no difference to what is evaluated. */
+    private List<String> planOf(Statement statement, Moment moment) throws SQLException {
+        return runner.plan(statement, moment).stream()
+                .map(line -> line.replace("USING COVERING INDEX", "USING INDEX"))
+                .toList();
+    }
+
+    private StatementResult find(Statement search, CachedStatement delete, Moment moment)
+            throws Inconclusive, SQLException {
+        StatementResult found;
+        counts.prepareForPlainWrite(/* inserts= */ false);
+        writer.pauseUpdateListeners(/* paused= */ true);
+        try {
+            writer.execute("DELETE FROM " + ROWIDS);
+            found = runner.execute(search, writer.cache().get(search.sql()), delete.head(), moment, 0);
+        } finally {
+            writer.pauseUpdateListeners(/* paused= */ false);
+        }
+        if (found instanceof StatementResult.Failed failed && failed.code() == SqlErrors.FULL) {
+            throw new Inconclusive(0, failed); // SQLite may have rolled back
+        }
+        return found;
+    }
+
+    private void remove(IndexedTable table, long count, CachedStatement delete) throws Inconclusive, SQLException {
+        boolean isRemoved = false;
+        writer.pauseUpdateListeners(/* paused= */ true);
+        try {
+            isRemoved = table.remove(writer, runner.budget(), ROWIDS, count);
+        } catch (SQLException e) {
+            throw new Inconclusive(0, runner.asResult(e, delete.head()));
+        } finally {
+            writer.pauseUpdateListeners(/* paused= */ false);
+            if (!isRemoved) {
+                writer.markForReopen(); // SQLite would not notice that an edit of the schema is rolled back
+            }
+        }
+        if (!isRemoved) {
+            throw new Inconclusive(0, MISSING_KEY);
+        }
+        if (writer.needsRowsOf(table.name())) {
+            Queries.forEach(
+                    writer.connection(),
+                    "SELECT id FROM " + ROWIDS,
+                    row -> writer.reportDeleted(table.name(), row.getLong(1)));
+        }
+    }
+}
