@@ -9,8 +9,10 @@ import io.lightraft.sql.schema.SchemaEditor;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.TableColumn;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
+import io.lightraft.sql.text.Tokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +39,9 @@ record IndexedTable(String name, String rowid, List<Tree> indexes) {
     /**
      * The b-tree of an index, or of the table itself.
      *
-     * @param isPartial whether it may lack some of the table's rows
+     * @param condition that of a partial index
      */
-    record Tree(String owner, List<KeyColumn> key, boolean isPartial) {}
+    record Tree(String owner, List<KeyColumn> key, Optional<String> condition) {}
 
     /** @param name in quotes */
     record KeyColumn(String name, String collation, boolean descending) {
@@ -55,29 +57,39 @@ record IndexedTable(String name, String rowid, List<Tree> indexes) {
         String direction() {
             return descending ? " DESC" : "";
         }
+
+        String sorted() {
+            return name + collate() + direction();
+        }
     }
 
-    /** Returns empty unless the table has rowids and indexes, and these are on stored columns only. */
+    /** Returns empty unless the table has rowids and indexes, and no expression of theirs could fail. */
     static Optional<IndexedTable> read(SchemaReader schema, SchemaObject table) throws SQLException {
-        List<String> rowidNames = schema.table(table).rowidNames();
-        if (rowidNames.isEmpty()) {
+        TableDefinition definition = schema.table(table);
+        List<String> rowidNames = definition.rowidNames();
+        if (rowidNames.isEmpty()
+                || definition.columns().stream().anyMatch(column -> column.kind() == TableColumn.Kind.VIRTUAL)) {
             return Optional.empty();
         }
         String rowid = Token.quoted(rowidNames.get(0));
         List<Tree> indexes = new ArrayList<>();
         for (IndexDefinition index : schema.indexes(table.name())) {
+            Optional<String> condition = Optional.ofNullable(index.where());
+            if (!condition.map(Tokens::new).stream().allMatch(where -> where.onlyCompares(0, where.size()))) {
+                return Optional.empty();
+            }
             List<IndexColumn> stored = schema.indexColumns(index.name());
             List<KeyColumn> key = new ArrayList<>();
             for (int i = 0; i < index.terms().size(); i++) {
                 TableColumn column = index.terms().get(i).column();
-                if (column == null || column.kind() == TableColumn.Kind.VIRTUAL || i == MAX_KEY_COLUMNS) {
+                if (column == null || i == MAX_KEY_COLUMNS) {
                     return Optional.empty();
                 }
                 IndexColumn order = stored.get(i);
                 key.add(new KeyColumn(Token.quoted(column.name()), order.collation(), order.descending()));
             }
             key.add(KeyColumn.ofRowid(rowid));
-            indexes.add(new Tree(index.name(), key, index.where() != null));
+            indexes.add(new Tree(index.name(), key, condition));
         }
         return indexes.isEmpty() ? Optional.empty() : Optional.of(new IndexedTable(table.name(), rowid, indexes));
     }
@@ -94,10 +106,10 @@ record IndexedTable(String name, String rowid, List<Tree> indexes) {
      */
     boolean remove(WriteConnection writer, StepBudget budget, String rowids, long count) throws SQLException {
         List<Tree> trees = new ArrayList<>(indexes);
-        trees.add(new Tree(name, List.of(KeyColumn.ofRowid(rowid)), /* isPartial= */ false)); // last: it has the keys
+        trees.add(new Tree(name, List.of(KeyColumn.ofRowid(rowid)), Optional.empty())); // last: it has the keys
         for (Tree tree : trees) {
-            long removed = removeFrom(tree, writer, budget, rowids);
-            if (removed != count && !tree.isPartial) {
+            long keys = tree.condition.isEmpty() ? count : writer.number("SELECT count(*)" + rows(tree, rowids));
+            if (removeFrom(tree, writer, budget, rowids) != keys) {
                 return false;
             }
         }
@@ -148,18 +160,14 @@ record IndexedTable(String name, String rowid, List<Tree> indexes) {
         if (tree.owner.equals(name)) {
             return "SELECT id FROM " + rowids + " ORDER BY id";
         }
-        return "SELECT %s FROM %s AS r CROSS JOIN %s AS t NOT INDEXED ON t.%s = r.id ORDER BY %s"
-                .formatted(
-                        list(tree, ", ", i -> "t." + tree.key.get(i).name),
-                        rowids,
-                        sql(),
-                        rowid,
-                        list(
-                                tree,
-                                ", ",
-                                i -> (i + 1)
-                                        + tree.key.get(i).collate()
-                                        + tree.key.get(i).direction()));
+        return "SELECT " + list(tree, ", ", i -> tree.key.get(i).name) + rows(tree, rowids) + " ORDER BY "
+                + list(tree, ", ", i -> tree.key.get(i).sorted());
+    }
+
+    /** Returns the FROM and WHERE clauses for those of the rows that belong into a tree. */
+    private String rows(Tree tree, String rowids) {
+        return " FROM " + sql() + " NOT INDEXED WHERE " + rowid + " IN " + rowids
+                + tree.condition.map(where -> " AND (" + where + "\n)").orElse("");
     }
 
     private static String list(Tree tree, String separator, IntFunction<String> item) {

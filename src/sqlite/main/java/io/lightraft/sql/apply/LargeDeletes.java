@@ -25,6 +25,9 @@ import java.util.Optional;
  * A shortcut for a DELETE from a table whose indexes don't fit into the page cache. SQLite deletes row by row, and so
  * writes a page of each index for each row. This finds the rows first, and {@link IndexedTable} then writes each page
  * once. Like every shortcut it never shows in a result, so each node decides for itself.
+ *
+ * <p>SQLite plans a query differently from a DELETE with the same condition. So one could fail where the other doesn't,
+ * unless the condition {@linkplain Tokens#onlyCompares only compares}.
  */
 final class LargeDeletes {
 
@@ -36,7 +39,7 @@ final class LargeDeletes {
     private static final int PAGE_BYTES = 4096;
 
     private static final StatementResult.Failed MISSING_KEY =
-            new StatementResult.Failed(SqlErrors.ERROR, "an index lacks a row of its table; run REINDEX");
+            new StatementResult.Failed(SqlErrors.CORRUPT_INDEX, "an index lacks a row of its table; run REINDEX");
 
     /** Runs a statement without this shortcut. */
     interface Ordinary {
@@ -66,29 +69,34 @@ final class LargeDeletes {
     StatementResult run(Statement delete, CachedStatement text, Moment moment, Ordinary ordinary)
             throws TransactionLost, SQLException {
         Optional<IndexedTable> table = largeTableOf(text);
-        Optional<Statement> search = table.isEmpty() ? Optional.empty() : searchFor(delete, table.get(), moment);
+        Optional<Statement> search = table.isEmpty() ? Optional.empty() : searchFor(delete, table.get());
         if (table.isEmpty() || search.isEmpty()) {
             return ordinary.run(delete);
         }
         Counts before = counts.current();
-        long draws = runner.randomDraws();
         StatementResult found = find(search.get(), text, moment);
         counts.continueAfterOwnWrites(before);
-        if (!(found instanceof StatementResult.Changed rows) || runner.randomDraws() != draws) {
-            return ordinary.run(delete);
-        }
-        long count = rows.rowsAffected();
-        boolean fitsCache = count * table.get().indexes().size() * PAGE_BYTES <= PageCache.BULK.bytes();
+        StatementResult result = found instanceof StatementResult.Changed rows
+                ? deleteFound(table.get(), rows.rowsAffected(), text, ordinary)
+                : ordinary.run(delete);
+        Counts after = counts.current();
+        writer.execute("DELETE FROM " + ROWIDS);
+        counts.continueAfterOwnWrites(after);
+        return result;
+    }
+
+    private StatementResult deleteFound(IndexedTable table, long count, CachedStatement delete, Ordinary ordinary)
+            throws TransactionLost, SQLException {
+        boolean fitsCache = count * table.indexes().size() * PAGE_BYTES <= PageCache.BULK.bytes();
         // Read again: a stale list of indexes would damage the file.
-        Optional<IndexedTable> trees =
-                fitsCache ? Optional.empty() : read(table.get().name());
+        Optional<IndexedTable> trees = fitsCache ? Optional.empty() : read(table.name());
         if (trees.isEmpty() || writer.number("PRAGMA defer_foreign_keys") != 0) {
-            return ordinary.run(Statement.of(
-                    "DELETE FROM " + table.get().sql() + " WHERE " + table.get().rowid() + " IN " + ROWIDS));
+            return ordinary.run(
+                    Statement.of("DELETE FROM " + table.sql() + " WHERE " + table.rowid() + " IN " + ROWIDS));
         }
-        remove(trees.get(), count, text);
-        counts.continueAfterOwnWrites(new Counts(before.rowid(), count, count));
-        return new StatementResult.Changed(count, before.rowid());
+        remove(trees.get(), count, delete);
+        counts.continueAfterOwnWrites(new Counts(counts.rowid(), count, count));
+        return new StatementResult.Changed(count, counts.rowid());
     }
 
     /** Estimates the number of rows by their rowids, as counting would read an index. */
@@ -127,45 +135,43 @@ final class LargeDeletes {
         return doesMore ? Optional.empty() : IndexedTable.read(SchemaReader.of(writer.connection()), table);
     }
 
-    /**
-     * Returns an INSERT that collects the rowids. It must have the DELETE's plan, since the plan decides on which rows
-     * an expression is evaluated, and so whether it fails.
-     */
-    private Optional<Statement> searchFor(Statement delete, IndexedTable table, Moment moment) throws SQLException {
+    /** Returns an INSERT that collects the rowids, unless the DELETE lists them. */
+    private Optional<Statement> searchFor(Statement delete, IndexedTable table) throws SQLException {
         Tokens tokens = new Tokens(delete.sql());
         int where = tokens.find(0, tokens.size(), "WHERE");
-        if (!tokens.areAt(0, "DELETE") || where == tokens.size()) {
-            return Optional.empty();
-        }
-        List<String> plan = planOf(delete, moment);
-        boolean listsRowids = plan.size() == 1 && plan.get(0).endsWith("(rowid=?)");
-        if (plan.isEmpty() || listsRowids) {
-            return Optional.empty();
-        }
         int end = tokens.find(where, tokens.size(), at -> tokens.get(at).kind() == Token.Kind.SEMICOLON);
-        String source = delete.sql()
-                .substring(tokens.get(1).start(), tokens.get(where - 1).end());
-        String condition = delete.sql()
-                .substring(tokens.get(where).start(), tokens.get(end - 1).end());
-        // Unlike a DELETE, a query may scan an index instead of the table.
-        for (String hint : List.of(" ", " NOT INDEXED ")) {
-            String sql = "INSERT INTO %s SELECT %s %s%s%s ORDER BY +%2$s"
-                    .formatted(ROWIDS, table.rowid(), source, hint, condition);
-            Statement search = new Statement(sql, delete.positional(), delete.named());
-            List<String> sorted = planOf(search, moment);
-            if (sorted.size() == plan.size() + 1
-                    && sorted.subList(0, plan.size()).equals(plan)) {
-                return Optional.of(search);
-            }
+        boolean fits = tokens.areAt(0, "DELETE") && where < end && tokens.onlyCompares(where + 1, end);
+        List<String> plan = fits ? planOf(delete.sql()) : List.of();
+        if (plan.stream().allMatch(step -> step.endsWith("(rowid=?)"))) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        // A query might scan an index instead, and miss a row that a faulty one lacks.
+        boolean scansTable = plan.get(0).startsWith("SCAN") && !plan.get(0).contains(" USING ");
+        String sql = "INSERT INTO %1$s SELECT %2$s %3$s%4$s%5$s ORDER BY +%2$s"
+                .formatted(
+                        ROWIDS,
+                        table.rowid(),
+                        delete.sql()
+                                .substring(
+                                        tokens.get(1).start(), tokens.get(where).start()),
+                        scansTable ? " NOT INDEXED " : "",
+                        delete.sql()
+                                .substring(
+                                        tokens.get(where).start(),
+                                        tokens.get(end - 1).end()));
+        return Optional.of(new Statement(sql, delete.positional(), delete.named()));
     }
 
-    /** Whether an index covers a search makes no difference to what is evaluated. */
-    private List<String> planOf(Statement statement, Moment moment) throws SQLException {
-        return runner.plan(statement, moment).stream()
-                .map(line -> line.replace("USING COVERING INDEX", "USING INDEX"))
-                .toList();
+    /** Empty if a DELETE is not valid, which as a query it might be. */
+    private List<String> planOf(String delete) throws SQLException {
+        try {
+            return Queries.list(writer.connection(), "EXPLAIN QUERY PLAN " + delete, row -> row.getString("detail"));
+        } catch (SQLException e) {
+            if (SqlErrors.isDeterministic(e)) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     private StatementResult find(Statement search, CachedStatement delete, Moment moment)
@@ -174,7 +180,6 @@ final class LargeDeletes {
         counts.prepareForPlainWrite(/* inserts= */ false);
         writer.pauseUpdateListeners(/* paused= */ true);
         try {
-            writer.execute("DELETE FROM " + ROWIDS);
             found = runner.execute(search, writer.cache().get(search.sql()), delete.head(), moment, 0);
         } finally {
             writer.pauseUpdateListeners(/* paused= */ false);

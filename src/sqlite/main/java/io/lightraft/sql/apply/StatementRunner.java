@@ -25,9 +25,7 @@ import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -122,37 +120,9 @@ final class StatementRunner implements AutoCloseable {
         return current;
     }
 
-    /** See {@link DeterministicFunctions#randomDraws}. */
-    long randomDraws() {
-        return functions.randomDraws();
-    }
-
     /** See {@link StatementErrors#asResult}. */
     StatementResult.Failed asResult(SQLException e, SqlHead head) throws SQLException {
         return errors.asResult(e, head);
-    }
-
-    /** Returns the lines of a statement's query plan, or none if the statement is not valid. */
-    List<String> plan(Statement statement, Moment moment) throws SQLException {
-        functions.use(moment.clockMillis(), moment.seed(), 0);
-        List<String> lines = new ArrayList<>();
-        try (Prepared prepared =
-                writer.cache().get("EXPLAIN QUERY PLAN " + statement.sql()).prepare()) {
-            Parameters.bind(prepared, statement);
-            try (Cursor cursor = new Cursor(prepared, writer::hasSameSchema)) {
-                for (@Nullable Object[] row = cursor.next(); row != null; row = cursor.next()) {
-                    lines.add(String.valueOf(row[row.length - 1]));
-                }
-            }
-            return lines;
-        } catch (SQLException e) {
-            if (SqlErrors.isDeterministic(e)) {
-                return List.of();
-            }
-            throw e;
-        } catch (RuntimeException e) {
-            return List.of(); // running the statement reports it
-        }
     }
 
     void stopWhen(BooleanSupplier condition) {

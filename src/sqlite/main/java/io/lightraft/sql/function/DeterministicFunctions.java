@@ -27,7 +27,6 @@ public final class DeterministicFunctions implements AutoCloseable {
     private final @Nullable UuidFunctions uuids;
     private SplitMix64 random = new SplitMix64(0);
     private long nowMillis;
-    private long randomDraws;
 
     public DeterministicFunctions(SQLiteConnection writer, int maxBlobBytes, Rules rules) throws SQLException {
         this.maxBlobBytes = maxBlobBytes;
@@ -42,11 +41,11 @@ public final class DeterministicFunctions implements AutoCloseable {
         }
         if (rules.hasAddedFunctions()) {
             AddedFunctions.define(writer, rules);
-            uuids = UuidFunctions.define(writer, () -> draw().nextLong(), () -> nowMillis);
+            uuids = UuidFunctions.define(writer, () -> random.nextLong(), () -> nowMillis);
         } else {
             uuids = null;
         }
-        define(writer, "random", 0, arguments -> draw().nextLong());
+        define(writer, "random", 0, arguments -> random.nextLong());
         define(writer, "randomblob", 1, this::randomBlob);
         define(writer, "current_timestamp", 0, arguments -> dates.now().substring(0, SECONDS_END));
         define(writer, "current_date", 0, arguments -> dates.now().substring(0, DATE_END));
@@ -76,16 +75,6 @@ public final class DeterministicFunctions implements AutoCloseable {
         return dates.clockReads();
     }
 
-    /** How often a function has asked for random values. */
-    public long randomDraws() {
-        return randomDraws;
-    }
-
-    private SplitMix64 draw() {
-        randomDraws++;
-        return random;
-    }
-
     private byte[] randomBlob(OverridingFunction.Arguments arguments) throws SQLException {
         // Before version 4 of the rules, any text argument counted as 1.
         boolean usesArgument = rules.convertsRandomBlobLength() || arguments.get(0) instanceof Number;
@@ -94,7 +83,7 @@ public final class DeterministicFunctions implements AutoCloseable {
             throw DB.newSQLException(SqlErrors.TOO_BIG, "string or blob too big");
         }
         byte[] blob = new byte[(int) bytes];
-        draw().nextBytes(blob);
+        random.nextBytes(blob);
         return blob;
     }
 

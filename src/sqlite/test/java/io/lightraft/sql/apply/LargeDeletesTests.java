@@ -70,7 +70,9 @@ class LargeDeletesTests {
             "a IS NULL OR b > 3",
             "a > 2 OR b > 2 OR c IS NULL",
             "b IS NOT c",
-            "typeof(\"c\") <> 'blob' -- a comment",
+            "a = 5 AND b <> a",
+            "d = '5' AND (d = 5 OR a < d)",
+            "\"c\" < x'00' -- a comment",
             "rowid IN (SELECT rowid FROM t WHERE rowid > ?1 ORDER BY rowid LIMIT 3000);",
             "rowid >= (SELECT min(rowid) FROM t) + ?1",
             "NOT EXISTS (SELECT 1 FROM other WHERE other.id = t.rowid)",
@@ -148,7 +150,7 @@ class LargeDeletesTests {
                 "DELETE FROM t AS x WHERE x.c % 4 > 0;",
                 "DELETE FROM t INDEXED BY i0 WHERE a > 1000",
                 "DELETE FROM t WHERE a > 3000 OR b < 2000",
-                "DELETE FROM t WHERE id IN (SELECT id FROM t WHERE a > 9 LIMIT 4000)",
+                "DELETE FROM t WHERE (a NOT IN (1, 2) AND NOT (b BETWEEN 1 AND 9))",
                 "DELETE FROM t WHERE date(a, 'unixepoch') < date('now', '+1 day')"
             })
     void theUsualFormsOfAPurgeTakeTheShortcut(String sql) throws Exception {
@@ -176,12 +178,13 @@ class LargeDeletesTests {
                 "CREATE TRIGGER keep BEFORE DELETE ON t WHEN old.a % 2 BEGIN SELECT RAISE(IGNORE); END",
                 "CREATE TABLE child(id REFERENCES t)",
                 "CREATE INDEX computed ON t(a + b)",
-                "ALTER TABLE t ADD COLUMN d AS (a + b); CREATE INDEX computed ON t(d)",
+                "CREATE INDEX computed ON t(a) WHERE json_valid(b)",
+                "ALTER TABLE t ADD COLUMN d AS (json(a))",
                 "ALTER TABLE t ADD COLUMN d REFERENCES other DEFERRABLE INITIALLY DEFERRED",
                 "CREATE VIRTUAL TABLE words USING fts5(word)"
             })
-    void aDeleteThatMayDoMoreThanRemoveItsRowsRunsAsWritten(String additions) throws Exception {
-        createNumbers("CREATE TABLE t(id INTEGER PRIMARY KEY, a, b, c)", additions.split("; (?=CREATE)"));
+    void aDeleteThatMayDoMoreThanRemoveItsRowsRunsAsWritten(String addition) throws Exception {
+        createNumbers("CREATE TABLE t(id INTEGER PRIMARY KEY, a, b, c)", addition);
         Outcome expected = outcome(executor::repeat, MOST);
 
         assertThat(outcome(executor::step, MOST)).isEqualTo(expected);
@@ -223,11 +226,18 @@ class LargeDeletesTests {
         assertThat(hasLentTrees()).isFalse();
     }
 
-    /** As a query, SQLite would turn EXISTS into a join, and so call json() for no row. */
-    @Test
-    void aConditionFailsWhereItWouldFailInAnOrdinaryDelete() throws Exception {
-        createNumbers("CREATE TABLE t(a, b, c)");
-        String sql = "DELETE FROM t WHERE json(a || '}') AND EXISTS (SELECT 1 FROM other WHERE id = -1)";
+    /** For a query, SQLite would turn EXISTS into a join, or put the constant in place of the column. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "json(c) AND EXISTS (SELECT 1 FROM other WHERE id = -1)",
+                "json(d) AND d = '1'",
+                "\"json\" /**/ (d) AND d = '1'",
+                "d ->> '$' AND d = '1'"
+            })
+    void aConditionFailsWhereItWouldFailInAnOrdinaryDelete(String condition) throws Exception {
+        createNumbers("CREATE TABLE t(a, b, c, d TEXT DEFAULT '1')", "UPDATE t SET c = '}', d = '}' WHERE a = " + ROWS);
+        String sql = "DELETE FROM t WHERE " + condition;
 
         assertThat(outcome(executor::step, sql).result)
                 .isInstanceOf(StatementResult.Failed.class)
@@ -272,13 +282,15 @@ class LargeDeletesTests {
         }
     }
 
-    @Test
-    void anIndexThatLacksARowIsLeftToAnOrdinaryDelete() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"", " WHERE a > 0"})
+    void anIndexThatLacksARowIsLeftToAnOrdinaryDelete(String condition) throws Exception {
         createNumbers(
                 "CREATE TABLE t(a, b, c)",
                 "CREATE INDEX damaged ON t(a) WHERE a > 1",
                 "PRAGMA writable_schema = ON",
-                "UPDATE sqlite_schema SET sql = 'CREATE INDEX damaged ON t(a)' WHERE name = 'damaged'");
+                "UPDATE sqlite_schema SET sql = 'CREATE INDEX damaged ON t(a)" + condition
+                        + "' WHERE name = 'damaged'");
         begin();
 
         assertThatThrownBy(() -> executor.redo(recorded(MOST))).isInstanceOf(Inconclusive.class);
@@ -400,6 +412,7 @@ class LargeDeletesTests {
     private Outcome outcome(Run run, String sql) throws TransactionLost, SQLException {
         begin();
         StatementResult result = run.of(recorded(sql));
+        assertThat(count("_lightraft_deleted")).isZero();
         Set<Long> deleted = result instanceof StatementResult.Failed ? Set.of() : Set.copyOf(reported);
         return new Outcome(result, executor.counts(), rows(writer.connection()), deleted);
     }
