@@ -116,6 +116,25 @@ class LargeTransactionTests {
                 .isEqualTo("25000000");
     }
 
+    /** The rowids are far apart, so that the indexes seem too large for the cache, and are purged one by one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT 1", "BEGIN", "BEGIN CONCURRENT", BEGIN})
+    void aPurgeOfLargeIndexesLeavesThemIntactInEveryMode(String begin) {
+        leader.create(
+                "CREATE TABLE event(id INTEGER PRIMARY KEY, a UNIQUE, b)",
+                "CREATE INDEX event_b ON event(b)",
+                "INSERT INTO event SELECT id * 1000, -id, id % 7 FROM item");
+        Client purge = leader.client(begin);
+
+        assertThat(purge.ask("DELETE FROM event WHERE a < -1000")).startsWith("changed " + (ROWS - 1000));
+        purge.run("INSERT INTO event VALUES(1, -2000, changes())");
+        purge.ask("COMMIT");
+
+        Client other = leader.client();
+        assertThat(other.rows("SELECT count(*), max(b) FROM event")).isEqualTo("1001:" + (ROWS - 1000));
+        assertThat(other.rows("PRAGMA integrity_check")).isEqualTo("'ok'");
+    }
+
     @Test
     void aPurgeDeletesOnlyTheRowsThatItHasFoundAndLeavesTheOthersFree() {
         Client purge = leader.client(BEGIN, "DELETE FROM item WHERE n = 0");
