@@ -26,6 +26,7 @@ import io.lightraft.sql.text.SqlText;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +67,9 @@ public final class CommandExecutor implements AutoCloseable {
     private final LargeDeletes deletes;
     private final Rules rules;
     private final ChangeRecorder feed;
+    /** A script of small DELETEs, each with its own text, would take twice as long if all were checked for their size. */
+    private final Set<@Nullable String> tablesWithSmallDeletes = new HashSet<>();
+
     private boolean changedSchema;
     private boolean ranSetting;
     /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
@@ -211,6 +215,7 @@ public final class CommandExecutor implements AutoCloseable {
         changedSchema = false;
         ranSetting = false;
         keysOff = false;
+        tablesWithSmallDeletes.clear();
     }
 
     /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
@@ -330,13 +335,18 @@ public final class CommandExecutor implements AutoCloseable {
                         instead -> runWithBulkCache(new Call(
                                 instead, writer.cache().get(instead.sql()), call.moment, call.number, call.shortcuts)))
                 : runWithBulkCache(call);
-        StatementFacts.of(call.text).changedRows(counts.rowsAffected());
+        StatementFacts facts = StatementFacts.of(call.text);
+        facts.changedRows(counts.rowsAffected());
+        if (!facts.mayChangeManyRows() && call.text.head().verb().equals("DELETE")) {
+            tablesWithSmallDeletes.add(call.text.head().table());
+        }
         return result;
     }
 
     private boolean mayBeLargeDelete(Call call) throws SQLException {
         return call.shortcuts != Shortcuts.NONE
                 && call.text.head().verb().equals("DELETE")
+                && !tablesWithSmallDeletes.contains(call.text.head().table())
                 && !feed.isWatching()
                 && StatementFacts.of(call.text).mayBeBulkWrite()
                 && runner.isPlainWrite(call.text)

@@ -192,6 +192,19 @@ class LargeDeletesTests {
     }
 
     @Test
+    void afterASmallDeleteFromItsTableNoOtherOfThatTransactionIsChecked() throws Exception {
+        createNumbers("CREATE TABLE t(a, b, c)");
+        begin();
+        executor.step(recorded("DELETE FROM t WHERE a = 4"));
+
+        executor.step(recorded(MOST));
+
+        assertThat(hasLentTrees()).isFalse();
+        outcome(executor::step, MOST);
+        assertThat(hasLentTrees()).isTrue();
+    }
+
+    @Test
     void theChangeFeedGetsItsRows() throws Exception {
         createNumbers("CREATE TABLE t(id INTEGER PRIMARY KEY, a, b, c)");
         Log.run(node, "PRAGMA watch = t");
