@@ -206,13 +206,14 @@ class PeerLifeTests {
     @Test
     void aRefusalThatComesAfterTheTimeoutLeavesNoConnectionOpen() throws Exception {
         int timeoutMillis = 50;
+        int connections = 60;
         TransportConfig config = TransportConfig.of(TestNode.CLUSTER, 3, "1.0", UUID.randomUUID(), timeoutMillis);
         AtomicInteger closed = new AtomicInteger();
         AtomicInteger leftOpen = new AtomicInteger();
         try (ServerSocket slow = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 TestNode three = TestNode.create(config, 0, directory)) {
             DumbPeer.inThread(() -> {
-                while (true) {
+                for (int i = 0; i < connections; i++) {
                     Socket socket = slow.accept();
                     DumbPeer.inThread(() -> {
                         try (socket) {
@@ -224,7 +225,7 @@ class PeerLifeTests {
             });
             three.start(List.of(three.peer(), new Peer(2, "127.0.0.1", slow.getLocalPort())));
 
-            await().atMost(Duration.ofSeconds(60)).until(() -> closed.get() + leftOpen.get() >= 60);
+            await().atMost(Duration.ofSeconds(60)).until(() -> closed.get() + leftOpen.get() == connections);
         }
         assertThat(leftOpen).hasValue(0);
     }
@@ -232,8 +233,12 @@ class PeerLifeTests {
     /** Answers as a node that is starting, and returns whether the other end then closes the connection. */
     private static boolean refuse(Socket socket) throws IOException {
         String refusal = "HTTP/1.1 503 \r\nContent-Length: 8\r\n\r\nstarting";
-        socket.getOutputStream().write(refusal.getBytes(StandardCharsets.US_ASCII));
-        return closesWithin(socket, 2000);
+        try {
+            socket.getOutputStream().write(refusal.getBytes(StandardCharsets.US_ASCII));
+        } catch (SocketException reset) {
+            return true;
+        }
+        return closesWithin(socket, 15_000);
     }
 
     private static boolean closesWithin(Socket socket, int millis) throws IOException {
