@@ -372,7 +372,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 .filter(served -> served.transaction.state() instanceof Queued)
                 .count();
         // The COMMITs share one request for the lock, which is among the writers.
-        return writers + services.writer().queueLength() + (int) Math.max(0, commits - 1);
+        return writers + queuedForSharedWriter() + (int) Math.max(0, commits - 1);
+    }
+
+    int queuedForSharedWriter() {
+        return services.writer().queueLength();
     }
 
     /** Describes the transactions for operators, without holding any of them up. */

@@ -212,7 +212,9 @@ final class ScriptedLeader implements AutoCloseable {
                 .filter(one -> one.state() != TransactionReport.State.IDLE)
                 .filter(one -> one.state() != TransactionReport.State.COMMITTING || one.waitsFor() != null)
                 .count();
-        return (server.stats().isLocked() && open + log.waitingWrites() == started.size())
+        // The shared writer, too, lets another take the lock before it wakes those whose statements it has run.
+        boolean noTurnIsOver = countWaits(WaitReason.SHARED_WRITER) <= server.queuedForSharedWriter();
+        return (server.stats().isLocked() && noTurnIsOver && open + log.waitingWrites() == started.size())
                 || countWaits(WaitReason.ROW_LOCK) == started.size();
     }
 
