@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -323,8 +324,18 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         }
     }
 
+    /** Waits for the entries that are being applied, as the caller closes the database next. */
     @Override
-    public synchronized void close() {
-        loop.shutdown();
+    public void close() {
+        synchronized (this) {
+            loop.shutdown();
+        }
+        try {
+            if (!loop.awaitTermination(1, TimeUnit.MINUTES)) {
+                throw new AssertionError("the log is still applying an entry");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
