@@ -332,6 +332,7 @@ public final class CommandExecutor implements AutoCloseable {
                         call.statement,
                         call.text,
                         call.moment,
+                        /* undoable= */ call.shortcuts != Shortcuts.ALL,
                         instead -> runWithBulkCache(new Call(
                                 instead, writer.cache().get(instead.sql()), call.moment, call.number, call.shortcuts)))
                 : runWithBulkCache(call);

@@ -33,6 +33,8 @@ final class LargeDeletes {
 
     private static final String ROWIDS = "temp." + SqlText.RESERVED_PREFIX + "_deleted";
 
+    private static final String SAVEPOINT = SqlText.RESERVED_PREFIX + "_delete";
+
     /** What a key of one number takes in an index. */
     private static final int KEY_BYTES = 16;
 
@@ -64,9 +66,10 @@ final class LargeDeletes {
     /**
      * Runs a DELETE that is a plain write.
      *
+     * @param undoable whether it must fail as an ordinary DELETE does if an index is faulty, which takes a savepoint
      * @throws Inconclusive if the shortcut has failed, for example on a full disk
      */
-    StatementResult run(Statement delete, CachedStatement text, Moment moment, Ordinary ordinary)
+    StatementResult run(Statement delete, CachedStatement text, Moment moment, boolean undoable, Ordinary ordinary)
             throws TransactionLost, SQLException {
         Optional<IndexedTable> table = largeTableOf(text);
         Optional<Statement> search = table.isEmpty() ? Optional.empty() : searchFor(delete, table.get());
@@ -77,7 +80,7 @@ final class LargeDeletes {
         StatementResult found = find(search.get(), text, moment);
         counts.continueAfterOwnWrites(before);
         StatementResult result = found instanceof StatementResult.Changed rows
-                ? deleteFound(table.get(), rows.rowsAffected(), text, ordinary)
+                ? deleteFound(table.get(), rows.rowsAffected(), text, undoable, ordinary)
                 : ordinary.run(delete);
         Counts after = counts.current();
         writer.execute("DELETE FROM " + ROWIDS);
@@ -85,16 +88,19 @@ final class LargeDeletes {
         return result;
     }
 
-    private StatementResult deleteFound(IndexedTable table, long count, CachedStatement delete, Ordinary ordinary)
+    private StatementResult deleteFound(
+            IndexedTable table, long count, CachedStatement delete, boolean undoable, Ordinary ordinary)
             throws TransactionLost, SQLException {
         boolean fitsCache = count * table.indexes().size() * PAGE_BYTES <= PageCache.BULK.bytes();
         // Read again: a stale list of indexes would damage the file.
         Optional<IndexedTable> trees = fitsCache ? Optional.empty() : read(table.name());
-        if (trees.isEmpty() || writer.number("PRAGMA defer_foreign_keys") != 0) {
+        boolean isRemoved = trees.isPresent()
+                && writer.number("PRAGMA defer_foreign_keys") == 0
+                && tryRemove(trees.get(), count, delete, undoable);
+        if (!isRemoved) {
             return ordinary.run(
                     Statement.of("DELETE FROM " + table.sql() + " WHERE " + table.rowid() + " IN " + ROWIDS));
         }
-        remove(trees.get(), count, delete);
         counts.continueAfterOwnWrites(new Counts(counts.rowid(), count, count));
         return new StatementResult.Changed(count, counts.rowid());
     }
@@ -190,27 +196,47 @@ final class LargeDeletes {
         return found;
     }
 
-    private void remove(IndexedTable table, long count, CachedStatement delete) throws Inconclusive, SQLException {
-        boolean isRemoved = false;
+    /** Returns false if an index lacks a row, and nothing was changed. */
+    private boolean tryRemove(IndexedTable table, long count, CachedStatement delete, boolean undoable)
+            throws Inconclusive, SQLException {
+        Counts before = counts.current();
+        if (undoable) {
+            writer.execute("SAVEPOINT " + SAVEPOINT);
+        }
+        boolean isRemoved = remove(table, count, delete);
+        if (!isRemoved && !undoable) {
+            throw new Inconclusive(0, MISSING_KEY);
+        } else if (!isRemoved) {
+            writer.execute("ROLLBACK TO " + SAVEPOINT);
+            counts.continueAfterOwnWrites(before);
+        }
+        if (undoable) {
+            writer.execute("RELEASE " + SAVEPOINT);
+        }
+        return isRemoved;
+    }
+
+    private boolean remove(IndexedTable table, long count, CachedStatement delete) throws Inconclusive, SQLException {
+        boolean isRemoved;
+        boolean mayHaveAliases = true;
         writer.pauseUpdateListeners(/* paused= */ true);
         try {
             isRemoved = table.remove(writer, runner.budget(), ROWIDS, count);
+            mayHaveAliases = false;
         } catch (SQLException e) {
             throw new Inconclusive(0, runner.asResult(e, delete.head()));
         } finally {
             writer.pauseUpdateListeners(/* paused= */ false);
-            if (!isRemoved) {
+            if (mayHaveAliases) {
                 writer.markForReopen(); // SQLite would not notice that an edit of the schema is rolled back
             }
         }
-        if (!isRemoved) {
-            throw new Inconclusive(0, MISSING_KEY);
-        }
-        if (writer.needsRowsOf(table.name())) {
+        if (isRemoved && writer.needsRowsOf(table.name())) {
             Queries.forEach(
                     writer.connection(),
                     "SELECT id FROM " + ROWIDS,
                     row -> writer.reportDeleted(table.name(), row.getLong(1)));
         }
+        return isRemoved;
     }
 }

@@ -304,10 +304,26 @@ class LargeDeletesTests {
                 "PRAGMA writable_schema = ON",
                 "UPDATE sqlite_schema SET sql = 'CREATE INDEX damaged ON t(a)" + condition
                         + "' WHERE name = 'damaged'");
-        begin();
+        List<Object> expected = outcomeInDamagedTable(executor::repeat);
 
+        assertThat(outcomeInDamagedTable(executor::step)).isEqualTo(expected);
+        begin();
         assertThatThrownBy(() -> executor.redo(recorded(MOST))).isInstanceOf(Inconclusive.class);
-        assertThat(writer.needsReopen()).isTrue();
+        assertThat(outcomeInDamagedTable(executor::repeat)).isEqualTo(expected);
+    }
+
+    /** Returns the failure of a DELETE, and what its transaction can still see. */
+    private List<Object> outcomeInDamagedTable(Run run) throws TransactionLost, SQLException {
+        begin();
+        executor.step(recorded("INSERT INTO other VALUES(5)"));
+        StatementResult result = run.of(recorded(MOST));
+        assertThat(result).isInstanceOf(StatementResult.Failed.class);
+        return List.of(
+                result,
+                executor.counts(),
+                count("other"),
+                count("t NOT INDEXED WHERE c"),
+                count("t INDEXED BY i0 WHERE a > 0"));
     }
 
     @Test
