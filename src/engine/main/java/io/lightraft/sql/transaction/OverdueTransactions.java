@@ -79,26 +79,38 @@ final class OverdueTransactions {
         for (ServedTransaction served : open) {
             try {
                 served.yieldIfIdle(Duration.ofMillis(limits.contendedIdleMillis()), background);
-                reasonToEnd(served, nowNanos, room).ifPresent(served.transaction::abort);
+                reasonToEnd(served, open, nowNanos, room).ifPresent(served.transaction::abort);
             } catch (RuntimeException e) { // the others must still be checked
                 log.error("a transaction could not be ended", e);
             }
         }
     }
 
-    private Optional<Ending> reasonToEnd(ServedTransaction served, long nowNanos, DiskRoom room) {
+    private Optional<Ending> reasonToEnd(
+            ServedTransaction served, Collection<ServedTransaction> open, long nowNanos, DiskRoom room) {
         Optional<TransactionRequest> request =
                 served.request().filter(one -> one.options().locking() != TransactionRequest.Locking.RENEW);
         if (request.isPresent() && !room.allows(request.get()) && served.activity() != State.COMMITTING) {
             return Optional.of(EndReason.DISK_FULL.ending());
         } else if (hasLostItsNode(served, nowNanos)) {
             return Optional.of(EndReason.CLIENT_NODE_UNREACHABLE.ending());
+        } else if (request.isEmpty() && holdsTablesForRunningWrite(served, open)) {
+            return obstacleToCommit(served.transaction).map(EndReason::ending);
         }
         return obstacleToCommit(served.transaction)
                 .map(EndReason::ending)
                 .or(() -> request.isPresent()
                         ? exceededWork(served, request.get(), nowNanos)
                         : exceededWhileIdle(served, nowNanos));
+    }
+
+    /** It is not idle then, as the write has a time limit of its own. */
+    private static boolean holdsTablesForRunningWrite(ServedTransaction served, Collection<ServedTransaction> open) {
+        return served.onlyLocksTables
+                && open.stream()
+                        .anyMatch(write -> write.purpose == TransactionRequest.Purpose.HEAVY_WRITE
+                                && write.origin.equals(served.origin)
+                                && !write.hasEnded());
     }
 
     /** Returns why a COMMIT that has yet to start could not succeed. */
