@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
@@ -81,6 +83,60 @@ class RehearsalTests {
     }
 
     @Test
+    void anIndexIsAnnouncedToAllNodesBeforeItTakesTheLock() {
+        try (ScriptedLeader leader = leader("leader")) {
+            leader.log.pauseLocks(true);
+            int requests = leader.log.lockRequests();
+            CompletableFuture<String> answer = CompletableFuture.supplyAsync(
+                    () -> leader.client().ask(SUCCEEDING.get(0)), task -> new Thread(task).start());
+            leader.awaitUntil(() -> leader.log.lockRequests() > requests);
+
+            assertThat(commands(leader)).last().isEqualTo(new Command.Prebuild(SUCCEEDING.get(0)));
+            assertThat(leader.machine.whenPrebuilt()).isDone();
+            leader.log.pauseLocks(false);
+            assertThat(answer.join()).doesNotStartWith(Answer.FAILED);
+        }
+    }
+
+    @Test
+    void itsTableStaysLockedForLongerThanATransactionMayBeIdle() {
+        try (ScriptedLeader leader = leader("leader")) {
+            leader.time.stop();
+            leader.log.pauseLocks(true);
+            int requests = leader.log.lockRequests();
+            Answer answer = new Answer();
+            CompletableFuture<Void> done = CompletableFuture.runAsync(
+                    () -> execute(leader, SUCCEEDING.get(0), answer), task -> new Thread(task).start());
+            leader.awaitUntil(() -> leader.log.lockRequests() > requests);
+
+            leader.advance(Duration.ofMillis(TransactionLimits.DEFAULT.idleMillis() + 1));
+
+            assertThat(leader.client("BEGIN ISOLATION LEVEL READ COMMITTED")
+                            .ask("SELECT n FROM t WHERE n = 1 FOR UPDATE NOWAIT"))
+                    .startsWith(Answer.FAILED)
+                    .contains("NOWAIT");
+            leader.log.pauseLocks(false);
+            done.join();
+            assertThat(leader.client().rows(SCHEMA)).contains("INDEX");
+        }
+    }
+
+    @Test
+    void aClusterWithAnOlderReleaseGetsNoAnnouncement() {
+        try (ScriptedLeader leader = leader("leader", /* rules= */ 7)) {
+            leader.client(SUCCEEDING.get(0));
+
+            assertThat(commands(leader)).noneMatch(Command.Prebuild.class::isInstance);
+        }
+    }
+
+    private static List<Command> commands(ScriptedLeader leader) {
+        return leader.log.entries().stream()
+                .map(entry -> CommandCodec.decode(entry.command()))
+                .toList();
+    }
+
+    @Test
     void aDuplicateIsFoundWithoutLoggingTheStatement() {
         try (ScriptedLeader leader = leader("leader")) {
             int entries = leader.log.entries().size();
@@ -152,7 +208,7 @@ class RehearsalTests {
     private static void execute(ScriptedLeader leader, String sql, Answer answer) {
         try {
             leader.database.execute(
-                    new Session(), List.of(Statement.of(sql)), new WriteOptions(true, Duration.ofSeconds(30)), answer);
+                    new Session(), List.of(Statement.of(sql)), new WriteOptions(true, Duration.ofMinutes(5)), answer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

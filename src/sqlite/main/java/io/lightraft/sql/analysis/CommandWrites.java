@@ -107,6 +107,7 @@ public final class CommandWrites {
         return command instanceof Command.Part
                 || (command instanceof Command.Assembled whole && whole.onlyDrops())
                 || command instanceof Command.HashContent
+                || command instanceof Command.Prebuild
                 || (command instanceof Command.Register register && register.isOfSchemaLock());
     }
 

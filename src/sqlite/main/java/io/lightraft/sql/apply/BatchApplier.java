@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -53,6 +54,7 @@ final class BatchApplier {
     private final OpenDatabase database;
     private final EntryRunner entries;
     private final SqliteHashes hashes;
+    private final Prebuilds prebuilds;
     private final WriteGate gate;
     private final WriteAheadLog writeAheadLog;
     private final RunningEntry running;
@@ -67,9 +69,11 @@ final class BatchApplier {
 
     private @Nullable DiskSpaceWaiter diskSpaceWaiter;
 
-    BatchApplier(OpenDatabase database, SqliteHashes hashes, WriteGate gate, RunningEntry running) {
+    BatchApplier(
+            OpenDatabase database, SqliteHashes hashes, Prebuilds prebuilds, WriteGate gate, RunningEntry running) {
         this.database = database;
         this.hashes = hashes;
+        this.prebuilds = prebuilds;
         writeAheadLog = new WriteAheadLog(database.file());
         this.gate = gate;
         this.running = running;
@@ -120,6 +124,7 @@ final class BatchApplier {
             DecodedEntry work = entries.decode(entry);
             if (work.command() != null) {
                 beforeEachCommand.accept(entry, work.command());
+                prebuilds.before(work.command());
                 database.chooseFirstRules(work.command());
             }
             boolean alone = needsOwnTransaction(work);
@@ -135,6 +140,7 @@ final class BatchApplier {
                 OptionalLong versionBefore = schemaVersion(whole);
                 applyTogether(List.of(whole), results);
                 afterOwnTransaction(whole, versionBefore);
+                prebuilds.after(Objects.requireNonNull(whole.command()));
                 heap.close();
             } else {
                 claimHeap(work);
@@ -241,6 +247,8 @@ final class BatchApplier {
         Command command = work.command();
         if (command instanceof Command.HashContent) {
             hashes.hashContent();
+            return;
+        } else if (command instanceof Command.Prebuild) {
             return;
         }
         if (command instanceof Command.Register register && !RefusedStatements.isRefusal(register.name())) {
@@ -362,7 +370,9 @@ final class BatchApplier {
         applying = work.entry().index();
         running.start(work, database.writer());
         try {
-            return entries.execute(work, from);
+            return prebuilds.hasTreeFor(work.command())
+                    ? prebuilds.applyWithTree(() -> Objects.requireNonNull(entries.execute(work, from)))
+                    : entries.execute(work, from);
         } finally {
             running.stopInterrupts();
             running.checkNotCancelled(); // overrides any result or failure, which the interrupt may have caused

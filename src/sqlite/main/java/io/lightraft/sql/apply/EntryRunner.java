@@ -243,7 +243,7 @@ final class EntryRunner {
             InternalTables.register(writer, register.name(), register.value());
         } else if (command instanceof Command.RaiseRules raise) {
             raiseRules(raise, header);
-        } else {
+        } else if (!(command instanceof Command.Prebuild)) { // its work begins once the entry is committed
             throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
         return CommandOutcome.answered(List.of(), from);

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -99,7 +100,7 @@ record IndexedTable(String name, String rowid, List<Tree> indexes) {
     }
 
     /**
-     * Removes some rows. Unless it returns true, the caller must roll back, and close the connection.
+     * Removes some rows. Unless it returns true, the caller must roll back. If it throws, the connection must be closed too.
      *
      * @param rowids a table whose column {@code id} has them
      * @return false if a tree lacks one of them
@@ -151,9 +152,18 @@ record IndexedTable(String name, String rowid, List<Tree> indexes) {
         if (tree.owner.equals(name)) {
             return "CREATE TABLE " + TREE + "(k0 INTEGER PRIMARY KEY)";
         }
-        String columns = list(tree, ", ", i -> "k" + i + tree.key.get(i).collate());
-        String key = list(tree, ", ", i -> "k" + i + tree.key.get(i).direction());
-        return "CREATE TABLE " + TREE + "(" + columns + ", PRIMARY KEY(" + key + ")) WITHOUT ROWID";
+        return tableOnIndex(TREE, tree.key);
+    }
+
+    /** Defines a table that can use the b-tree of an index. Its columns are k0, k1 and so on; the last is the rowid. */
+    static String tableOnIndex(String name, List<KeyColumn> key) {
+        StringJoiner columns = new StringJoiner(", ");
+        StringJoiner order = new StringJoiner(", ");
+        for (int i = 0; i < key.size(); i++) {
+            columns.add("k" + i + key.get(i).collate());
+            order.add("k" + i + key.get(i).direction());
+        }
+        return "CREATE TABLE " + name + "(" + columns + ", PRIMARY KEY(" + order + ")) WITHOUT ROWID";
     }
 
     private String sortedKeys(Tree tree, String rowids) {

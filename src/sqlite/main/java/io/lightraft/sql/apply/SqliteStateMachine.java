@@ -17,6 +17,7 @@ import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
 import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.node.api.state.WriteBlocker;
+import io.lightraft.sql.analysis.CommandWrites;
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
@@ -70,6 +72,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final SqliteHashes hashes;
     private final WriteGate gate = new WriteGate();
     private final RunningEntry running = new RunningEntry();
+    private final Prebuilds prebuilds;
     private final BatchApplier applier;
     private final BackgroundSync backgroundSync;
     private final BackgroundCheckpoint backgroundCheckpoint;
@@ -86,7 +89,9 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(analyzer);
         database.addUser(hashes);
         database.addUser(hashes.damage());
-        applier = new BatchApplier(database, hashes, gate, running);
+        prebuilds = new Prebuilds(database, () -> new CommandWrites(analyzer, gate.generation()));
+        database.addUser(prebuilds);
+        applier = new BatchApplier(database, hashes, prebuilds, gate, running);
         backgroundSync = new BackgroundSync(database.file());
         backgroundCheckpoint = new BackgroundCheckpoint(database.file());
         database.addUser(backgroundCheckpoint);
@@ -162,6 +167,16 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      */
     public boolean allowsGroupCommit() {
         return new Rules(database.rulesVersion()).allowsGroupCommit() && !database.hasDeferredKeys();
+    }
+
+    /** Whether all nodes know {@link Command.Prebuild}. Thread-safe. */
+    public boolean allowsPrebuilds() {
+        return new Rules(database.rulesVersion()).allowsUpkeepBesideWrites();
+    }
+
+    /** Returns a future that completes when the work for the last {@link Command.Prebuild} has ended. Thread-safe. */
+    public CompletableFuture<?> whenPrebuilt() {
+        return prebuilds.whenBuilt();
     }
 
     /** Sets who is told of each row that an entry writes to these tables; see {@code WriteConnection.onRowWritten}. */
@@ -344,6 +359,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     @Override
     public void interrupt() {
+        prebuilds.discard();
         SqliteConnections.interrupt(database.writer().connection());
     }
 
@@ -476,6 +492,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public void close() {
         try {
+            prebuilds.close();
             backgroundSync.close();
             backgroundCheckpoint.finish();
             analyzer.close();

@@ -202,6 +202,12 @@ public sealed interface Command {
         public record Size(int rows, int runs, int droppedKeys) {}
     }
 
+    /**
+     * Changes nothing: it announces a transaction with only this CREATE INDEX, so that each node may sort the keys
+     * while other writes continue.
+     */
+    record Prebuild(String sql) implements Command {}
+
     /** Replaces the planner's statistics of a table by those that one node has measured. */
     record SetStatistics(String table, List<Row> rows) implements Command {
 

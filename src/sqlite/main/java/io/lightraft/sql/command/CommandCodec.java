@@ -56,6 +56,7 @@ public final class CommandCodec {
     private static final byte FAILED_WRITE = 9;
     private static final byte BUILD_INDEX = 10;
     private static final byte SET_STATISTICS = 11;
+    private static final byte PREBUILD = 12;
     private static final byte IMPORT = 20;
 
     /** The first format version. It has only writes, and no byte for the kind. */
@@ -73,7 +74,7 @@ public final class CommandCodec {
     /** The format version that added {@link #FAILED_WRITE}. */
     private static final int FORMAT_6 = 6;
 
-    /** The format version that added {@link #BUILD_INDEX} and {@link #SET_STATISTICS}. */
+    /** The format version that added {@link #BUILD_INDEX}, {@link #SET_STATISTICS} and {@link #PREBUILD}. */
     private static final int FORMAT_8 = 8;
 
     private static final int SHA256_BYTES = 32;
@@ -160,6 +161,9 @@ public final class CommandCodec {
             ValueCodec.writeVarint(out, build.size().droppedKeys());
         } else if (command instanceof Command.SetStatistics statistics) {
             writeStatistics(out, statistics);
+        } else if (command instanceof Command.Prebuild prebuild) {
+            writeKind(out, FORMAT_8, PREBUILD);
+            ValueCodec.writeText(out, prebuild.sql());
         } else {
             throw new IllegalStateException("can't encode a command of " + command.getClass());
         }
@@ -345,6 +349,7 @@ public final class CommandCodec {
                                 ValueCodec.readCount(in), ValueCodec.readCount(in), ValueCodec.readCount(in)));
             case SET_STATISTICS ->
                 new Command.SetStatistics(ValueCodec.readText(in), ValueCodec.readList(in, () -> readStatistic(in)));
+            case PREBUILD -> new Command.Prebuild(ValueCodec.readText(in));
             case LOAD ->
                 new Command.Load(in.readBoolean(), in.readLong(), in.readNBytes(SHA256_BYTES), () -> file(source));
             default ->

@@ -239,7 +239,7 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
-    /** Whether there are {@link Command.BuildIndex} and {@link Command.SetStatistics}. */
+    /** Whether there are {@link Command.BuildIndex}, {@link Command.SetStatistics} and {@link Command.Prebuild}. */
     public boolean allowsUpkeepBesideWrites() {
         return areAtLeast(8);
     }

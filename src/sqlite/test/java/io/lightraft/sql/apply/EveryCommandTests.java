@@ -70,6 +70,7 @@ class EveryCommandTests {
                 new AppliedCommand(
                         new Command.SetStatistics("t", List.of(new Command.SetStatistics.Row(null, "2"))),
                         StatementResult.NOTHING),
+                new AppliedCommand(new Command.Prebuild("CREATE INDEX j ON t(a)")),
                 new AppliedCommand(load(), StatementResult.NOTHING));
     }
 

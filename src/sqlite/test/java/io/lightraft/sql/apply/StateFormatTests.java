@@ -190,6 +190,8 @@ class StateFormatTests {
         Map<String, Command> commands = Map.of(
                 "build-index",
                 new Command.BuildIndex(Command.BuildIndex.Step.EXTEND, "i", new Command.BuildIndex.Size(300, 2, 3)),
+                "prebuild",
+                new Command.Prebuild("i"),
                 "set-statistics",
                 new Command.SetStatistics(
                         "t",

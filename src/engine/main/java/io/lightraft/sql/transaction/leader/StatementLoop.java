@@ -240,9 +240,7 @@ final class StatementLoop {
         } else if (decision == Run.ON_COPIES) {
             runOnCopies(until);
         } else if (decision == Run.AS_QUERY) {
-            writer.freshness().await(deadline.get());
-            accept(transaction.onCommittedState(reader ->
-                    timed(new Rehearsal(statements.nextText(), reader, workTime, leader::spareDiskBytes)::run)));
+            rehearse();
         } else if (decision == Run.ONLY_FROM_LOG) {
             accept(transaction.onOwnConnection(connection -> new Attempt(
                             record, Workspace.own(connection, /* hasWriteLock= */ true), nextRequest())
@@ -257,6 +255,20 @@ final class StatementLoop {
         } else {
             throw new IllegalStateException("unknown decision " + decision);
         }
+    }
+
+    /** The prebuild gets at most half of the statement's time, so that it is never the reason for a timeout. */
+    private void rehearse() throws SQLException, TransactionLost, TransactionEndedException {
+        writer.freshness().await(deadline.get());
+        RequestDeadline halfway = RequestDeadline.in(workTime.dividedBy(2), leader.time());
+        accept(timed(() -> {
+            Outcome outcome = transaction.onCommittedState(
+                    reader -> new Rehearsal(statements.nextText(), reader, workTime, leader::spareDiskBytes).run());
+            if (outcome.equals(new Outcome.Unfit(Finding.REHEARSED))) {
+                new PrebuildWait(transaction, leader).run(statements.next().sql(), halfway);
+            }
+            return outcome;
+        }));
     }
 
     private boolean locksRows() {

@@ -51,6 +51,7 @@ public final class TableChanges {
     public void willApply(CommittedEntry entry, Command command) {
         if (command instanceof Command.Part
                 || command instanceof Command.HashContent
+                || command instanceof Command.Prebuild
                 || command instanceof Command.Register) {
             return;
         }
