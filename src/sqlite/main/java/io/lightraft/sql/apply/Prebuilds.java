@@ -174,7 +174,7 @@ final class Prebuilds implements FileUser, AutoCloseable {
      *
      * @throws Inconclusive if the tree could not be used. It is then discarded
      */
-    CommandOutcome applyWithTree(PrebuiltIndex.Run command) throws TransactionLost {
+    CommandOutcome applyWithTree(PrebuiltIndex.Run command) throws TransactionLost, SQLException {
         Build build = latest;
         try {
             Optional<CommandOutcome> outcome =
@@ -183,6 +183,9 @@ final class Prebuilds implements FileUser, AutoCloseable {
                 return outcome.get();
             }
         } catch (SQLException e) {
+            if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
+                throw e; // the node is stopping, or the entry was cancelled
+            }
             log.info(
                     "Can't copy an index on {} from {}, so it is built again: {}",
                     build.table,

@@ -257,15 +257,14 @@ final class StatementLoop {
         }
     }
 
-    /** The prebuild gets at most half of the statement's time, so that it is never the reason for a timeout. */
     private void rehearse() throws SQLException, TransactionLost, TransactionEndedException {
         writer.freshness().await(deadline.get());
-        RequestDeadline halfway = RequestDeadline.in(workTime.dividedBy(2), leader.time());
+        RequestDeadline endOfWork = deadline.endOfWork();
         accept(timed(() -> {
             Outcome outcome = transaction.onCommittedState(
                     reader -> new Rehearsal(statements.nextText(), reader, workTime, leader::spareDiskBytes).run());
             if (outcome.equals(new Outcome.Unfit(Finding.REHEARSED))) {
-                new PrebuildWait(transaction, leader).run(statements.next().sql(), halfway);
+                new PrebuildWait(transaction, leader).run(statements.next().sql(), endOfWork);
             }
             return outcome;
         }));
