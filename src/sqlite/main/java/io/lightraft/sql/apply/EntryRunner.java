@@ -230,6 +230,8 @@ final class EntryRunner {
         } else if (command instanceof Command.SetStatistics statistics) {
             StatisticsTables.replace(writer, statistics);
             return CommandOutcome.answered(List.of(StatementResult.NOTHING), from);
+        } else if (command instanceof Command.Prebuild) { // its work begins once the entry is committed
+            return CommandOutcome.answered(List.of(), from);
         } else if (command instanceof Command.HashContent) {
             return CommandOutcome.answered(List.of(indexAsRow(work, from)), from);
         } else if (command instanceof Command.Assembled incomplete) { // it would have been assembled otherwise
@@ -243,7 +245,7 @@ final class EntryRunner {
             InternalTables.register(writer, register.name(), register.value());
         } else if (command instanceof Command.RaiseRules raise) {
             raiseRules(raise, header);
-        } else if (!(command instanceof Command.Prebuild)) { // its work begins once the entry is committed
+        } else {
             throw new IllegalStateException("unsupported command type: " + command.getClass());
         }
         return CommandOutcome.answered(List.of(), from);

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /** Lets all nodes sort the keys of a rehearsed CREATE INDEX before it takes the write lock; see {@link Command.Prebuild}. */
 record PrebuildWait(LeaderTransaction transaction, LeaderServices leader) {
 
-    /** Waits only for the leader, as the writes of others wait for no other node to apply the statement. */
+    /** Waits only for the leader. The other nodes do the same work meanwhile, and one of them may be down. */
     void run(String sql, RequestDeadline deadline) throws TransactionEndedException {
         if (!leader.machine().allowsPrebuilds() || SchemaText.indexedTable(sql).isEmpty()) {
             return;
