@@ -22,6 +22,9 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 @LongRunning
 class PlantedTransactionBugTests {
 
+    /** A planted race shows only if the test's threads overlap, which a busy machine may prevent in one run. */
+    private static final int MAX_RUNS = 5;
+
     @ParameterizedTest
     @EnumSource
     void changesAPlaceThatIsStillThere(PlantedTransactionBug bug) throws ClassNotFoundException {
@@ -35,7 +38,10 @@ class PlantedTransactionBugTests {
     void isCaught(PlantedTransactionBug bug) throws ClassNotFoundException {
         Method test = test(MutantLoader.of(bug.source, bug.original, bug.replacement), bug);
 
-        List<Throwable> failures = run(test);
+        List<Throwable> failures = List.of();
+        for (int runs = 0; runs < MAX_RUNS && failures.isEmpty(); runs++) {
+            failures = run(test);
+        }
 
         assertThat(failures).as("failures of %s", test).isNotEmpty().doesNotHaveAnyElementsOfTypes(LinkageError.class);
         Throwable cause = failures.get(0).getCause() != null ? failures.get(0).getCause() : failures.get(0);
