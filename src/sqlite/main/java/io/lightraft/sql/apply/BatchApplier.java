@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -55,6 +56,7 @@ final class BatchApplier {
     private final EntryRunner entries;
     private final SqliteHashes hashes;
     private final Prebuilds prebuilds;
+    private final ColumnDrops drops;
     private final WriteGate gate;
     private final WriteAheadLog writeAheadLog;
     private final RunningEntry running;
@@ -78,6 +80,22 @@ final class BatchApplier {
         this.gate = gate;
         this.running = running;
         entries = new EntryRunner(database);
+        drops = new ColumnDrops(database, entries, running);
+    }
+
+    /** Call it once the file is opened. Completes the entry of a {@link DropNote}, or forgets it if it has done nothing. */
+    void recover() throws SQLException {
+        Optional<DropNote> note = DropNote.read(database.writer());
+        if (note.isEmpty()) {
+            return;
+        } else if (drops.isAhead()) {
+            apply(List.of(note.get().entry()));
+        } else {
+            database.writer().begin();
+            DropNote.remove(database.writer());
+            database.writer().commit();
+        }
+        database.readRegistry();
     }
 
     /** Sets the waiter to call when the disk is full. Without one, a full disk is a failure. */
@@ -190,6 +208,11 @@ final class BatchApplier {
             if (failure instanceof FailedEntryException && (!awaitsRepair || damage.isFoundSound())) {
                 database.reopen();
                 WriteAheadLog.discardRolledBack(database.writer());
+                if (drops.isAhead()) { // a failed entry could be given up, but this one can't be undone
+                    String message = "can't complete the entry at index " + index + ", which has dropped a column: "
+                            + failure.getMessage() + ". Restart this node.";
+                    return new NodeFault(message, failure);
+                }
             }
         } catch (SQLException | RuntimeException e) {
             failure.addSuppressed(e);
@@ -310,11 +333,18 @@ final class BatchApplier {
         DecodedEntry first = batch.get(0);
         if (first.command() instanceof Command.Load load && first.refusal().isEmpty()) {
             return load(first, load);
+        } else if (ColumnDrops.isOne(first, database)) {
+            begin(first);
+            return drops.apply(first, () -> runAndCommit(batch));
         }
+        return runAndCommit(batch);
+    }
+
+    private Attempt runAndCommit(List<DecodedEntry> batch) throws SQLException {
         List<List<StatementResult>> done = new ArrayList<>(batch.size());
         List<AppliedState> states = new ArrayList<>(batch.size());
         AppliedState next = database.state();
-        begin(first);
+        begin(batch.get(0));
         try {
             for (DecodedEntry work : batch) {
                 CommandOutcome outcome = execute(work, next);

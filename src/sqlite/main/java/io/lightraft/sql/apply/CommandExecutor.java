@@ -287,6 +287,19 @@ public final class CommandExecutor implements AutoCloseable {
         return run(recorded, Shortcuts.ALL);
     }
 
+    /** Runs and commits a recorded schema change, after {@link #start} and outside a transaction. */
+    StatementResult runInAutoCommitMode(RecordedStatement recorded) throws SQLException {
+        CachedStatement text = writer.cache().get(recorded.statement().sql());
+        counts.prepareForStatement();
+        return runner.execute(recorded.statement(), text, text.head(), recorded.moment(), 0);
+    }
+
+    /** Continues as after a schema change that has succeeded, and returns its result. */
+    StatementResult skipSchemaChange() {
+        changedSchema = true;
+        return counted();
+    }
+
     /** Returns what the last statement has left. */
     public Counts counts() throws SQLException {
         return counts.current();

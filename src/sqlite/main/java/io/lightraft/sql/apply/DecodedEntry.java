@@ -26,6 +26,7 @@ final class DecodedEntry {
     private boolean affectsLaterEntries;
     private boolean fresh;
     private boolean givenUp;
+    private boolean skipsStatements;
 
     DecodedEntry(
             CommittedEntry entry, @Nullable Command command, Command.@Nullable Assembled parts, StatementCache cache) {
@@ -118,6 +119,15 @@ final class DecodedEntry {
 
     void makeFresh() {
         fresh = true;
+    }
+
+    /** Whether its statements count as having succeeded; see {@link ColumnDrops}. */
+    boolean skipsStatements() {
+        return skipsStatements;
+    }
+
+    void skipStatements(boolean skips) {
+        skipsStatements = skips;
     }
 
     /** Whether no node can apply the entry, so that it is refused without being run. */

@@ -119,6 +119,9 @@ final class EntryRunner {
         if (work.parts() != null) {
             CommandParts.remove(database.writer(), work.parts());
         }
+        if (ColumnDrops.isOne(work, database)) {
+            DropNote.remove(database.writer());
+        }
         if (work.givenUp()) {
             refuseFromNowOn(work);
         }

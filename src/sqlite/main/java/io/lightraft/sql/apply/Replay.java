@@ -47,8 +47,12 @@ public final class Replay {
         try {
             for (RecordedStatement recorded : transaction.statements()) {
                 long startNanos = System.nanoTime();
-                StatementResult result =
-                        quick ? executor.redo(recorded) : executor.repeat(recorded, failing.get(number));
+                StatementResult result;
+                if (work.skipsStatements()) {
+                    result = executor.skipSchemaChange();
+                } else {
+                    result = quick ? executor.redo(recorded) : executor.repeat(recorded, failing.get(number));
+                }
                 work.ran(number, System.nanoTime() - startNanos);
                 digest = RunningHash.fold(digest, number++, List.of(result));
                 if (keepsAll) {

@@ -7,6 +7,7 @@ import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
@@ -60,6 +61,13 @@ final class RunningEntry {
     /** Must be called before the transaction is committed or rolled back. */
     synchronized void stopInterrupts() {
         interruptible = null;
+    }
+
+    /** Call it once the entry can't be undone any more. A cancellation that has come too late is forgotten. */
+    synchronized void forbidCancelling() {
+        ApplyActivity now = Objects.requireNonNull(activity);
+        activity = new ApplyActivity(now.index(), /* cancellable= */ false, now.limitMillis(), now.obstacle());
+        cancelled = false;
     }
 
     synchronized void checkNotCancelled() throws SQLException {

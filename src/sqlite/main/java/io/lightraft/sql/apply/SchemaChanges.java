@@ -9,8 +9,10 @@ import io.lightraft.sql.guard.ShadowTables;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.VirtualTableRow;
 import io.lightraft.sql.text.WrittenTables;
@@ -119,6 +121,9 @@ final class SchemaChanges {
         boolean defines = creates || head.verb().equals("ALTER");
         if (table == null || !defines) {
             return Optional.empty();
+        } else if (rules.dropsColumnsInAutoCommitMode()
+                && SchemaText.tableThatLosesColumn(SqlText.parse(sql)).isPresent()) {
+            return Optional.empty(); // it adds neither a key nor a name, and may already be committed
         }
         List<Token> tokens = SqlLexer.tokens(sql);
         boolean hasKeys = tokens.stream().anyMatch(token -> token.isWord("REFERENCES"));

@@ -104,7 +104,15 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      * @throws NodeFault if the file can't be used, with the reason
      */
     public static SqliteStateMachine open(Path file, ClusterLimits seed) {
-        return new SqliteStateMachine(OpenDatabase.open(file, seed));
+        SqliteStateMachine machine = new SqliteStateMachine(OpenDatabase.open(file, seed));
+        try {
+            machine.applier.recover();
+            return machine;
+        } catch (SQLException | RuntimeException e) {
+            try (machine) {
+                throw new NodeFault("can't open the database " + file + ": " + NodeFault.reason(e), e);
+            }
+        }
     }
 
     public Path file() {

@@ -244,6 +244,11 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
+    /** Whether a node may commit a DROP COLUMN before the rest of its entry, as every node can complete such a file. */
+    public boolean dropsColumnsInAutoCommitMode() {
+        return areAtLeast(8);
+    }
+
     /** Whether every node knows read leases, and the cluster has a setting for them. */
     public boolean hasReadLeases() {
         return areAtLeast(8);

@@ -1,5 +1,6 @@
 package io.lightraft.sql.apply;
 
+import static io.lightraft.sql.apply.TypedRows.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
@@ -7,7 +8,6 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -376,17 +375,5 @@ class PrebuildsTests {
                 rows(connection, "SELECT name, sql FROM sqlite_schema WHERE tbl_name = 't' ORDER BY rowid"));
         content.addAll(rows(connection, "SELECT _rowid_, * FROM t ORDER BY 1"));
         return content;
-    }
-
-    private static List<String> rows(Connection connection, String sql) throws SQLException {
-        return Queries.list(connection, sql, row -> {
-            List<String> values = new ArrayList<>();
-            for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-                Object value = row.getObject(i);
-                Object shown = value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : value;
-                values.add(value == null ? "NULL" : value.getClass().getSimpleName() + " " + shown);
-            }
-            return values.toString();
-        });
     }
 }
