@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * Applies entries in batches, one transaction per batch, and writes the applied index in the same transaction. Batch
  * boundaries never affect a result. An entry whose outcome would depend on them (deferred keys are checked at COMMIT)
  * gets its own transaction. If one entry's failure rolls back the transaction, the batch is redone one entry at a time.
- * Confined to the apply worker.
+ * Only {@link ColumnDrops} commit more than once for an entry. Confined to the apply worker.
  */
 final class BatchApplier {
 
