@@ -24,6 +24,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Confirmation;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.Nesting;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.replay.Execution;
@@ -72,6 +73,9 @@ public final class RequestRunner {
         turn.lock();
         try {
             commitsNext = request.options().purpose() == Purpose.AUTO_COMMIT;
+            if (request.options().nesting() == Nesting.NESTED) {
+                transaction.locker().markNested();
+            }
             return runAndConfirm(request);
         } finally {
             if (request.options().locking() != Locking.RENEW) {
@@ -85,7 +89,7 @@ public final class RequestRunner {
      * Lets others pass an idle transaction that holds them up only to save itself a replay or a conflict. It may be waiting
      * for one of them, as for a nested transaction. May be called by any thread.
      *
-     * @param maxGuardTime how long the guards that it needs hold while it is idle
+     * @param maxGuardTime how long the guards that it needs hold while it is idle, and its table locks against nested ones
      * @param background runs what takes a replay
      */
     public void yieldIfIdle(Duration maxGuardTime, Executor background) {
@@ -114,6 +118,9 @@ public final class RequestRunner {
             return;
         }
         writer.lendLockIfDue(idle);
+        if (idle.compareTo(maxGuardTime) > 0) {
+            transaction.locker().giveWayToNested();
+        }
         if (!transaction.locker().guardsBlockOthers()) {
             return;
         }

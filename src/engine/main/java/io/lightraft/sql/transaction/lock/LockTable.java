@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * table is never free by chance.
  *
  * <p>Guards and the locks on unknown rows cover more than their statements need, and only spare them a failed replay. So
- * they are <em>soft</em>: where waiting for one would be a deadlock, the waiter passes it.
+ * they are <em>soft</em>: where waiting for one would be a deadlock, the waiter passes it. That includes a deadlock which
+ * closes in the client, between a transaction and one that is nested in it.
  *
  * @param <T> identifies a transaction
  */
@@ -111,6 +112,10 @@ public final class LockTable<T> {
             super(owner, space, mode, scope);
             this.id = id;
         }
+
+        boolean passes(Owner holder) {
+            return passed.contains(holder) || owner.outer.contains(holder);
+        }
     }
 
     /** The locks whose keys differ only in their ids. */
@@ -152,6 +157,9 @@ public final class LockTable<T> {
 
         /** The holding of each lock, in the order in which they were granted. */
         final List<Holding> granted = new ArrayList<>();
+
+        /** The transactions that it may be nested in. It passes them in all its requests; see {@link Request#passed}. */
+        final List<Owner> outer = new ArrayList<>(0);
 
         @Nullable
         Request waiting;
@@ -213,7 +221,7 @@ public final class LockTable<T> {
         Request request = new Request(owner, space, key.id(), mode, scope);
         boolean isHolder = !space.waiters.isEmpty()
                 && owner.holdings.stream().anyMatch(own -> own.space == space && own.ids.contains(key.id()));
-        request.passesWaiters = isHolder || !key.isTable();
+        request.passesWaiters = isHolder || !key.isTable() || !owner.outer.isEmpty();
         if (blockers(request).isEmpty()) {
             grant(request);
             return new Granted<>();
@@ -310,7 +318,7 @@ public final class LockTable<T> {
         return request.waitsFor(held)
                 && !held.isSuspended
                 && held.ids.contains(request.id)
-                && !((request.isSoft() || held.isSoft()) && request.passed.contains(held.owner));
+                && !((request.isSoft() || held.isSoft()) && request.passes(held.owner));
     }
 
     private void grant(Request request) {
@@ -472,6 +480,24 @@ public final class LockTable<T> {
             if (holding.isGuard() && !holding.isSuspended && owner.granted.indexOf(holding) >= mark) {
                 holding.isSuspended = true;
                 serve(holding.space, holding.ids::contains);
+            }
+        }
+    }
+
+    /** Assumes that an idle transaction waits for the nested ones that wait for it, directly or behind others. */
+    public void giveWayToNested(T idle, Predicate<T> isNested) {
+        Owner outer = owners.get(idle);
+        if (outer == null) {
+            return;
+        }
+        for (Request request : List.copyOf(waiting)) {
+            if (isNested.test(request.owner.transaction)
+                    && request.owner.waiting == request
+                    && !request.owner.outer.contains(outer)
+                    && findPath(request, outer, new HashSet<>(), new ArrayList<>())) {
+                request.owner.outer.add(outer);
+                request.passesWaiters = true;
+                serve(request.space, id -> id == request.id);
             }
         }
     }

@@ -35,6 +35,7 @@ public final class RowLocks {
         private volatile String statement = "";
         private volatile CompletableFuture<@Nullable Void> woken = new CompletableFuture<>();
         private volatile String guardCause = "";
+        private volatile boolean nested;
         private volatile boolean used;
         private volatile boolean closed;
 
@@ -111,6 +112,20 @@ public final class RowLocks {
         public void suspendGuardsAfter(int mark) {
             synchronized (table) {
                 table.suspendGuardsAfter(this, mark);
+            }
+        }
+
+        /** Notes that another transaction of its client may be waiting for it. */
+        public void markNested() {
+            nested = true;
+        }
+
+        /** See {@link LockTable#giveWayToNested}. */
+        public void giveWayToNested() {
+            if (used) {
+                synchronized (table) {
+                    table.giveWayToNested(this, waiter -> waiter.nested);
+                }
             }
         }
 
