@@ -107,6 +107,7 @@ final class OpenDatabase {
     private void use(WriteConnection opened, UnaryOperator<Rules> functions) throws SQLException {
         writer = opened;
         writer.number("PRAGMA wal_autocheckpoint = 0"); // see WriteAheadLog
+        writer.number("PRAGMA journal_size_limit = -1");
         InternalTables.prepare(writer, writer.limits());
         limits = InternalTables.readLimits(writer.jdbc());
         writer.use(limits);

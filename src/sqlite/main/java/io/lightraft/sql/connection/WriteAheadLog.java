@@ -1,5 +1,6 @@
 package io.lightraft.sql.connection;
 
+import io.lightraft.common.Disks;
 import io.lightraft.sql.command.SqlErrors;
 import java.io.File;
 import java.io.IOException;
@@ -11,7 +12,8 @@ import java.util.Objects;
 /**
  * Keeps the write-ahead log short. A checkpoint lets SQLite reset it only when there are no readers, which never happens
  * under steady load. SQLite's automatic checkpoints would then sync the disk within every COMMIT, so they are off. A long
- * log gets a checkpoint that waits for the readers of older snapshots, but only briefly, as writes must continue.
+ * log gets a checkpoint that waits for the readers of older snapshots, but only briefly, as writes must continue. For the
+ * same reason the file shrinks piece by piece, and not by SQLite's {@code journal_size_limit}.
  * Confined to the apply worker.
  */
 public final class WriteAheadLog {
@@ -20,6 +22,9 @@ public final class WriteAheadLog {
 
     /** Less than this is not worth giving back: the log needs that space again soon. */
     private static final long MIN_DISCARDED_BYTES = 16L << 20;
+
+    /** How much of the file is given back after one batch. A file system may need half a second for a gigabyte. */
+    static final long PIECE_BYTES = 128L << 20;
 
     /** Half of a long log. Each checkpoint stops all writes for two syncs, and copies the busiest pages once more. */
     public static final int FRAMES_PER_CHECKPOINT = 4_000;
@@ -49,8 +54,8 @@ public final class WriteAheadLog {
     }
 
     private final File log;
-    /** The length of the log from which on it is truncated. */
-    private long truncateAtBytes = LONG_BYTES;
+    /** The end of the frames from which on the log is reset. */
+    private long resetAtBytes = LONG_BYTES;
 
     private int batches;
 
@@ -95,8 +100,12 @@ public final class WriteAheadLog {
      * saves space and the commits stay in the log.
      */
     public static void truncate(WriteConnection writer) throws SQLException {
+        checkpointUnlessFull(writer, "TRUNCATE");
+    }
+
+    private static void checkpointUnlessFull(WriteConnection writer, String mode) throws SQLException {
         try {
-            writer.number("PRAGMA wal_checkpoint(TRUNCATE)");
+            writer.number("PRAGMA wal_checkpoint(" + mode + ")");
         } catch (SQLException e) {
             if (!SqlErrors.isDiskFull(e)) {
                 throw e;
@@ -112,15 +121,17 @@ public final class WriteAheadLog {
      */
     public static long discardRolledBack(WriteConnection writer) throws SQLException {
         File log = new File(writer.file() + "-wal");
-        if (log.length() < MIN_DISCARDED_BYTES) {
-            return 0;
-        }
+        return log.length() < MIN_DISCARDED_BYTES ? 0 : shrink(writer, log, /* keptBytes= */ 0, MIN_DISCARDED_BYTES);
+    }
+
+    /** Cuts off what follows both the committed frames and the kept bytes, unless that is too little. Returns how much. */
+    private static long shrink(WriteConnection writer, File log, long keptBytes, long minFreedBytes)
+            throws SQLException {
         try {
             long version = writer.number("PRAGMA data_version");
             Frames frames = frames(writer);
-            long frameBytes = writer.number("PRAGMA page_size") + FRAME_HEADER_BYTES;
-            long end = HEADER_BYTES + frames.committed * frameBytes;
-            if (!frames.areKnown() || log.length() - end < MIN_DISCARDED_BYTES) {
+            long end = Math.max(keptBytes, endOf(frames, writer));
+            if (!frames.areKnown() || log.length() - end < minFreedBytes) {
                 return 0;
             }
             writer.begin();
@@ -131,6 +142,10 @@ public final class WriteAheadLog {
         } finally {
             writer.rollback();
         }
+    }
+
+    private static long endOf(Frames frames, WriteConnection writer) throws SQLException {
+        return HEADER_BYTES + frames.committed * (writer.number("PRAGMA page_size") + FRAME_HEADER_BYTES);
     }
 
     private static Frames frames(WriteConnection writer) throws SQLException {
@@ -154,17 +169,32 @@ public final class WriteAheadLog {
 
     /** Called after each batch, outside of transactions. */
     public void afterBatch(WriteConnection writer) throws SQLException {
-        if (++batches % BATCHES_PER_CHECK != 0
-                || log.length() < truncateAtBytes
-                || pendingFrames(writer) >= FRAMES_OF_LARGE_WRITE) {
+        long length = log.length();
+        if (length <= LONG_BYTES) {
+            resetAtBytes = LONG_BYTES;
             return;
         }
+        boolean isDiskShort = Disks.freeBytesBeside(writer.file()) < length;
+        long keptBytes = isDiskShort ? 0 : Math.max(0, length - PIECE_BYTES);
+        long end = endOf(frames(writer), writer);
+        resetAtBytes = Math.min(resetAtBytes, end + LONG_BYTES);
+        if (end < length) {
+            shrink(writer, log, Math.max(keptBytes, LONG_BYTES), /* minFreedBytes= */ 1);
+        }
+        if (++batches % BATCHES_PER_CHECK == 0
+                && end >= resetAtBytes
+                && pendingFrames(writer) < FRAMES_OF_LARGE_WRITE) {
+            reset(writer, keptBytes == 0 ? "TRUNCATE" : "RESTART");
+            resetAtBytes = end + LONG_BYTES; // if that has failed, don't try again at once
+        }
+    }
+
+    private static void reset(WriteConnection writer, String mode) throws SQLException {
         writer.connection().setBusyTimeout(TIMEOUT_MILLIS);
         try {
-            truncate(writer);
+            checkpointUnlessFull(writer, mode);
         } finally {
             writer.connection().setBusyTimeout(SqliteConnections.BUSY_TIMEOUT_MILLIS);
         }
-        truncateAtBytes = log.length() + LONG_BYTES; // if truncating failed, don't try again at once
     }
 }
