@@ -136,15 +136,21 @@ public final class ClusterCommands {
 
     /** Appends a command of any length, and waits for its results on this node. */
     List<StatementResult> propose(Command command, Deadline deadline) {
+        return propose(command, deadline, Duration.ZERO);
+    }
+
+    /** @param applyTime how much longer it waits if this node begins to apply the command before the deadline */
+    List<StatementResult> propose(Command command, Deadline deadline, Duration applyTime) {
         byte[] bytes = encode(command);
         // A command sent in parts can't be proposed again: it refers to its parts, which are gone once it is applied.
         boolean isOneEntry = bytes.length <= Command.PART_BYTES;
         boolean hasKey = command instanceof Command.Write write && write.key() != null;
         boolean repeatable = isOneEntry && (hasKey || command.onlyChangesPlans());
-        LongCommand.Log<List<StatementResult>> log = (entry, last) -> last && !repeatable
-                ? replicator.propose(entry, deadline.remaining())
+        LongCommand.Log<List<StatementResult>> log = (entry, last) -> last
+                ? replicator.propose(entry, repeatable, deadline.remaining(), applyTime)
                 : replicator.proposeRepeatable(entry, deadline.remaining());
-        return await(LongCommand.append(bytes, log, deadline), deadline);
+        CompletableFuture<List<StatementResult>> applied = LongCommand.append(bytes, log, deadline);
+        return await(applied, Deadline.in(deadline.remaining().plus(applyTime)));
     }
 
     private byte[] encode(Command command) {

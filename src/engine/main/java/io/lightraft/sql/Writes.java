@@ -11,10 +11,13 @@ import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText.Kind;
+import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.protocol.WriteOutcome;
 import io.lightraft.sql.transaction.statement.Rehearsal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
@@ -92,8 +95,8 @@ final class Writes {
         String sql = step.statements().get(0).text().sql();
         boolean wasJustTooHeavy = maySkipEntry && recentlyHeavy.contains(sql);
         if (!wasJustTooHeavy) {
-            WriteOutcome outcome =
-                    WriteOutcome.of(call.session().meter().ran(commands.propose(write, call.deadline())));
+            List<StatementResult> results = commands.propose(write, call.deadline(), applyTime(call, step));
+            WriteOutcome outcome = WriteOutcome.of(call.session().meter().ran(results));
             if (!(outcome instanceof WriteOutcome.TooHeavy)) {
                 return outcome;
             }
@@ -121,6 +124,22 @@ final class Writes {
             }
         }
         return false;
+    }
+
+    /** Other entries are short, so a node that takes long for one is stuck, and its client should try another. */
+    private static Duration applyTime(RequestContext call, Step step) {
+        boolean hasOwnLimit = call.timeoutScope() == TimeoutScope.WAITS_AND_WORK;
+        return !hasOwnLimit && step.statements().stream().anyMatch(Writes::mayFreeTable)
+                ? call.commitTime()
+                : Duration.ZERO;
+    }
+
+    /** SQLite frees a whole table or index in one instruction, so that is never too heavy for an entry. */
+    private static boolean mayFreeTable(ParsedStatement statement) {
+        String verb = statement.text().head().verb();
+        return verb.equals("DROP")
+                || (verb.equals("DELETE")
+                        && SqlLexer.tokens(statement.text().sql()).stream().noneMatch(token -> token.isWord("WHERE")));
     }
 
     private static boolean updatesOrDeletes(ParsedStatement statement) {

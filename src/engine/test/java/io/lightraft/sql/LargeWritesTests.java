@@ -73,6 +73,22 @@ class LargeWritesTests {
     }
 
     @Test
+    void aWriteThatFreesAWholeTableOrIndexHasTheTimeOfAHeavyOneUnlessItsClientHasSetALimit() throws IOException {
+        run("CREATE INDEX i ON t(b, a)");
+        WriteOptions byDefault = new WriteOptions(true, TIMEOUT);
+
+        execute(byDefault, "DELETE FROM t WHERE a = 1");
+        assertThat(node.lastApplyTime).isZero();
+        execute(new WriteOptions(true, TIMEOUT, /* endsWork= */ true, null), "DELETE FROM t");
+        assertThat(node.lastApplyTime).isZero();
+        for (String sql : List.of("DELETE FROM t", "DROP INDEX i", "DROP TABLE t")) {
+            node.lastApplyTime = Duration.ZERO;
+            execute(byDefault, sql);
+            assertThat(node.lastApplyTime).as(sql).isGreaterThan(Duration.ofMinutes(5));
+        }
+    }
+
+    @Test
     void aHeavyWriteIsDoneAsIfItWasAnyOther() throws IOException {
         assertThat(run(ROWS + " INSERT INTO t SELECT n, 'x' || n FROM r")).containsExactly("changed 20000 20000");
         assertThat(run("SELECT changes(), last_insert_rowid()")).contains("row [20000, 20000]");

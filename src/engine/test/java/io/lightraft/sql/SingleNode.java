@@ -57,6 +57,9 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     /** Runs before each proposal is accepted. */
     public Runnable onProposal = () -> {};
 
+    /** The time that the last proposal asked for, beyond its timeout. */
+    Duration lastApplyTime = Duration.ZERO;
+
     int proposals;
     int readIndexes;
     private final Log log;
@@ -144,6 +147,13 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     public CompletableFuture<List<StatementResult>> proposeRepeatable(byte[] command, Duration timeout) {
         CompletableFuture<List<StatementResult>> first = propose(command, timeout);
         return repeats ? propose(command, timeout) : first;
+    }
+
+    @Override
+    public CompletableFuture<List<StatementResult>> propose(
+            byte[] command, boolean repeatable, Duration timeout, Duration applyTime) {
+        lastApplyTime = applyTime;
+        return repeatable ? proposeRepeatable(command, timeout) : propose(command, timeout);
     }
 
     @Override

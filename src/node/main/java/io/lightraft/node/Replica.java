@@ -212,16 +212,19 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     @Override
     public CompletableFuture<R> propose(byte[] command, Duration timeout) {
-        return propose(command, false, timeout);
+        return propose(command, /* repeatable= */ false, timeout, Duration.ZERO);
     }
 
     @Override
     public CompletableFuture<R> proposeRepeatable(byte[] command, Duration timeout) {
-        return propose(command, true, timeout);
+        return propose(command, /* repeatable= */ true, timeout, Duration.ZERO);
     }
 
-    private CompletableFuture<R> propose(byte[] command, boolean repeatable, Duration timeout) {
-        return loop.ask("propose", future -> core.propose(command, repeatable, future, timeout.toMillis()));
+    @Override
+    public CompletableFuture<R> propose(byte[] command, boolean repeatable, Duration timeout, Duration applyTime) {
+        return loop.ask(
+                "propose",
+                future -> core.propose(command, repeatable, future, timeout.toMillis(), applyTime.toMillis()));
     }
 
     @Override

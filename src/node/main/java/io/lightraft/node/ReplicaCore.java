@@ -215,7 +215,7 @@ public final class ReplicaCore<R> {
 
     private CompletableFuture<R> proposeOwn(byte[] command) {
         CompletableFuture<R> applied = new CompletableFuture<>();
-        proposals.propose(command, true, applied, OWN_COMMAND_TIMEOUT_MILLIS);
+        proposals.propose(command, true, applied, OWN_COMMAND_TIMEOUT_MILLIS, /* applyMillis= */ 0);
         return applied;
     }
 
@@ -228,14 +228,11 @@ public final class ReplicaCore<R> {
         return LoopDeadline.after(nowMillis, timeout.toMillis());
     }
 
-    /**
-     * Proposes a command, unless this node was removed.
-     *
-     * @param repeatable whether applying the command a second time does nothing and returns the first result
-     */
-    void propose(byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis) {
+    /** Proposes a command, unless this node was removed. See {@link ProposalFlow#propose}. */
+    void propose(
+            byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis, long applyMillis) {
         if (!refuses(future)) {
-            proposals.propose(command, repeatable, future, timeoutMillis);
+            proposals.propose(command, repeatable, future, timeoutMillis, applyMillis);
         }
     }
 
@@ -444,7 +441,7 @@ public final class ReplicaCore<R> {
             proposals.resendIfStuck();
         }
         if (tickCount % EXPIRE_TICKS == 0) {
-            proposals.expire();
+            proposals.expire(effects.activity());
             reads.expire(nowMillis);
             if (health.isLongStandstill()) {
                 proposals.refuseWaiting();

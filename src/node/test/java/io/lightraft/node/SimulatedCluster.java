@@ -257,7 +257,7 @@ public final class SimulatedCluster {
         public CompletableFuture<String> propose(String command, long timeoutTicks) {
             CompletableFuture<String> future = new CompletableFuture<>();
             core.now(clock());
-            core.proposals.propose(command.getBytes(StandardCharsets.UTF_8), false, future, timeoutTicks);
+            core.proposals.propose(command.getBytes(StandardCharsets.UTF_8), false, future, timeoutTicks, 0);
             return future;
         }
 

@@ -125,7 +125,7 @@ final class SimulationClients {
                 history.neverHappened(id);
             }
         });
-        node.core().proposals.propose(command, false, future, deadline);
+        node.core().proposals.propose(command, false, future, deadline, 0);
     }
 
     CompletableFuture<Long> read(SimulationNode node, String key, int deadline) {

@@ -32,6 +32,15 @@ public interface Replicator<R> {
     }
 
     /**
+     * Like {@link #propose} or {@link #proposeRepeatable}, for a command that may take long to apply.
+     *
+     * @param applyTime is added to the timeout if this node begins to apply the command in time
+     */
+    default CompletableFuture<R> propose(byte[] command, boolean repeatable, Duration timeout, Duration applyTime) {
+        return repeatable ? proposeRepeatable(command, timeout) : propose(command, timeout);
+    }
+
+    /**
      * Makes the next local read linearizable (Raft thesis §6.4): completes when this node has applied all entries that were
      * committed when this was called. A node with a read lease that has applied them returns a completed future, without
      * waiting for another thread.

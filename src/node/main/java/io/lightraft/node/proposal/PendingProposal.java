@@ -19,7 +19,10 @@ final class PendingProposal<R> {
     final boolean repeatable;
 
     final CompletableFuture<R> future;
-    final LoopDeadline deadline;
+    LoopDeadline deadline;
+
+    /** How much later the deadline is once this node applies the command. Then it is 0. */
+    long applyMillis;
 
     /** Whether the leader of the current term has replied to this proposal. */
     boolean answered;
@@ -40,6 +43,7 @@ final class PendingProposal<R> {
     /** Returns a copy to propose under a new number, while this one may still wait for the leader's reply. */
     PendingProposal<R> again() {
         PendingProposal<R> again = new PendingProposal<>(command, repeatable, future, deadline);
+        again.applyMillis = applyMillis;
         again.mayBeDone = true;
         return again;
     }

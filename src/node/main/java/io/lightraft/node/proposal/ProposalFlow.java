@@ -3,6 +3,7 @@ package io.lightraft.node.proposal;
 import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
+import io.lightraft.node.api.state.ApplyActivity;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.FrameSender;
@@ -11,6 +12,7 @@ import io.lightraft.raft.api.Role;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Routes commands through a node. As their origin, the node decides their fate ({@link ProposalOrigin}). As the leader,
@@ -65,10 +67,14 @@ public final class ProposalFlow<R> {
      * Proposes a command. The future gets its result.
      *
      * @param repeatable whether applying the command a second time does nothing and returns the first result
+     * @param applyMillis is added to the timeout if this node begins to apply the command in time
      */
-    public void propose(byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis) {
-        origin.propose(
-                new PendingProposal<>(command, repeatable, future, LoopDeadline.after(nowMillis, timeoutMillis)));
+    public void propose(
+            byte[] command, boolean repeatable, CompletableFuture<R> future, long timeoutMillis, long applyMillis) {
+        PendingProposal<R> pending =
+                new PendingProposal<>(command, repeatable, future, LoopDeadline.after(nowMillis, timeoutMillis));
+        pending.applyMillis = applyMillis;
+        origin.propose(pending);
     }
 
     public void lockWrites(CompletableFuture<WriteLock<R>> granted, long timeoutMillis, QueuedWriteLock.Loop<R> loop) {
@@ -132,7 +138,11 @@ public final class ProposalFlow<R> {
         origin.resendIfStuck(nowMillis);
     }
 
-    public void expire() {
+    /** @param activity what this node is applying, if anything */
+    public void expire(@Nullable ApplyActivity activity) {
+        if (activity != null) {
+            origin.applying(activity.term(), activity.header());
+        }
         origin.expire(nowMillis);
         queue.expire(nowMillis);
     }

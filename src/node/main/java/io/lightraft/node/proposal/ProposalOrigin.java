@@ -229,6 +229,14 @@ public final class ProposalOrigin<R> {
                         + " bytes, more than the limit of " + MAX_COMMAND_BYTES + ". Split it into smaller writes.");
     }
 
+    /** Notes the entry that this node is applying. If that is a proposal of its own, the result is sure to follow. */
+    void applying(long term, @Nullable EntryHeader header) {
+        ProposalWindow<R> window = windows.get(term);
+        if (window != null && header != null && header.incarnation().equals(incarnation)) {
+            window.applying(header.number());
+        }
+    }
+
     /**
      * Decides the fate of proposals from an entry that was applied here. {@code header} is null if it has no command.
      */

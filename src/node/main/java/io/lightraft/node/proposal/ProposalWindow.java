@@ -1,5 +1,6 @@
 package io.lightraft.node.proposal;
 
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.node.transport.frame.Frame.ProposalReply;
 import java.util.ArrayList;
@@ -63,6 +64,15 @@ final class ProposalWindow<R> {
         }
         findLowestUnanswered();
         return refused ? pending : null;
+    }
+
+    /** Records that this node is applying the proposal with this number. */
+    void applying(long number) {
+        PendingProposal<R> pending = byNumber.get(number);
+        if (pending != null) {
+            pending.deadline = LoopDeadline.after(pending.deadline.atMillis(), pending.applyMillis);
+            pending.applyMillis = 0;
+        }
     }
 
     /** Records that the proposal with this number was applied. Returns it, or null if its fate was already known. */

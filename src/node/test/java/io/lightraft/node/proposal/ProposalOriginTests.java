@@ -26,6 +26,7 @@ class ProposalOriginTests {
     private static final UUID SELF = new UUID(0, 1);
     private static final long LEADER = 2;
     private static final LoopDeadline DEADLINE = new LoopDeadline(1000);
+    private static final long APPLY_MILLIS = 5000;
 
     private final List<Proposals> sent = new ArrayList<>();
     private final ProposalOrigin<String> origin =
@@ -256,6 +257,24 @@ class ProposalOriginTests {
     }
 
     @Test
+    void aSlowCommandGetsItsExtraTimeOnceAndOnlyWhileItIsApplied() {
+        CompletableFuture<String> applied = proposeSlow("a");
+        CompletableFuture<String> behindIt = proposeSlow("b");
+        leads(5);
+        origin.applying(5, new EntryHeader(1, 0, 0, SELF, 1));
+        origin.applying(5, new EntryHeader(1, 0, 0, SELF, 1));
+        origin.applying(4, new EntryHeader(1, 0, 0, SELF, 2));
+        origin.applying(5, new EntryHeader(1, 0, 0, new UUID(7, 7), 2));
+
+        origin.expire(DEADLINE.atMillis() + APPLY_MILLIS - 1);
+        assertThat(applied).isNotDone();
+        assertFailed(behindIt, ReplicaException.OutcomeUnknown.class);
+
+        origin.expire(DEADLINE.atMillis() + APPLY_MILLIS);
+        assertFailed(applied, ReplicaException.OutcomeUnknown.class);
+    }
+
+    @Test
     void nobodyWaitsForAWriteWhoseDeadlineHasPassed() {
         propose("a");
         leads(5);
@@ -331,6 +350,14 @@ class ProposalOriginTests {
         CompletableFuture<String> future = new CompletableFuture<>();
         origin.propose(new PendingProposal<>(command.getBytes(StandardCharsets.UTF_8), true, future, DEADLINE));
         return future;
+    }
+
+    private CompletableFuture<String> proposeSlow(String command) {
+        PendingProposal<String> pending = new PendingProposal<>(
+                command.getBytes(StandardCharsets.UTF_8), false, new CompletableFuture<>(), DEADLINE);
+        pending.applyMillis = APPLY_MILLIS;
+        origin.propose(pending);
+        return pending.future;
     }
 
     private void leads(long term) {

@@ -49,7 +49,8 @@ final class RunningEntry {
                     || work.command() instanceof Command.Import
                     || work.command() instanceof Command.BuildIndex;
             long limit = untried ? limitMillis : ApplyActivity.NO_LIMIT;
-            activity = new ApplyActivity(index, work.command() != null, limit, Obstacle.NONE);
+            activity = new ApplyActivity(
+                    index, work.entry().term(), work.entry().header(), work.command() != null, limit, Obstacle.NONE);
         }
     }
 
@@ -65,8 +66,7 @@ final class RunningEntry {
 
     /** Call it once the entry can't be undone any more. A cancellation that has come too late is forgotten. */
     synchronized void forbidCancelling() {
-        ApplyActivity now = Objects.requireNonNull(activity);
-        activity = new ApplyActivity(now.index(), /* cancellable= */ false, now.limitMillis(), now.obstacle());
+        activity = Objects.requireNonNull(activity).notCancellable();
         cancelled = false;
     }
 

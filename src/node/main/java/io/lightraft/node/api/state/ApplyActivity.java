@@ -1,12 +1,16 @@
 package io.lightraft.node.api.state;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The entry that the state machine is applying right now.
  *
+ * @param header null for an entry without a command
  * @param cancellable whether it has a command, and so could be recorded as a failed write
  * @param limitMillis how long it may run; {@link #NO_LIMIT} if it is known to end, as the leader has run it before
  */
-public record ApplyActivity(long index, boolean cancellable, long limitMillis, Obstacle obstacle) {
+public record ApplyActivity(
+        long index, long term, @Nullable EntryHeader header, boolean cancellable, long limitMillis, Obstacle obstacle) {
     public static final long NO_LIMIT = Long.MAX_VALUE;
 
     /** What made the last attempt at the entry fail. The state machine keeps retrying. */
@@ -19,6 +23,10 @@ public record ApplyActivity(long index, boolean cancellable, long limitMillis, O
     }
 
     public ApplyActivity with(Obstacle newObstacle) {
-        return new ApplyActivity(index, cancellable, limitMillis, newObstacle);
+        return new ApplyActivity(index, term, header, cancellable, limitMillis, newObstacle);
+    }
+
+    public ApplyActivity notCancellable() {
+        return new ApplyActivity(index, term, header, /* cancellable= */ false, limitMillis, obstacle);
     }
 }
