@@ -289,6 +289,10 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Runs and commits a recorded schema change, after {@link #start} and outside a transaction. */
     StatementResult runInAutoCommitMode(RecordedStatement recorded) throws SQLException {
+        Optional<StatementResult.Failed> refusal = known.check(recorded.statement(), 0);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
         CachedStatement text = writer.cache().get(recorded.statement().sql());
         counts.prepareForStatement();
         return runner.execute(recorded.statement(), text, text.head(), recorded.moment(), 0);

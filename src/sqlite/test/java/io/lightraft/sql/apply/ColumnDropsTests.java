@@ -194,6 +194,17 @@ class ColumnDropsTests {
     }
 
     @Test
+    void aStatementThatWasGivenUpStaysRefusedIfTheLeaderLogsItWithoutATrial() throws Exception {
+        create(TABLE, ROWS);
+        CommittedEntry givenUp = log.entry(expectedToSucceed(DROP));
+        node.applyAsFailed(givenUp);
+        ordinary.applyAsFailed(givenUp);
+
+        assertThat(applyToBoth(log.entry(expectedToSucceed(DROP)))).containsExactly(Replay.CONFLICT);
+        assertThat(hasLostColumn()).isFalse();
+    }
+
+    @Test
     void theChangeFeedNeedsOneTransaction() throws Exception {
         create(TABLE, ROWS, "PRAGMA watch = t");
 
