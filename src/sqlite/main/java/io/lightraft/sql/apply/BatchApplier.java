@@ -10,6 +10,7 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
@@ -156,7 +157,10 @@ final class BatchApplier {
                 DecodedEntry whole = entries.assemble(work);
                 claimHeap(whole);
                 OptionalLong versionBefore = schemaVersion(whole);
-                applyTogether(List.of(whole), results);
+                Cleanup allowCopies = drops.keepCopiesOut(whole);
+                try (allowCopies) {
+                    applyTogether(List.of(whole), results);
+                }
                 afterOwnTransaction(whole, versionBefore);
                 prebuilds.after(Objects.requireNonNull(whole.command()));
                 heap.close();
@@ -335,16 +339,12 @@ final class BatchApplier {
             return load(first, load);
         } else if (ColumnDrops.isOne(first, database)) {
             begin(first);
-            return drops.apply(first, () -> runAndCommit(batch));
+            drops.runAhead(first);
         }
-        return runAndCommit(batch);
-    }
-
-    private Attempt runAndCommit(List<DecodedEntry> batch) throws SQLException {
         List<List<StatementResult>> done = new ArrayList<>(batch.size());
         List<AppliedState> states = new ArrayList<>(batch.size());
         AppliedState next = database.state();
-        begin(batch.get(0));
+        begin(first);
         try {
             for (DecodedEntry work : batch) {
                 CommandOutcome outcome = execute(work, next);

@@ -6,6 +6,7 @@ import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
@@ -31,14 +32,10 @@ import java.util.concurrent.locks.Lock;
  */
 final class ColumnDrops {
 
-    /** Applies and commits the entry. */
-    interface Completion<T> {
-        T run() throws SQLException;
-    }
-
     private final OpenDatabase database;
     private final EntryRunner entries;
     private final RunningEntry running;
+    private boolean areCopiesOut;
 
     ColumnDrops(OpenDatabase database, EntryRunner entries, RunningEntry running) {
         this.database = database;
@@ -56,29 +53,33 @@ final class ColumnDrops {
                 && tableOf(work).isPresent();
     }
 
-    /**
-     * Applies an entry that {@linkplain #isOne is one}. Call it in a new transaction, which it ends. While the file is
-     * being copied, all is left to the completion.
-     */
-    <T> T apply(DecodedEntry work, Completion<T> completion) throws SQLException {
+    /** If an entry is one, keeps copies from beginning until the result is closed. A copy that has begun goes on. */
+    Cleanup keepCopiesOut(DecodedEntry work) {
         Lock copies = database.lockAgainstCopies();
-        boolean isLocked = copies.tryLock();
-        try {
-            boolean mayRunAhead = isLocked && !isAhead() && wouldCommit(work);
-            database.writer().rollback();
-            running.start(work, null);
-            if (mayRunAhead) {
-                runAhead(work);
-            }
-            work.skipStatements(isAhead());
-            if (work.skipsStatements()) {
-                running.forbidCancelling();
-            }
-            return completion.run();
-        } finally {
-            if (isLocked) {
-                copies.unlock();
-            }
+        if (!isOne(work, database) || !copies.tryLock()) {
+            return () -> {};
+        }
+        areCopiesOut = true;
+        return () -> {
+            areCopiesOut = false;
+            copies.unlock();
+        };
+    }
+
+    /**
+     * Runs the statement of an entry that {@linkplain #isOne is one}, provided that {@link #keepCopiesOut} has succeeded.
+     * Call it in a new transaction, which it ends. The caller then applies the entry as usual.
+     */
+    void runAhead(DecodedEntry work) throws SQLException {
+        boolean mayRun = areCopiesOut && !isAhead() && wouldCommit(work);
+        database.writer().rollback();
+        running.start(work, null);
+        if (mayRun) {
+            noteAndRun(work);
+        }
+        work.skipStatements(isAhead());
+        if (work.skipsStatements()) {
+            running.forbidCancelling();
         }
     }
 
@@ -105,8 +106,8 @@ final class ColumnDrops {
         }
     }
 
-    /** If the statement fails, the completion runs it again, and so finds the failure that all nodes report. */
-    private void runAhead(DecodedEntry work) throws SQLException {
+    /** If the statement fails, it runs again with its entry, which so gets the result that all nodes report. */
+    private void noteAndRun(DecodedEntry work) throws SQLException {
         WriteConnection writer = database.writer();
         writer.begin();
         new DropNote(work.entry(), definition(work)).write(writer);
