@@ -23,7 +23,7 @@ public final class WriteAheadLog {
     /** Less than this is not worth giving back: the log needs that space again soon. */
     private static final long MIN_DISCARDED_BYTES = 16L << 20;
 
-    /** How much of the file is given back after one batch. A file system may need half a second for a gigabyte. */
+    /** How much of the file is given back at once. A file system may need half a second for a gigabyte. */
     static final long PIECE_BYTES = 128L << 20;
 
     /** Half of a long log. Each checkpoint stops all writes for two syncs, and copies the busiest pages once more. */
@@ -114,14 +114,20 @@ public final class WriteAheadLog {
     }
 
     /**
-     * Frees the disk space that a large rolled back transaction took. SQLite would do so only after a complete
+     * Frees the disk space that a large rolled back transaction took, or a first piece of it. SQLite would do so only after a complete
      * checkpoint, which needs free space itself, and waits for readers. Call it outside of a transaction.
      *
      * @return how many bytes were freed; 0 if there were few, or the file is in use
      */
     public static long discardRolledBack(WriteConnection writer) throws SQLException {
         File log = new File(writer.file() + "-wal");
-        return log.length() < MIN_DISCARDED_BYTES ? 0 : shrink(writer, log, /* keptBytes= */ 0, MIN_DISCARDED_BYTES);
+        long length = log.length();
+        return length < MIN_DISCARDED_BYTES ? 0 : shrink(writer, log, keptBytes(writer, length), MIN_DISCARDED_BYTES);
+    }
+
+    /** Returns how much of a file of this length stays for now: all but one piece, unless the disk is getting full. */
+    private static long keptBytes(WriteConnection writer, long length) {
+        return Disks.freeBytesBeside(writer.file()) < length ? 0 : Math.max(0, length - PIECE_BYTES);
     }
 
     /** Cuts off what follows both the committed frames and the kept bytes, unless that is too little. Returns how much. */
@@ -174,8 +180,7 @@ public final class WriteAheadLog {
             resetAtBytes = LONG_BYTES;
             return;
         }
-        boolean isDiskShort = Disks.freeBytesBeside(writer.file()) < length;
-        long keptBytes = isDiskShort ? 0 : Math.max(0, length - PIECE_BYTES);
+        long keptBytes = keptBytes(writer, length);
         long end = endOf(frames(writer), writer);
         resetAtBytes = Math.min(resetAtBytes, end + LONG_BYTES);
         if (end < length) {
