@@ -138,7 +138,7 @@ public final class ProposalFlow<R> {
         origin.resendIfStuck(nowMillis);
     }
 
-    /** @param activity what this node is applying, if anything */
+    /** Fails what has reached its deadline, given the entry that this node is applying, if any. */
     public void expire(@Nullable ApplyActivity activity) {
         if (activity != null) {
             origin.applying(activity.term(), activity.header());

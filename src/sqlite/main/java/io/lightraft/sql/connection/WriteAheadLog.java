@@ -114,8 +114,8 @@ public final class WriteAheadLog {
     }
 
     /**
-     * Frees the disk space that a large rolled back transaction took, or a first piece of it. SQLite would do so only after a complete
-     * checkpoint, which needs free space itself, and waits for readers. Call it outside of a transaction.
+     * Frees the disk space that a large rolled back transaction took, or a first piece of it. SQLite would do so only
+     * after a complete checkpoint, which needs free space itself, and waits for readers. Call it outside of a transaction.
      *
      * @return how many bytes were freed; 0 if there were few, or the file is in use
      */
