@@ -157,7 +157,7 @@ final class BatchApplier {
                 DecodedEntry whole = entries.assemble(work);
                 claimHeap(whole);
                 OptionalLong versionBefore = schemaVersion(whole);
-                Cleanup allowCopies = drops.keepCopiesOut(whole);
+                Cleanup allowCopies = drops.blockCopies(whole);
                 try (allowCopies) {
                     applyTogether(List.of(whole), results);
                 }
@@ -337,7 +337,7 @@ final class BatchApplier {
         DecodedEntry first = batch.get(0);
         if (first.command() instanceof Command.Load load && first.refusal().isEmpty()) {
             return load(first, load);
-        } else if (ColumnDrops.isOne(first, database)) {
+        } else if (ColumnDrops.isColumnDrop(first, database)) {
             begin(first);
             drops.runAhead(first);
         }

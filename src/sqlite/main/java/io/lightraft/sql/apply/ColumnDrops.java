@@ -35,7 +35,7 @@ final class ColumnDrops {
     private final OpenDatabase database;
     private final EntryRunner entries;
     private final RunningEntry running;
-    private boolean areCopiesOut;
+    private boolean areCopiesBlocked;
 
     ColumnDrops(OpenDatabase database, EntryRunner entries, RunningEntry running) {
         this.database = database;
@@ -43,8 +43,8 @@ final class ColumnDrops {
         this.running = running;
     }
 
-    /** Whether an entry is of this kind. Its transaction must then {@linkplain DropNote#remove remove the note}. */
-    static boolean isOne(DecodedEntry work, OpenDatabase database) {
+    /** Whether an entry is a transaction with only a DROP COLUMN. Applying it must call {@link DropNote#remove}. */
+    static boolean isColumnDrop(DecodedEntry work, OpenDatabase database) {
         return work.affectsLaterEntries()
                 && work.heads().size() == 1
                 && work.parts() == null
@@ -53,25 +53,25 @@ final class ColumnDrops {
                 && tableOf(work).isPresent();
     }
 
-    /** If an entry is one, keeps copies from beginning until the result is closed. A copy that has begun goes on. */
-    Cleanup keepCopiesOut(DecodedEntry work) {
+    /** For a column drop, blocks new copies until the result is closed. Does nothing if a copy is running. */
+    Cleanup blockCopies(DecodedEntry work) {
         Lock copies = database.lockAgainstCopies();
-        if (!isOne(work, database) || !copies.tryLock()) {
+        if (!isColumnDrop(work, database) || !copies.tryLock()) {
             return () -> {};
         }
-        areCopiesOut = true;
+        areCopiesBlocked = true;
         return () -> {
-            areCopiesOut = false;
+            areCopiesBlocked = false;
             copies.unlock();
         };
     }
 
     /**
-     * Runs the statement of an entry that {@linkplain #isOne is one}, provided that {@link #keepCopiesOut} has succeeded.
+     * Runs the statement of a column drop, if {@link #blockCopies} has taken the lock.
      * Call it in a new transaction, which it ends. The caller then applies the entry as usual.
      */
     void runAhead(DecodedEntry work) throws SQLException {
-        boolean mayRun = areCopiesOut && !isAhead() && wouldCommit(work);
+        boolean mayRun = areCopiesBlocked && !isAhead() && wouldCommit(work);
         database.writer().rollback();
         running.start(work, null);
         if (mayRun) {

@@ -119,7 +119,7 @@ final class EntryRunner {
         if (work.parts() != null) {
             CommandParts.remove(database.writer(), work.parts());
         }
-        if (ColumnDrops.isOne(work, database)) {
+        if (ColumnDrops.isColumnDrop(work, database)) {
             DropNote.remove(database.writer());
         }
         if (work.givenUp()) {
