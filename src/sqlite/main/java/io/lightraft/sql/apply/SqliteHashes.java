@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -57,6 +58,9 @@ public final class SqliteHashes implements StateHashes, FileUser {
 
     private final List<BiConsumer<Long, ContentDigest>> listeners = new CopyOnWriteArrayList<>();
     private final Set<SQLiteConnection> snapshots = new HashSet<>();
+    /** How many threads may still report a hash. They do so after they have closed their snapshot. */
+    private int hashingThreads;
+
     private boolean suspended;
 
     SqliteHashes(OpenDatabase database) {
@@ -141,13 +145,20 @@ public final class SqliteHashes implements StateHashes, FileUser {
             throw e;
         }
         snapshots.add(snapshot); // the thread needs this object's lock to remove it
+        hashingThreads++;
     }
 
     private void startHashing(SQLiteConnection snapshot, long index) {
         String node = MDC.get("node");
         Thread thread = DaemonThreads.create("content-hash-" + database.file().getFileName(), () -> {
             MDC.put("node", node);
-            hash(snapshot, index);
+            try {
+                // The report may cause the next request, which must find the snapshot closed.
+                hashAndClose(snapshot, index)
+                        .ifPresent(digest -> listeners.forEach(listener -> listener.accept(index, digest)));
+            } finally {
+                threadEnded();
+            }
         });
         thread.start();
     }
@@ -164,17 +175,18 @@ public final class SqliteHashes implements StateHashes, FileUser {
         return NO_INDEX;
     }
 
-    private void hash(SQLiteConnection snapshot, long index) {
+    private Optional<ContentDigest> hashAndClose(SQLiteConnection snapshot, long index) {
         try {
             if (damage.finding().isPresent()) {
                 damage.check(); // the damaged table may have been dropped since
             }
             ContentDigest digest = ContentHash.digest(snapshot, damage::check);
             log.info("Content hash at index {}: {}", index, digest.hash());
-            listeners.forEach(listener -> listener.accept(index, digest));
+            return Optional.of(digest);
         } catch (SQLException e) {
             damage.notice(e);
             log.warn("Can't compute the content hash at index {}: {}", index, SqlErrors.message(e));
+            return Optional.empty();
         } finally {
             discard(snapshot);
         }
@@ -187,15 +199,19 @@ public final class SqliteHashes implements StateHashes, FileUser {
         } catch (SQLException e) {
             log.warn("Failed to close a read connection to {}: {}", database.file(), SqlErrors.message(e));
         }
+    }
+
+    private synchronized void threadEnded() {
+        hashingThreads--;
         notifyAll();
     }
 
-    /** Interrupts all running content hashes, and waits until their connections are closed. */
+    /** Interrupts all running content hashes, and waits until their connections are closed and none can be reported. */
     @Override
     public synchronized void suspend() {
         suspended = true;
         try {
-            while (!snapshots.isEmpty()) {
+            while (hashingThreads > 0) {
                 for (SQLiteConnection snapshot : snapshots) {
                     snapshot.getDatabase().interrupt();
                 }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,6 +161,28 @@ class ContentHashTests {
             await().untilAsserted(() -> assertThat(told).containsOnly(Map.entry(3L, before)));
             Log.apply(machine, log.entry(new Command.HashContent()));
             await().untilAsserted(() -> assertThat(told.get(6L)).isEqualTo(hash("db")));
+        }
+    }
+
+    @Test
+    void aHashThatHasBeenReportedLeavesRoomForTheNextThoughItsThreadIsSlowToEnd() {
+        Map<Long, String> told = new ConcurrentHashMap<>();
+        CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+        try (SqliteStateMachine machine = open("db")) {
+            machine.hashes().onContent((index, digest) -> {
+                told.put(index, digest.hash());
+                mayEnd.join();
+            });
+            Log log = new Log(0);
+            try {
+                for (int i = 0; i < 12; i++) {
+                    CommittedEntry ask = log.entry(new Command.HashContent());
+                    Log.apply(machine, ask);
+                    await().untilAsserted(() -> assertThat(told).containsKey(ask.index()));
+                }
+            } finally {
+                mayEnd.complete(null);
+            }
         }
     }
 
