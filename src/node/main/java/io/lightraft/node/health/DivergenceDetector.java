@@ -10,6 +10,8 @@ import io.lightraft.node.api.state.StateHashes;
 import io.lightraft.node.transport.frame.Frame;
 import io.lightraft.raft.api.ConfState;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -258,7 +260,7 @@ public final class DivergenceDetector {
 
     /**
      * Returns this node's latest content hashes, oldest first, to be sent again after a stream broke. Unlike the running
-     * hash, they have no next round. There is one for each member, as each may be waiting for a comparison of its own.
+     * hash, they have no next round. The peer may wait for any of them, as other members go on comparing meanwhile.
      */
     public List<Frame.Hash> latestContentHashes() {
         List<Frame.Hash> own = new ArrayList<>();
@@ -268,7 +270,7 @@ public final class DivergenceDetector {
                 own.add(report);
             }
         });
-        return own.subList(Math.max(0, own.size() - membership.get().members().size()), own.size());
+        return own;
     }
 
     /**
@@ -342,7 +344,11 @@ public final class DivergenceDetector {
                 .filter(other -> other.content() == subject.content())
                 .toList();
         if (ofKind.size() > MAX_COMPARISONS) {
-            comparisons.remove(ofKind.get(0));
+            // An old content hash may arrive last, as it is sent again.
+            comparisons.remove(
+                    subject.content()
+                            ? Collections.min(ofKind, Comparator.comparingLong(Subject::index))
+                            : ofKind.get(0));
         }
         judge(subject, false);
         if (subject.content()) {

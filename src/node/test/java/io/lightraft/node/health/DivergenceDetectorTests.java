@@ -97,7 +97,23 @@ class DivergenceDetectorTests {
         }
         detector.received(2, new Frame.Hash(true, 9, "not computed here yet", ENGINE), false);
 
-        assertThat(detector.latestContentHashes()).extracting(Frame.Hash::hash).containsExactly("x6", "x7", "x8");
+        assertThat(detector.latestContentHashes()).extracting(Frame.Hash::hash).containsExactly("x5", "x6", "x7", "x8");
+    }
+
+    @Test
+    void hashesThatAreSentAgainPushNoNewerComparisonOut() {
+        for (int index = 1; index <= 100; index++) {
+            detector.content(index, ContentDigest.of("x"));
+        }
+        CompletableFuture<ContentHashes> asked = new CompletableFuture<>();
+        detector.awaitContent(100, asked, new LoopDeadline(1));
+
+        for (int index = 1; index <= 100; index++) {
+            detector.received(2, new Frame.Hash(true, index, "x", ENGINE), false);
+        }
+        detector.received(3, new Frame.Hash(true, 100, "x", ENGINE), false);
+
+        assertThat(asked).isCompletedWithValueMatching(hashes -> Boolean.TRUE.equals(hashes.equal()));
     }
 
     @Test
