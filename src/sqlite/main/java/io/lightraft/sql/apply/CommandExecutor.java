@@ -67,6 +67,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final LargeDeletes deletes;
     private final Rules rules;
     private final ChangeRecorder feed;
+    private final RowidPins pins;
     /** A script of small DELETEs, each with its own text, would take twice as long if all were checked for their size. */
     private final Set<@Nullable String> tablesWithSmallDeletes = new HashSet<>();
 
@@ -94,6 +95,12 @@ public final class CommandExecutor implements AutoCloseable {
         rebuild = new TableRebuild(writer, counts);
         deletes = new LargeDeletes(writer, runner, counts);
         feed = new ChangeRecorder(writer, rules, runner.budget(), applies);
+        pins = new RowidPins(writer, runner.currentSchema(), counts, feed);
+    }
+
+    /** Whether statements may have {@link RecordedStatement#pins} in a table. */
+    public boolean canPinRowidsIn(String table) throws SQLException {
+        return rules.allowsPinnedRowids() && !feed.watches(table);
     }
 
     ChangeRecorder feed() {
@@ -324,7 +331,7 @@ public final class CommandExecutor implements AutoCloseable {
         CachedStatement text = writer.cache().get(statement.sql());
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
             Call call = new Call(statement, text, recorded.moment(), 0, shortcuts);
-            return StatementFacts.of(text).mayChangeManyRows() ? runLarge(call) : runRecorded(call);
+            return recorded.pins().isEmpty() ? runBySize(call) : pins.run(recorded.pins(), () -> runBySize(call));
         }
         counts.prepareForStatement();
         try (PreparedStatement prepared = text.prepare()) {
@@ -341,6 +348,10 @@ public final class CommandExecutor implements AutoCloseable {
             }
             return SqlErrors.failed(e);
         }
+    }
+
+    private StatementResult runBySize(Call call) throws TransactionLost, SQLException {
+        return StatementFacts.of(call.text).mayChangeManyRows() ? runLarge(call) : runRecorded(call);
     }
 
     private StatementResult runLarge(Call call) throws TransactionLost, SQLException {

@@ -2,12 +2,14 @@ package io.lightraft.sql.command;
 
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandCodec {
 
-    /** The format version in which transactions are written. */
+    /** The format version in which transactions are written, unless they have {@link PinnedRowids}. */
     public static final int TRANSACTION_FORMAT = 2;
 
     // The flags with which a write or a transaction begins.
@@ -74,8 +76,11 @@ public final class CommandCodec {
     /** The format version that added {@link #FAILED_WRITE}. */
     private static final int FORMAT_6 = 6;
 
-    /** The format version that added {@link #BUILD_INDEX}, {@link #SET_STATISTICS} and {@link #PREBUILD}. */
+    /** The format version that added {@link #BUILD_INDEX}, {@link #SET_STATISTICS}, {@link #PREBUILD} and pins. */
     private static final int FORMAT_8 = 8;
+
+    /** Begins a recorded statement that has {@link PinnedRowids}. Others begin with their clock, which is never this. */
+    private static final long HAS_PINS = Long.MIN_VALUE;
 
     private static final int SHA256_BYTES = 32;
 
@@ -103,9 +108,11 @@ public final class CommandCodec {
         return ValueCodec.reading(() -> readRecorded(new DataInputStream(new ByteArrayInputStream(encoded))));
     }
 
-    /** Encodes a transaction without its statements, which the caller appends. */
-    public static byte[] encodeHead(Command.Transaction transaction) {
-        return ValueCodec.bytes(out -> writeHead(out, transaction));
+    /** Encodes what precedes a transaction's encoded statements, which the caller appends. */
+    public static byte[] encodeHead(Command.Transaction transaction, List<byte[]> statements) {
+        boolean hasPins =
+                statements.stream().anyMatch(bytes -> ByteBuffer.wrap(bytes).getLong() == HAS_PINS);
+        return ValueCodec.bytes(out -> writeHead(out, transaction, hasPins));
     }
 
     private static void write(DataOutputStream out, Command command) throws IOException {
@@ -114,9 +121,11 @@ public final class CommandCodec {
         } else if (command instanceof Command.Write write) {
             writeStatements(out, write);
         } else if (command instanceof Command.Transaction transaction) {
-            writeHead(out, transaction);
-            for (RecordedStatement recorded : transaction.statements()) {
-                write(out, recorded);
+            List<byte[]> statements = new ArrayList<>();
+            transaction.statements().forEach(recorded -> statements.add(encode(recorded)));
+            out.write(encodeHead(transaction, statements));
+            for (byte[] statement : statements) {
+                out.write(statement);
             }
         } else if (command instanceof Command.Load load) {
             writeKind(out, FORMAT_3, LOAD);
@@ -210,8 +219,9 @@ public final class CommandCodec {
         }
     }
 
-    private static void writeHead(DataOutputStream out, Command.Transaction transaction) throws IOException {
-        writeKind(out, TRANSACTION_FORMAT, TRANSACTION);
+    private static void writeHead(DataOutputStream out, Command.Transaction transaction, boolean hasPins)
+            throws IOException {
+        writeKind(out, hasPins ? FORMAT_8 : TRANSACTION_FORMAT, TRANSACTION);
         writeSession(out, Mode.EACH, transaction.session(), transaction.key());
         out.writeLong(transaction.base());
         out.writeLong(transaction.digest());
@@ -224,6 +234,15 @@ public final class CommandCodec {
     }
 
     private static void write(DataOutputStream out, RecordedStatement recorded) throws IOException {
+        if (!recorded.pins().isEmpty()) {
+            out.writeLong(HAS_PINS);
+            ValueCodec.writeVarint(out, recorded.pins().size());
+            for (PinnedRowids pin : recorded.pins()) {
+                ValueCodec.writeText(out, pin.table());
+                out.writeLong(pin.first());
+                out.writeLong(pin.last());
+            }
+        }
         out.writeLong(recorded.moment().clockMillis());
         out.writeLong(recorded.moment().seed());
         write(out, recorded.statement());
@@ -437,8 +456,14 @@ public final class CommandCodec {
     }
 
     private static RecordedStatement readRecorded(DataInputStream in) throws IOException {
-        Moment moment = readMoment(in);
-        return new RecordedStatement(readStatement(in), moment);
+        long start = in.readLong();
+        List<PinnedRowids> pins = start == HAS_PINS ? ValueCodec.readList(in, () -> readPin(in)) : List.of();
+        Moment moment = start == HAS_PINS ? readMoment(in) : new Moment(start, in.readLong());
+        return new RecordedStatement(readStatement(in), moment, pins);
+    }
+
+    private static PinnedRowids readPin(DataInputStream in) throws IOException {
+        return new PinnedRowids(ValueCodec.readText(in), in.readLong(), in.readLong());
     }
 
     private static Command.SetStatistics.Row readStatistic(DataInputStream in) throws IOException {

@@ -1,8 +1,33 @@
 package io.lightraft.sql.command;
 
-/** A statement of an interactive transaction, recorded with the clock and the seed that it ran with. */
-public record RecordedStatement(Statement statement, Moment moment) {
+import java.util.List;
+
+/** A statement of an interactive transaction, recorded with all that could differ between two runs on the same rows. */
+public record RecordedStatement(Statement statement, Moment moment, List<PinnedRowids> pins) {
 
     /** The clock (milliseconds since 1970 UTC) and the seed of one statement. */
     public record Moment(long clockMillis, long seed) {}
+
+    /**
+     * The rowids for the rows that a statement's triggers append to a table. If there are more rows, or the rowids are
+     * taken, the rows keep those that SQLite has chosen.
+     *
+     * @param table spelled as in the schema
+     */
+    public record PinnedRowids(String table, long first, long last) {
+        /** Far from the largest rowid, after which SQLite picks them at random. */
+        public static final long MAX = Long.MAX_VALUE / 2;
+
+        public PinnedRowids shiftedBy(long distance) {
+            return new PinnedRowids(table, first + distance, last + distance);
+        }
+    }
+
+    public RecordedStatement(Statement statement, Moment moment) {
+        this(statement, moment, List.of());
+    }
+
+    public RecordedStatement with(List<PinnedRowids> otherPins) {
+        return new RecordedStatement(statement, moment, otherPins);
+    }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
@@ -26,11 +27,12 @@ public final class WriteConnection implements AutoCloseable {
     private final StatementCache cache;
     private final List<SQLiteUpdateListener> updateListeners = new ArrayList<>();
     /** The driver copies its set of listeners for each row, so it gets only this one. */
-    private final SQLiteUpdateListener allListeners = this::tellListeners;
+    private final SQLiteUpdateListener allListeners = this::tellUnlessHidden;
 
     private ClusterLimits limits;
     private BooleanSupplier isSchemaUnchanged = () -> false;
     private Predicate<String> needsRows = table -> false;
+    private Set<String> hiddenTables = Set.of();
     private boolean writing;
     private boolean markedForReopen;
     private long rollbacks;
@@ -98,6 +100,22 @@ public final class WriteConnection implements AutoCloseable {
     /** Tells the listeners of a row that was deleted while they were paused. */
     public void reportDeleted(String table, long rowid) {
         tellListeners(SQLiteUpdateListener.Type.DELETE, "main", table, rowid);
+    }
+
+    /** Keeps the listeners from hearing of rows in these tables, until it is called again. */
+    public void hideRowsOf(Set<String> tables) {
+        hiddenTables = tables;
+    }
+
+    /** Tells the listeners of a row that was inserted while its table was hidden. */
+    public void reportInserted(String table, long rowid) {
+        tellListeners(SQLiteUpdateListener.Type.INSERT, "main", table, rowid);
+    }
+
+    private void tellUnlessHidden(SQLiteUpdateListener.Type type, String schema, String table, long rowid) {
+        if (hiddenTables.isEmpty() || !schema.equals("main") || !hiddenTables.contains(table)) {
+            tellListeners(type, schema, table, rowid);
+        }
     }
 
     private void tellListeners(SQLiteUpdateListener.Type type, String schema, String table, long rowid) {

@@ -5,6 +5,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.table.RunningHash;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
@@ -86,6 +87,12 @@ public final class ChangeRecorder implements AutoCloseable {
     /** Whether any table is watched, or was on this connection. */
     public boolean isWatching() {
         return !schema.isEmpty();
+    }
+
+    public boolean watches(String table) throws SQLException {
+        return isWatching()
+                && new StoredChanges(writer.connection())
+                        .watched().stream().map(AsciiCase::lower).anyMatch(AsciiCase.lower(table)::equals);
     }
 
     /** Leaves the session's counts alone. */

@@ -16,6 +16,7 @@ import io.lightraft.sql.command.Commands;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.ResultCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
@@ -199,7 +200,16 @@ class StateFormatTests {
         Map<String, String> now = new TreeMap<>();
         commands.forEach((name, command) -> now.put(name, Golden.hex(CommandCodec.encode(command))));
 
+        RecordedStatement pinned = new RecordedStatement(
+                Statement.of("DELETE FROM t"), new Moment(1, 2), List.of(new PinnedRowids("audit", 3, 4)));
+        Command transaction = new Command.Transaction(SessionValues.NONE, null, 40, -5, 1, List.of(pinned));
+        now.put("pinned-rowids", Golden.hex(CommandCodec.encode(transaction)));
+
         eighth.assertEqual(now);
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes("pinned-rowids"))))
+                .isInstanceOfSatisfying(
+                        Command.Transaction.class,
+                        read -> assertThat(read.statements()).containsExactly(pinned));
         commands.forEach((name, command) -> assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes(name))))
                 .isEqualTo(command));
     }

@@ -67,7 +67,7 @@ final class RecordedLog {
     List<byte[]> command(SessionValues session, IdempotencyKey key, long base) {
         List<byte[]> command = new ArrayList<>(encoded.size() + 1);
         command.add(CommandCodec.encodeHead(
-                new Command.Transaction(session, key, base, end.digest, encoded.size(), List.of())));
+                new Command.Transaction(session, key, base, end.digest, encoded.size(), List.of()), encoded));
         command.addAll(encoded);
         return command;
     }
