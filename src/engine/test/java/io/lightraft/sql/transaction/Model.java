@@ -100,7 +100,9 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         } else if (exchange.sql.plain().equals("ROLLBACK")) {
             return without(session);
         } else if (exchange.sql.plain().equals("COMMIT")) {
-            if (exchange.answer.equals(Answer.OK) && !isSerializable(session) && hasNewChildren(transaction)) {
+            if (exchange.answer.equals(Answer.OK)
+                    && !isSerializable(session)
+                    && (hasNewChildren(transaction) || hasLostOnlyNewKeys(transaction))) {
                 return repeatWrites(session).commit(session, exchange.answer);
             }
             boolean runsAtCommit = isSerializable(session)
@@ -168,6 +170,14 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         return !setting.script.isFreeOfConflicts()
                 && isIntact(transaction.own)
                 && setting.reference.violatesForeignKeys(transaction.own.over(committed));
+    }
+
+    /** Whether another mode has inserted the keys of its new rows. A trigger's upsert then updates those at COMMIT. */
+    private boolean hasLostOnlyNewKeys(Open transaction) {
+        List<RowId> lost = transaction.own.overwrittenIn(committed);
+        return !setting.script.isFreeOfConflicts()
+                && !lost.isEmpty()
+                && lost.stream().allMatch(row -> transaction.own.rows().get(row).committed() == null);
     }
 
     /** Runs the statements again that have changed rows, which must give the same answers. */
