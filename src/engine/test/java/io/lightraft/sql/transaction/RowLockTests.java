@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** READ COMMITTED transactions: the {@link Schedule} files, and the cases that need more control of the log. */
 class RowLockTests {
@@ -63,9 +65,40 @@ class RowLockTests {
         play("temporary-tables.txt");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"INTEGER PRIMARY KEY", "INTEGER PRIMARY KEY AUTOINCREMENT"})
+    void keysOfTriggers(String key) throws IOException {
+        play(Schedule.read("trigger-keys.txt").stream()
+                .map(schedule -> schedule.with("$KEY", key))
+                .toList());
+    }
+
+    @Test
+    void keysOfTriggersAreGuardedWhileANodeMayNotKnowPins() {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 7)) {
+            leader.create(
+                    TABLE,
+                    "CREATE TABLE audit(what)",
+                    "CREATE TRIGGER logged AFTER INSERT ON item BEGIN INSERT INTO audit VALUES(new.stock); END");
+            Client other = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(2)");
+            Client reader = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(1)");
+            assertThat(reader.rows("SELECT rowid FROM audit")).isEqualTo("1");
+
+            CompletableFuture<String> commit = leader.start(other::commit);
+            assertThat(commit).isNotDone();
+            reader.run("COMMIT");
+
+            assertThat(commit.join()).isEqualTo(Answer.OK);
+        }
+    }
+
     private void play(String file) throws IOException {
+        play(Schedule.read(file));
+    }
+
+    private void play(List<Schedule> schedules) {
         List<Executable> plays = new ArrayList<>();
-        for (Schedule schedule : Schedule.read(file)) {
+        for (Schedule schedule : schedules) {
             Path database = directory.resolve(plays.size() + ".sqlite");
             plays.add(() -> schedule.play(database));
         }

@@ -78,6 +78,14 @@ record Schedule(String file, String name, List<Line> lines) {
         return schedules;
     }
 
+    /** Returns this schedule with a placeholder in its statements replaced. */
+    Schedule with(String placeholder, String text) {
+        List<Line> replaced = lines.stream()
+                .map(line -> new Line(line.number, line.session, line.action.replace(placeholder, text), line.expected))
+                .toList();
+        return new Schedule(file, name + ", with " + text, replaced);
+    }
+
     void play(Path database) {
         try (ScriptedLeader leader = new ScriptedLeader(database, Rules.NEWEST.version(), LIMITS)) {
             leader.time.stop();

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -169,13 +168,22 @@ class SlowReportTests {
         client.run("UPDATE note SET body = 'z' WHERE id = 1");
         assertThat(client.rows("SELECT rowid, what FROM audit WHERE " + SLOW)).isEqualTo("1:'x'");
 
-        Client other = leader.client(BEGIN, "UPDATE note SET body = 'z' WHERE id = 2");
-        CompletableFuture<String> commit = leader.start(other::commit);
-        assertThat(commit).isNotDone();
+        leader.client(BEGIN, "UPDATE note SET body = 'z' WHERE id = 2", "COMMIT");
         client.run("COMMIT");
 
-        assertThat(commit).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(Answer.OK);
         assertThat(client.rows("SELECT rowid, what FROM audit")).isEqualTo("1:'x' 2:'y'");
+    }
+
+    @Test
+    void aReportSeesTheKeysOfATriggerAboveThoseThatAnotherWillNeed() {
+        Client other = leader.client(BEGIN, "UPDATE note SET body = 'z' WHERE id = 2");
+        client.run("UPDATE note SET body = 'z' WHERE id = 1");
+
+        assertThat(client.rows("SELECT rowid, what FROM audit WHERE " + SLOW)).isEqualTo("2:'x'");
+        other.run("COMMIT");
+        client.run("COMMIT");
+
+        assertThat(client.rows("SELECT rowid, what FROM audit")).isEqualTo("1:'y' 2:'x'");
     }
 
     @Test

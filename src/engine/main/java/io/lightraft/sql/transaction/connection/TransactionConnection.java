@@ -333,6 +333,11 @@ public final class TransactionConnection {
         }
     }
 
+    /** See {@link CommandExecutor#canPinRowidsIn}. */
+    public boolean canPinRowidsIn(String table) throws SQLException {
+        return executor.canPinRowidsIn(table);
+    }
+
     /** See {@link CommandExecutor#counts}. */
     public Counts counts() throws SQLException {
         return executor.counts();

@@ -25,6 +25,11 @@ public record Execution(
         return result instanceof StatementResult.Failed;
     }
 
+    /** Returns this run with another form of its statement, which does the same. */
+    public Execution recordedAs(RecordedStatement other) {
+        return new Execution(connection, other, before, result, after, steps, limit);
+    }
+
     /** Gives a statement the current time, and a seed of its own. */
     public static RecordedStatement now(Statement statement) {
         return at(System.currentTimeMillis(), statement);

@@ -18,6 +18,7 @@ import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.TransactionRecord.Read;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.CommittedRows;
 import io.lightraft.sql.transaction.rows.RowSource;
@@ -26,6 +27,7 @@ import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -123,11 +125,23 @@ public final class Replayer {
             return Optional.empty();
         }
         // With row locks, a reserved rowid may have gone unused.
-        return record.rowids().lost().stream()
-                .filter(lost -> record.recordsReads()
-                        || record.hashes().isNew(LockKey.ofRow(AsciiCase.lower(lost.getKey()), lost.getValue())))
-                .findFirst()
-                .map(lost -> Conflict.ofRowid(lost.getKey()));
+        for (Map.Entry<String, Long> lost : record.rowids().lost()) {
+            if (record.recordsReads()
+                    || record.hashes().isNew(LockKey.ofRow(AsciiCase.lower(lost.getKey()), lost.getValue()))
+                    || wouldRepeatKey(lost.getKey(), lost.getValue())) {
+                return Optional.of(Conflict.ofRowid(lost.getKey()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A pin passes a row that has taken its rowid. But if that row is gone, AUTOINCREMENT must not use its key again. */
+    private boolean wouldRepeatKey(String name, long rowid) throws SQLException {
+        Optional<TableShape> table = record.planner(connection).table(name);
+        return record.rowids().pins(name)
+                && table.filter(shape -> shape.definition().hasAutoincrement()).isPresent()
+                && record.unstable().haveAppended(name, rowid)
+                && connection.row(table.orElseThrow().rowQuery(), rowid).isEmpty();
     }
 
     private void replayOrConflict(Predicate<Read> isNeeded) throws SQLException, TransactionEndedException {

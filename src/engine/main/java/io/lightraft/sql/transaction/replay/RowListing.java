@@ -102,7 +102,8 @@ public final class RowListing implements AutoCloseable {
                 returned -> form.joined(returned).map(rows::add).orElse(false));
         return (hasAll ? rows.finish() : Optional.<Statement>empty())
                 .map(listed -> OriginalText.addTo(listed, recorded.statement()))
-                .map(listed -> new Replacement(position, new RecordedStatement(listed, recorded.moment()), rows));
+                .map(listed -> new Replacement(
+                        position, new RecordedStatement(listed, recorded.moment(), recorded.pins()), rows));
     }
 
     /** Empty if it does something else than the first run. */

@@ -6,6 +6,7 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -55,7 +56,7 @@ public final class TransactionRecord {
     private static final int STEP_BYTES = 500;
     private static final int LOCK_BYTES = 16;
     private static final int KEY_BYTES = 100;
-    private static final int UNSTABLE_WRITE_BYTES = 250;
+    private static final int UNSTABLE_WRITE_BYTES = 300;
 
     /**
      * A query that a replay must answer in the same way.
@@ -430,7 +431,13 @@ public final class TransactionRecord {
             if (steps.get(i) instanceof Step.Single write) {
                 RecordedStatement.Moment now = new RecordedStatement.Moment(
                         System.currentTimeMillis(), write.recorded().moment().seed());
-                replace(i, write, new RecordedStatement(write.recorded().statement(), now));
+                replace(
+                        i,
+                        write,
+                        new RecordedStatement(
+                                write.recorded().statement(),
+                                now,
+                                write.recorded().pins()));
             }
         }
     }
@@ -590,17 +597,34 @@ public final class TransactionRecord {
 
     /** Replaces the guarded write at a position of the log by one that has the same result on any later state. */
     void replaceGuarded(int position, RecordedStatement listed) {
-        int step = steps.positionOf(position);
-        if (steps.get(step) instanceof Step.Single write) {
-            replace(step, write, listed);
-        } else {
-            log.replace(position, listed);
-        }
+        replaceInLog(position, listed);
         if (unstable.at(position).orElseThrow().plan().searchesView()) {
             unstable.keepGuarded(position); // nothing locks the view's rows, so a replay may find others
         } else {
             unstable.removeGuarded(position);
         }
+    }
+
+    private void replaceInLog(int position, RecordedStatement other) {
+        int step = steps.positionOf(position);
+        if (steps.get(step) instanceof Step.Single write) {
+            replace(step, write, other);
+        } else {
+            log.replace(position, other);
+        }
+    }
+
+    /** Whether its plans know all triggers, and nothing but its log repeats its writes. */
+    public boolean canPinRowids(TransactionConnection connection) {
+        return recovery == null && !connection.hasChangedSchema();
+    }
+
+    /** Adds pins to the write at a position of the log. */
+    public void pin(int position, PinnedRowids rowids) {
+        RecordedStatement write = log.get(position);
+        List<PinnedRowids> pins = new ArrayList<>(write.pins());
+        pins.add(rowids);
+        replaceInLog(position, write.with(pins));
     }
 
     /** Returns the size of the listed rows that the nodes store for it. */

@@ -23,10 +23,16 @@ public final class UnstableWrites {
      *
      * @param guards keep others from changing what the writes depend on
      * @param isHashed whether {@link WrittenRows} notices every difference in it
+     * @param isAppendedTo whether any of them has rowids in it that can be pinned
+     * @param differsOnlyInRowids whether it needs no guards once those are pinned
      */
-    public record Table(LockSet guards, boolean isHashed) {
+    public record Table(LockSet guards, boolean isHashed, boolean isAppendedTo, boolean differsOnlyInRowids) {
         private Table and(Table other) {
-            return new Table(new LockSet().addAll(guards).addAll(other.guards), isHashed && other.isHashed);
+            return new Table(
+                    new LockSet().addAll(guards).addAll(other.guards),
+                    isHashed && other.isHashed,
+                    isAppendedTo || other.isAppendedTo,
+                    differsOnlyInRowids && other.differsOnlyInRowids);
         }
     }
 
@@ -92,6 +98,21 @@ public final class UnstableWrites {
         List<WrittenRows> ofTable = unfixed.getOrDefault(table, new ArrayList<>());
         ofTable.removeIf(write -> write.isFixedIn(table));
         return List.copyOf(ofTable);
+    }
+
+    /** Returns the writes whose triggers leave rowids in a table to SQLite, by their positions. */
+    public Map<Integer, WrittenRows> numbering(String table) {
+        Map<Integer, WrittenRows> found = new TreeMap<>(writes);
+        found.values()
+                .removeIf(write -> !write.plan().effects().numberedByTriggers().contains(table));
+        return found;
+    }
+
+    /** Whether their triggers have appended a row with that rowid. The table is spelled as in the schema. */
+    boolean haveAppended(String table, long rowid) {
+        return writes.values().stream()
+                .flatMap(write -> write.last().appendedTo(table).stream())
+                .anyMatch(rowids -> rowids.first() <= rowid && rowid <= rowids.last());
     }
 
     Optional<WrittenRows> at(int position) {

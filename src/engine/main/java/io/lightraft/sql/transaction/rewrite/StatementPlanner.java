@@ -81,7 +81,7 @@ public final class StatementPlanner {
     /** Plans an INSERT, UPDATE or DELETE without locking clauses. Empty if SQLite rejects it. */
     public Optional<WritePlan> write(String sql) throws SQLException {
         if (sql.length() > MAX_REWRITTEN_CHARS) {
-            return accepts(sql) ? Optional.of(planLong(WriteText.outlineOf(sql))) : Optional.empty();
+            return accepts(sql) ? Optional.of(planLong(sql)) : Optional.empty();
         }
         WritePlan known = cache.writes.get(sql);
         if (known == null && accepts(sql)) {
@@ -128,7 +128,8 @@ public final class StatementPlanner {
         return source.parameters().valuesOf(statement).map(silent::bind);
     }
 
-    private WritePlan planLong(WriteText outline) throws SQLException {
+    private WritePlan planLong(String sql) throws SQLException {
+        WriteText outline = WriteText.outlineOf(sql);
         Optional<TableShape> table = table(outline.table);
         boolean inserts = outline.verb == WriteText.Verb.INSERT;
         boolean isReported =
@@ -141,7 +142,7 @@ public final class StatementPlanner {
                         .map(shape -> new Numbering(
                                 shape, List.of(new Numbering.Absent()), Optional.empty(), /* isOneRow= */ false)),
                 isReported ? new WritePlan.Reported() : new WritePlan.Unreported(),
-                WriteEffects.of(outline, this),
+                WriteEffects.ofOutline(outline, sql, this),
                 new ParameterNames(List.of()),
                 Optional.empty());
     }
@@ -183,6 +184,14 @@ public final class StatementPlanner {
         return cache.catalog.objects().stream()
                 .filter(object -> object.type() != SchemaObject.Type.TRIGGER)
                 .anyMatch(object -> AsciiCase.lower(object.table()).equals(table) && mayConsumeJson(object.sql()));
+    }
+
+    /** Whether new rows of a table can get other rowids without a trigger, a cascade or a value that has the old ones. */
+    boolean canMoveRowsUnnoticedIn(String name) throws SQLException {
+        TableShape table = table(name).orElseThrow();
+        String move = "UPDATE " + Token.quoted(name) + " SET " + table.rowid() + " = 0";
+        return cache.definitions.stream().noneMatch(sql -> AsciiCase.contains(sql, "last_insert_rowid"))
+                && !WriteEffects.hasActions(new WriteText(move), this);
     }
 
     /** Whether some SQL could tell JSON from the same text. */

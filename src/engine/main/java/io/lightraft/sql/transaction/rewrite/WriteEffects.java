@@ -31,6 +31,10 @@ public final class WriteEffects {
     private final Set<String> withChangedKeys = new HashSet<>();
     private final Set<String> writtenByTriggers = new HashSet<>();
     private final Set<String> numberedByTriggers = new HashSet<>();
+    /** The tables in which it may do more than append rows, or notice their rowids. */
+    private final Set<String> notOnlyAppendedTo = new HashSet<>();
+    /** The tables that are written by triggers on other tables than its own. */
+    private final Set<String> writtenIndirectly = new HashSet<>();
     /** The virtual tables in which what its triggers write depends on the rows that are there. */
     private final Set<String> unstableVirtual = new HashSet<>();
 
@@ -49,12 +53,36 @@ public final class WriteEffects {
     private WriteEffects() {}
 
     static WriteEffects of(WriteText write, StatementPlanner schema) throws SQLException {
-        WriteEffects effects = new WriteEffects();
-        effects.new Search(schema, write.table).add(write, "", Cause.STATEMENT);
+        WriteEffects effects = search(write, schema);
+        for (String table : effects.numberedByTriggers) {
+            if (effects.onlyAppendsTo(table) && !schema.canMoveRowsUnnoticedIn(table)) {
+                effects.notOnlyAppendedTo.add(table);
+            }
+        }
         boolean changesOnlyValues =
                 write.verb == Verb.UPDATE && !effects.passesOn && !effects.maySetKeysOf(write.table);
         if (changesOnlyValues) {
             effects.onlyColumns = Optional.of(write.assigned());
+        }
+        return effects;
+    }
+
+    private static WriteEffects search(WriteText write, StatementPlanner schema) throws SQLException {
+        WriteEffects effects = new WriteEffects();
+        effects.new Search(schema, write.table).add(write, "", Cause.STATEMENT);
+        return effects;
+    }
+
+    /** Whether a write {@link #passesOn}. */
+    static boolean hasActions(WriteText write, StatementPlanner schema) throws SQLException {
+        return search(write, schema).passesOn;
+    }
+
+    /** For a write of which only the outline is known. */
+    static WriteEffects ofOutline(WriteText outline, String sql, StatementPlanner schema) throws SQLException {
+        WriteEffects effects = of(outline, schema);
+        if (!effects.numberedByTriggers.isEmpty()) {
+            effects.notOnlyAppendedTo.addAll(schema.tablesNamedIn(sql));
         }
         return effects;
     }
@@ -116,6 +144,21 @@ public final class WriteEffects {
     /** Returns the stored tables into which its triggers insert rows whose rowids SQLite chooses. */
     public Set<String> numberedByTriggers() {
         return numberedByTriggers;
+    }
+
+    /**
+     * Whether a table is {@link #numberedByTriggers}, and nothing in the write depends on those rowids. So they can be
+     * changed right after it.
+     */
+    public boolean onlyAppendsTo(String table) {
+        return numberedByTriggers.contains(table)
+                && !notOnlyAppendedTo.contains(table)
+                && !notOnlyAppendedTo.contains("sqlite_sequence");
+    }
+
+    /** Whether it {@link #onlyAppendsTo} a table, and those rows follow from its own alone, as in an audit table. */
+    public boolean onlyLogsTo(String table) {
+        return onlyAppendsTo(table) && !writtenIndirectly.contains(table) && !triggersRead && !othersAffectOwnTable;
     }
 
     /** Whether it has triggers or foreign key actions, or writes a virtual table. */
@@ -199,6 +242,10 @@ public final class WriteEffects {
             } else if (ofTrigger != null && write.mayGenerateRowids(ofTrigger)) {
                 numberedByTriggers.add(write.table);
             }
+            if (ofTrigger == null || !appends(write, resolution, ofTrigger)) {
+                notOnlyAppendedTo.add(write.table);
+            }
+            notOnlyAppendedTo.addAll(schema.tablesNamedIn(write.queries()));
             boolean truncates = write.verb == Verb.DELETE && write.where() == write.returning;
             if (truncates
                     && cause == Cause.TRIGGER
@@ -211,6 +258,14 @@ public final class WriteEffects {
             }
         }
 
+        /** Whether a row is skipped may depend on a unique key of another, which nobody locks. */
+        private boolean appends(WriteText write, String resolution, TableShape table) {
+            boolean mayMeetRows =
+                    resolution.equals("ignore") || write.upsert() < write.returning || table.hidesConflicts();
+            return write.generatesAllRowids(table)
+                    && !(mayMeetRows && !table.definition().uniqueIndexes().isEmpty());
+        }
+
         private void add(Change change) throws SQLException {
             SchemaObject object = schema.catalog().find(change.table);
             if (object == null || !seen.add(change)) {
@@ -219,6 +274,9 @@ public final class WriteEffects {
             if (change.cause == Cause.TRIGGER) {
                 writtenByTriggers.add(change.table);
                 triggersAffectRowids |= change.verb == Verb.INSERT && change.table.equals(target);
+            }
+            if (change.verb != Verb.INSERT) {
+                notOnlyAppendedTo.add(change.table);
             }
             passesOn |= object.runsCode();
             mayRollBack |= change.resolution.equals("rollback") || object.resolvesConflictsBy("ROLLBACK");
@@ -311,6 +369,7 @@ public final class WriteEffects {
                 return;
             }
             passesOn = true;
+            notOnlyAppendedTo.add(change.table);
 
             if (tokens.hasSubquery(on, end) || tokens.find(on, end, "FROM") < end) {
                 triggersRead = true;
@@ -337,16 +396,29 @@ public final class WriteEffects {
                                     && tokens.isAnyAt(
                                             begin + 1, "INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "VALUES",
                                             "WITH"));
+            noteQuery(trigger, on + 2, at);
             while (at < end) {
                 int semicolon = tokens.find(at, end, i -> tokens.get(i).kind() == Token.Kind.SEMICOLON);
                 String statement = trigger.cut(at, semicolon).sql();
                 if (SqlHead.of(statement).countsRows()) {
                     WriteText write = new WriteText(statement);
                     add(write, change.resolution, Cause.TRIGGER);
+                    if (!change.table.equals(target)) {
+                        writtenIndirectly.add(write.table);
+                    }
                     othersAffectOwnTable |= write.table.equals(target) && !change.table.equals(target);
                     triggersAffectRowids |= precedesRowid && writtenByTriggers.contains(target);
+                } else {
+                    noteQuery(trigger, at, semicolon);
                 }
                 at = semicolon + 1;
+            }
+        }
+
+        private void noteQuery(SourceText trigger, int from, int to) {
+            if (trigger.tokens.hasSubquery(from, to)) {
+                notOnlyAppendedTo.addAll(
+                        schema.tablesNamedIn(trigger.cut(from, to).sql()));
             }
         }
     }

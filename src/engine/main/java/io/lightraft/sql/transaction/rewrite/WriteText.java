@@ -172,6 +172,33 @@ final class WriteText {
         return rows.stream().anyMatch(row -> tokens.areAt(valueAt(row, named[0]), "NULL"));
     }
 
+    /** Whether it is an INSERT that leaves all its rowids to SQLite. */
+    boolean generatesAllRowids(TableShape shape) {
+        int[] named = rowidColumns(shape);
+        List<Integer> rows = valueRows();
+        return verb == Verb.INSERT
+                && (named.length == 0
+                        || (named.length == 1
+                                && !rows.isEmpty()
+                                && rows.stream().allMatch(row -> isNull(valueAt(row, named[0])))));
+    }
+
+    private boolean isNull(int value) {
+        Token next = tokens.get(value + 1);
+        return tokens.areAt(value, "NULL") && (next.isOther(',') || next.isOther(')'));
+    }
+
+    /** Returns what may name a table that it reads, apart from its own. Empty if it has no query. */
+    String queries() {
+        boolean reads =
+                tokens.hasSubquery(0, tokens.size()) || tokens.find(afterTarget, tokens.size(), "FROM") < tokens.size();
+        return reads
+                ? source.cut(0, start)
+                        .then(source.cut(afterTarget, tokens.size()))
+                        .sql()
+                : "";
+    }
+
     /** Whether it is an UPDATE in a trigger whose new values may depend on the old ones in its own table. */
     boolean mayUseOldValues(TableShape shape) {
         long named = IntStream.range(set(), where())

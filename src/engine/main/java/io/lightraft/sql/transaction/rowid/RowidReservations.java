@@ -55,6 +55,7 @@ public final class RowidReservations {
 
         private final List<Range> reserved = new ArrayList<>();
         private final Map<String, Room> rooms = new HashMap<>();
+        private final Set<String> pinnedTables = new HashSet<>();
         private boolean released;
         private volatile boolean isCommitting;
         private volatile @Nullable String lostIn;
@@ -74,6 +75,18 @@ public final class RowidReservations {
         private Stream<Range> ofOthers(String table) {
             return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().values().stream()
                     .filter(range -> range.owner != this);
+        }
+
+        boolean startPinning(String table) {
+            synchronized (tables) {
+                return pinnedTables.add(table);
+            }
+        }
+
+        boolean pins(String table) {
+            synchronized (tables) {
+                return pinnedTables.contains(table);
+            }
         }
 
         void reserve(String table, long rowid) {
@@ -127,6 +140,15 @@ public final class RowidReservations {
             }
         }
 
+        void dropRoom(String table) {
+            synchronized (tables) {
+                Room room = rooms.remove(table);
+                if (room != null) {
+                    roomSizes.computeIfPresent(table, (name, size) -> size == room.size ? null : size - room.size);
+                }
+            }
+        }
+
         /** Returns the table in which somebody else has written a row with one of these rowids, or null. */
         @Nullable
         String lostIn() {
@@ -155,9 +177,7 @@ public final class RowidReservations {
                     });
                 }
                 reserved.clear();
-                rooms.forEach((table, room) ->
-                        roomSizes.computeIfPresent(table, (name, size) -> size == room.size ? null : size - room.size));
-                rooms.clear();
+                List.copyOf(rooms.keySet()).forEach(this::dropRoom);
             }
         }
     }
@@ -181,6 +201,13 @@ public final class RowidReservations {
         synchronized (tables) {
             NavigableMap<Long, Range> rowids = tables.get(table);
             return rowids == null ? last : Math.max(last, rowids.lastEntry().getValue().last);
+        }
+    }
+
+    boolean isPinned(String table, long rowid) {
+        synchronized (tables) {
+            Range range = floor(tables.getOrDefault(table, Collections.emptyNavigableMap()), rowid);
+            return range != null && rowid <= range.last && range.owner.pins(table);
         }
     }
 

@@ -87,6 +87,30 @@ public final class TransactionRowids {
         owner.reserve(table, rowid);
     }
 
+    public void reserve(String table, long first, long last) {
+        LongStream.rangeClosed(first, last).forEach(rowid -> owner.reserve(table, rowid));
+    }
+
+    /** Ends {@link #makeRoom} in a table. */
+    public void dropRoom(String table) {
+        owner.dropRoom(table);
+    }
+
+    /** Notes that its triggers' rows in a table get reserved rowids from now on. Returns false if they already do. */
+    public boolean startPinning(String table) {
+        return owner.startPinning(table);
+    }
+
+    /** See {@link #startPinning}. */
+    public boolean pins(String table) {
+        return owner.pins(table);
+    }
+
+    /** Whether a rowid is reserved by a transaction that {@link #pins} in its table. It may have no lock on that row. */
+    public boolean isPinned(String table, long rowid) {
+        return reservations.isPinned(table, rowid);
+    }
+
     /** Notes a table for {@link #markCommitting}. */
     public void insertedWithLock(String table) {
         insertedInto.add(table);

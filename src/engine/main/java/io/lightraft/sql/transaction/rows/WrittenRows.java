@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.rows;
 
+import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.transaction.lock.LongSet;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.rewrite.RowId;
@@ -8,6 +9,7 @@ import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.ValueHashes;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,12 +28,20 @@ public final class WrittenRows {
      * What one run has left. The hashes are sums, as the order of the rows doesn't matter.
      *
      * @param values of all tables, without the keys that triggers have left to SQLite
+     * @param appended its rowids in the tables that it only appends to
      */
-    public record Hashes(long values, Map<String, Long> byTable) {}
+    public record Hashes(long values, Map<String, Long> byTable, List<PinnedRowids> appended) {
+        /** The table is spelled as in the schema. */
+        public Optional<PinnedRowids> appendedTo(String table) {
+            return appended.stream()
+                    .filter(rowids -> rowids.table().equals(table))
+                    .findFirst();
+        }
+    }
 
     private final WritePlan plan;
     private final List<RowId> ownRows;
-    private Hashes last = new Hashes(0, Map.of());
+    private Hashes last = new Hashes(0, Map.of(), List.of());
     private Set<String> fixed = Set.of();
 
     /** Describes a write, with the rows of its table that the update hook doesn't report. */
@@ -96,11 +106,15 @@ public final class WrittenRows {
             throws SQLException, TransactionEndedException {
         long values = before;
         Map<String, Long> byTable = new HashMap<>();
+        List<PinnedRowids> appended = new ArrayList<>(1);
         plan.effects().emptied().forEach(name -> byTable.put(name, before));
         for (Map.Entry<String, TouchedRows.Rows> rows : touched.tables().entrySet()) {
             TableShape table =
                     planner.table(rows.getKey()).filter(TableShape::reportsRows).orElse(null);
             LongSet rowids = rows.getValue().rowids;
+            if (table != null && rowids.size() > 0 && plan.effects().onlyAppendsTo(table.name())) {
+                appended.add(new PinnedRowids(rows.getKey(), rowids.get(0), rowids.get(rowids.size() - 1)));
+            }
             for (int i = 0; table != null && i < rowids.size(); i++) {
                 List<@Nullable Object> row = written.row(table.rowQuery(), List.of(rowids.get(i)));
                 long hash = ofRow(rowids.get(i), row);
@@ -118,7 +132,7 @@ public final class WrittenRows {
             byTable.merge(plan.table(), hash, Long::sum);
             values += hash;
         }
-        return new Hashes(values, Map.copyOf(byTable));
+        return new Hashes(values, Map.copyOf(byTable), List.copyOf(appended));
     }
 
     private static long ofRow(long id, List<@Nullable Object> values) {

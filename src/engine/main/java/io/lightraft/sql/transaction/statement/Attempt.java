@@ -25,6 +25,7 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.Footprint;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
+import io.lightraft.sql.transaction.replay.UnstableWrites;
 import io.lightraft.sql.transaction.rewrite.ColumnUse;
 import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
@@ -61,10 +62,13 @@ public final class Attempt {
     public record Request(
             Statement statement, SqlText text, LockTable.IfTaken ifTaken, Logging logging, int lockMark) {}
 
+    static final Outcome RETRY = new Outcome.Unfit(Finding.ROWIDS_TAKEN);
+
     final TransactionRecord record;
     final Workspace workspace;
     final Request request;
     final StatementLocks locks;
+    final TriggerRowids triggerRowids;
     private final long clockMillis = System.currentTimeMillis();
 
     /** The queries that a replay must answer in the same way, if the statement succeeds. */
@@ -81,6 +85,7 @@ public final class Attempt {
         this.workspace = workspace;
         this.request = request;
         locks = new StatementLocks(record, request);
+        triggerRowids = new TriggerRowids(this);
         needsChecks = record.checksAllReads();
     }
 
@@ -132,24 +137,40 @@ public final class Attempt {
         }
         Set<String> used = tablesUsed();
         LockSet guards = new LockSet();
+        List<String> pinnable = new ArrayList<>();
         for (String name : used) {
-            record.unstable().table(name).ifPresent(table -> {
+            UnstableWrites.Table table = record.unstable().table(name).orElse(null);
+            if (table == null) {
+                continue;
+            }
+            boolean canPin = table.isAppendedTo() && triggerRowids.canPin(name);
+            if (canPin) {
+                pinnable.add(name);
+            }
+            if (!canPin || !table.differsOnlyInRowids()) {
                 guards.addAll(table.guards());
-                needsChecks |= !table.isHashed();
-            });
+            }
+            needsChecks |= !table.isHashed();
         }
-        if (guards.isEmpty()) {
+        if (guards.isEmpty() && pinnable.isEmpty()) {
             return Optional.empty();
         } else if (needsChecks) {
             used.forEach(table -> guards.add(LockKey.ofContent(table), LockMode.SHARE));
         }
-        Optional<Outcome> blocked =
-                locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
-        if (blocked.isEmpty()) {
-            workspace.with(neededSteps()); // this replay is the one that counts
-            used.forEach(table -> shownWrites.put(table, record.unstable().unfixed(table)));
+        Optional<Outcome> blocked = guards.isEmpty()
+                ? Optional.empty()
+                : locks.guard(guards, "it uses rows that its triggers or an unrepeatable write have changed");
+        if (blocked.isPresent()) {
+            return blocked;
         }
-        return blocked;
+        for (String name : pinnable) {
+            if (triggerRowids.pin(name)) {
+                return Optional.of(RETRY);
+            }
+        }
+        workspace.with(neededSteps()); // this replay is the one that counts
+        used.forEach(table -> shownWrites.put(table, record.unstable().unfixed(table)));
+        return Optional.empty();
     }
 
     /** Returns the tables that the statement both names and reads. A column or a text may be spelled like a table. */
@@ -397,14 +418,14 @@ public final class Attempt {
         return result;
     }
 
-    /** Like {@link #write}, with the random numbers of its probes. */
-    Execution write(TransactionConnection connection, Statement statement, long seed)
-            throws SQLException, TransactionLost {
+    /** Runs a write with row locks, which must then be kept or undone. */
+    Execution write(TransactionConnection connection, RecordedStatement write) throws SQLException, TransactionLost {
         workspace.beginTrial();
-        return record.write(connection, withSeed(statement, seed));
+        return record.write(connection, write);
     }
 
-    private RecordedStatement withSeed(Statement statement, long seed) {
+    /** Gives a write the random numbers of its probes. */
+    RecordedStatement withSeed(Statement statement, long seed) {
         return new RecordedStatement(statement, new RecordedStatement.Moment(clockMillis, seed));
     }
 

@@ -33,6 +33,7 @@ import io.lightraft.sql.transaction.statement.Trial.Form;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -46,7 +47,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs an INSERT, UPDATE or DELETE by its {@link WritePlan}, locks what it has touched, and records it. */
 final class RowWrite {
     private static final TableSet SEQUENCES = TableSet.of("sqlite_sequence");
-    private static final Outcome RETRY = new Outcome.Unfit(Finding.ROWIDS_TAKEN);
 
     /** An UPDATE's new values go into the log only while its transaction stays below this size, far from any limit. */
     private static final long MAX_BYTES_WITH_NEW_VALUES = 1 << 20;
@@ -389,9 +389,10 @@ final class RowWrite {
         boolean isReplayed = isLogged && !needsWriteLock && record.isReplayable();
         Set<String> used = isReplayed ? definitionsUsed(trial) : Set.of();
         LockSet reserved = rowidsInTheWay(trial);
-        if (!reserved.isEmpty() && attempt.mayLogOwnStatements() && areInSequences(reserved, trial)) {
+        boolean mayRaiseSequences = attempt.mayLogOwnStatements() && areInSequences(reserved, trial);
+        if (!reserved.isEmpty() && (mayRaiseSequences || canPinAny(reserved.tables(), trial.plan()))) {
             undo();
-            return skip(reserved);
+            return skip(reserved, trial.plan(), mayRaiseSequences);
         }
         Optional<Outcome> obstacle = lock(trial, reserved, used, /* needsGuards= */ isReplayed);
         if (obstacle.isEmpty() && lacksHashes && !isTooLarge) {
@@ -496,7 +497,7 @@ final class RowWrite {
      * Finds uncommitted rows whose rowids SQLite could choose for it, or for its triggers. It locks its own rows later,
      * as their holder may want them.
      */
-    private LockSet rowidsInTheWay(Trial trial) throws SQLException {
+    private LockSet rowidsInTheWay(Trial trial) throws SQLException, TransactionEndedException {
         LockSet inTheWay = new LockSet();
         for (String name : numberedBySqlite(trial)) {
             TableShape table =
@@ -504,14 +505,20 @@ final class RowWrite {
             LongSummaryStatistics inserted = new LongSummaryStatistics();
             trial.touched().forEachInserted(table, inserted);
 
-            if (inserted.getCount() > 0) {
-                record.rowids()
-                        .makeRoom(table.definition().name(), inserted.getMin(), inserted.getCount())
-                        .mapToObj(rowid -> LockKey.ofRow(name, rowid))
-                        .filter(row -> record.locker().isTaken(row, LockMode.KEY_SHARE))
-                        .findFirst()
-                        .ifPresent(row -> inTheWay.add(row, LockMode.KEY_SHARE));
+            String spelled = table.definition().name();
+            if (inserted.getCount() == 0
+                    || attempt.triggerRowids.arePinned(
+                            trial.plan(), table, trial.run().connection())) {
+                continue;
             }
+            // A pinned rowid may have no lock, so only a write that need not wait can avoid it.
+            boolean avoidsPinned = record.rowids().areAnyReserved() && canPin(name, trial.plan());
+            record.rowids()
+                    .makeRoom(spelled, inserted.getMin(), inserted.getCount())
+                    .filter(rowid -> record.locker().isTaken(LockKey.ofRow(name, rowid), LockMode.KEY_SHARE)
+                            || (avoidsPinned && record.rowids().isPinned(spelled, rowid)))
+                    .findFirst()
+                    .ifPresent(rowid -> inTheWay.add(LockKey.ofRow(name, rowid), LockMode.KEY_SHARE));
         }
         return inTheWay;
     }
@@ -526,14 +533,34 @@ final class RowWrite {
         return true;
     }
 
-    /** Moves the counters of AUTOINCREMENT beyond the rowids of others, or else waits for those. */
-    private Outcome skip(LockSet reserved) throws SQLException, TransactionLost, TransactionEndedException {
-        for (LockSet.Lock row : reserved) {
-            if (!raiseSequence(row.key())) {
-                return locks.acquire(reserved).orElse(RETRY);
+    private boolean canPin(String table, WritePlan plan) throws SQLException, TransactionEndedException {
+        return plan.effects().onlyAppendsTo(table) && attempt.triggerRowids.canPin(table);
+    }
+
+    private boolean canPinAny(Collection<String> tables, WritePlan plan)
+            throws SQLException, TransactionEndedException {
+        for (String table : tables) {
+            if (canPin(table, plan)) {
+                return true;
             }
         }
-        return RETRY;
+        return false;
+    }
+
+    /** Passes the rowids of others with the counter of AUTOINCREMENT, or else with pins, or else waits for them. */
+    private Outcome skip(LockSet reserved, WritePlan plan, boolean mayRaiseSequences)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        LockSet awaited = new LockSet();
+        for (LockSet.Lock row : reserved) {
+            if (mayRaiseSequences && raiseSequence(row.key())) {
+                continue;
+            } else if (canPin(row.key().table(), plan)) {
+                attempt.triggerRowids.pin(row.key().table());
+            } else {
+                awaited.add(row.key(), row.mode());
+            }
+        }
+        return locks.acquire(awaited).orElse(Attempt.RETRY);
     }
 
     /** Returns false if that would not help, or if the table has no counter yet, as before its first row. */
@@ -607,6 +634,7 @@ final class RowWrite {
         if (plan.inserts() && table.isPresent()) {
             reserveRowids(trial, table.get());
         }
+        trial.run().recorded().pins().forEach(attempt.triggerRowids::reserve);
         if (!numberedBySqlite(trial).isEmpty()) {
             record.rowids().useRoom();
         }
@@ -666,12 +694,21 @@ final class RowWrite {
             throws SQLException {
         StatementPlanner planner = record.planner(trial.run().connection());
         LockSet guards = guardsOf(trial.plan(), written, read);
+        WriteEffects effects = trial.plan().effects();
+        boolean hasStableRows =
+                trial.flaw().isEmpty() && !written.contains(trial.plan().table());
         Map<String, UnstableWrites.Table> tables = new HashMap<>();
         for (String name : written) {
             boolean isReported =
                     planner.table(name).filter(TableShape::reportsRows).isPresent();
             boolean isNamed = name.equals(trial.plan().table()) && trial.knowsOwnRows();
-            tables.put(name, new UnstableWrites.Table(guards, isReported || isNamed));
+            tables.put(
+                    name,
+                    new UnstableWrites.Table(
+                            guards,
+                            isReported || isNamed,
+                            effects.onlyAppendsTo(name),
+                            hasStableRows && effects.onlyLogsTo(name)));
         }
         return tables;
     }

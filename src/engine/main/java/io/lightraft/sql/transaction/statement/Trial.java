@@ -113,7 +113,8 @@ record Trial(
         Execution run;
         connection.onRowChanged(touched);
         try {
-            run = attempt.write(connection, OriginalText.addTo(recorded, attempt.request.statement()), seed);
+            Statement write = OriginalText.addTo(recorded, attempt.request.statement());
+            run = attempt.triggerRowids.write(connection, plan, attempt.withSeed(write, seed), touched);
         } finally {
             connection.onRowChanged(null);
         }

@@ -53,6 +53,9 @@ public abstract sealed class Workspace {
     /** Ends a write that has changed nothing. Unlike {@link #undoTrial}, it leaves the earlier steps on the connection. */
     abstract void forgetTrial() throws SQLException;
 
+    /** Forgets the rows that the steps have left, after they were changed. */
+    abstract void replayAnew(TransactionRecord record) throws SQLException, TransactionEndedException;
+
     /** Keeps the record's steps few. */
     abstract void mergeSteps(TransactionRecord record);
 
@@ -109,6 +112,12 @@ public abstract sealed class Workspace {
         @Override
         void forgetTrial() throws SQLException {
             undoTrial();
+        }
+
+        @Override
+        void replayAnew(TransactionRecord record) throws SQLException, TransactionEndedException {
+            connection.restart(record.session());
+            new Replayer(record, connection).replayAll();
         }
 
         @Override
@@ -215,6 +224,11 @@ public abstract sealed class Workspace {
         @Override
         void forgetTrial() {
             // The connection is as it was.
+        }
+
+        @Override
+        void replayAnew(TransactionRecord own) {
+            turn.rollBack();
         }
 
         @Override
