@@ -552,11 +552,10 @@ final class RowWrite {
             throws SQLException, TransactionLost, TransactionEndedException {
         LockSet awaited = new LockSet();
         for (LockSet.Lock row : reserved) {
-            if (mayRaiseSequences && raiseSequence(row.key())) {
-                continue;
-            } else if (canPin(row.key().table(), plan)) {
+            boolean isPassed = mayRaiseSequences && raiseSequence(row.key());
+            if (!isPassed && canPin(row.key().table(), plan)) {
                 attempt.triggerRowids.pin(row.key().table());
-            } else {
+            } else if (!isPassed) {
                 awaited.add(row.key(), row.mode());
             }
         }
