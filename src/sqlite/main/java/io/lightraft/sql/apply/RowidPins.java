@@ -147,14 +147,14 @@ final class RowidPins {
                 && writer.number(isTaken, before.pin.first(), Math.min(last, before.highest)) == 0;
     }
 
-    /** Returns false if a constraint depends on the rowid, and refuses the new one. */
+    /** Returns false if a constraint or an expression depends on the rowid, and fails for the new one. */
     private boolean tryMove(Table table, long from, long to) throws SQLException {
         try {
             writer.execute(
                     "UPDATE OR ABORT %1$s SET %2$s = ? WHERE %2$s = ?".formatted(table.sql, table.rowid), to, from);
             return true;
         } catch (SQLException e) {
-            if (SqlErrors.isConstraint(SqlErrors.code(e))) {
+            if (SqlErrors.isDeterministic(e)) {
                 return false;
             }
             throw e;

@@ -140,7 +140,7 @@ public final class Replayer {
         Optional<TableShape> table = record.planner(connection).table(name);
         return record.rowids().pins(name)
                 && table.filter(shape -> shape.definition().hasAutoincrement()).isPresent()
-                && record.unstable().haveAppended(name, rowid)
+                && record.hasPinned(name, rowid)
                 && connection.row(table.orElseThrow().rowQuery(), rowid).isEmpty();
     }
 

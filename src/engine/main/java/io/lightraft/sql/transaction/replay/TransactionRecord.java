@@ -619,6 +619,13 @@ public final class TransactionRecord {
         return recovery == null && !connection.hasChangedSchema();
     }
 
+    /** Whether a write has pinned that rowid. The table is spelled as in the schema. */
+    boolean hasPinned(String table, long rowid) {
+        return unstable.numbering(AsciiCase.lower(table)).keySet().stream()
+                .flatMap(position -> log.get(position).pins().stream())
+                .anyMatch(pin -> pin.table().equals(table) && pin.first() <= rowid && rowid <= pin.last());
+    }
+
     /** Adds pins to the write at a position of the log. */
     public void pin(int position, PinnedRowids rowids) {
         RecordedStatement write = log.get(position);

@@ -4,11 +4,13 @@ import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -60,6 +62,8 @@ public final class UnstableWrites {
 
     private final Map<String, List<WrittenRows>> unfixed = new HashMap<>();
 
+    private final Set<String> withUsedRowids = new HashSet<>();
+
     public boolean isEmpty() {
         return tablesOfTriggers.isEmpty() && guardedTables.isEmpty();
     }
@@ -76,6 +80,7 @@ public final class UnstableWrites {
     /** Adds the write at a position of the log, with the tables that its triggers make unstable. */
     public void add(int position, WrittenRows write, Map<String, Table> ofTriggers) {
         writes.put(position, write);
+        withUsedRowids.addAll(write.plan().effects().dependsOnRowidsIn());
         ofTriggers.forEach((name, table) -> {
             tablesOfTriggers.merge(name, table, Table::and);
             unfixed.computeIfAbsent(name, first -> new ArrayList<>()).add(write);
@@ -108,11 +113,14 @@ public final class UnstableWrites {
         return found;
     }
 
-    /** Whether their triggers have appended a row with that rowid. The table is spelled as in the schema. */
-    boolean haveAppended(String table, long rowid) {
-        return writes.values().stream()
-                .flatMap(write -> write.last().appendedTo(table).stream())
-                .anyMatch(rowids -> rowids.first() <= rowid && rowid <= rowids.last());
+    /** Notes that a client has used rowids in a table without pinning them. */
+    public void noteUsedRowids(String table) {
+        withUsedRowids.add(table);
+    }
+
+    /** Whether a client or any of them, even one that was rolled back, may depend on the rowids in a table. */
+    public boolean dependOnRowidsIn(String table) {
+        return withUsedRowids.contains(table);
     }
 
     Optional<WrittenRows> at(int position) {

@@ -2,6 +2,8 @@ package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.schema.ForeignKey;
+import io.lightraft.sql.schema.IndexDefinition;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
@@ -18,6 +20,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +52,7 @@ public final class StatementPlanner {
         private final List<String> definitions;
         private final Map<String, Set<String>> definitionsByTable;
         private final Map<String, Optional<TableShape>> tables = new ConcurrentHashMap<>();
+        private final Map<String, Boolean> movable = new ConcurrentHashMap<>();
         private final TextCache<WritePlan> writes = new TextCache<>();
         private final TextCache<Optional<QueryPlan>> queries = new TextCache<>();
         private final TextCache<Set<String>> names = new TextCache<>();
@@ -186,12 +190,46 @@ public final class StatementPlanner {
                 .anyMatch(object -> AsciiCase.lower(object.table()).equals(table) && mayConsumeJson(object.sql()));
     }
 
-    /** Whether new rows of a table can get other rowids without a trigger, a cascade or a value that has the old ones. */
-    boolean canMoveRowsUnnoticedIn(String name) throws SQLException {
-        TableShape table = table(name).orElseThrow();
-        String move = "UPDATE " + Token.quoted(name) + " SET " + table.rowid() + " = 0";
-        return cache.definitions.stream().noneMatch(sql -> AsciiCase.contains(sql, "last_insert_rowid"))
-                && !WriteEffects.hasActions(new WriteText(move), this);
+    /** Whether new rows of a table can get other rowids quickly, and without anything keeping the old ones. */
+    boolean canMoveNewRowsIn(String name) throws SQLException {
+        Boolean known = cache.movable.get(name);
+        if (known == null) {
+            TableShape table = table(name).orElseThrow();
+            String move = "UPDATE " + Token.quoted(name) + " SET " + table.rowid() + " = 0";
+            known = cache.catalog.objects().stream().noneMatch(object -> mayKeepRowidsOf(name, object))
+                    && !WriteEffects.hasActions(new WriteText(move), this)
+                    && hasIndexedChildren(table);
+            cache.movable.put(name, known);
+        }
+        return known;
+    }
+
+    /** A full-text index may read its content from the table. */
+    private boolean mayKeepRowidsOf(String table, SchemaObject object) {
+        return (!object.isInternal() && AsciiCase.contains(object.sql(), "last_insert_rowid"))
+                || (object.isVirtualTable() && tablesNamedIn(object.sql()).contains(table));
+    }
+
+    /** SQLite otherwise scans a child table for each row that moves. */
+    private boolean hasIndexedChildren(TableShape parent) throws SQLException {
+        SchemaReader reader = SchemaReader.of(connection);
+        for (SchemaObject child : cache.catalog.childrenOf(parent.name())) {
+            Set<String> indexed = new HashSet<>(
+                    table(child.name()).map(TableShape::rowidNames).orElse(List.of()));
+            for (IndexDefinition index : reader.indexes(child.name())) {
+                TableColumn first = index.terms().get(0).column();
+                if (first != null && index.where() == null) {
+                    indexed.add(AsciiCase.lower(first.name()));
+                }
+            }
+            for (ForeignKey key : reader.foreignKeys(child.name())) {
+                if (AsciiCase.lower(key.parent()).equals(parent.name())
+                        && key.columns().stream().map(AsciiCase::lower).noneMatch(indexed::contains)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Whether some SQL could tell JSON from the same text. */

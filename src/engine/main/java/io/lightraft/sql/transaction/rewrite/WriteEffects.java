@@ -55,7 +55,7 @@ public final class WriteEffects {
     static WriteEffects of(WriteText write, StatementPlanner schema) throws SQLException {
         WriteEffects effects = search(write, schema);
         for (String table : effects.numberedByTriggers) {
-            if (effects.onlyAppendsTo(table) && !schema.canMoveRowsUnnoticedIn(table)) {
+            if (effects.onlyAppendsTo(table) && !schema.canMoveNewRowsIn(table)) {
                 effects.notOnlyAppendedTo.add(table);
             }
         }
@@ -156,8 +156,15 @@ public final class WriteEffects {
                 && !notOnlyAppendedTo.contains("sqlite_sequence");
     }
 
+    /** Returns the tables on whose rowids its triggers, or the write itself, may depend. */
+    public Set<String> dependsOnRowidsIn() {
+        Set<String> tables = new HashSet<>(notOnlyAppendedTo);
+        numberedByTriggers.stream().filter(table -> !onlyAppendsTo(table)).forEach(tables::add);
+        return tables;
+    }
+
     /** Whether it {@link #onlyAppendsTo} a table, and those rows follow from its own alone, as in an audit table. */
-    public boolean onlyLogsTo(String table) {
+    public boolean onlyAuditsIn(String table) {
         return onlyAppendsTo(table) && !writtenIndirectly.contains(table) && !triggersRead && !othersAffectOwnTable;
     }
 
@@ -246,6 +253,9 @@ public final class WriteEffects {
                 notOnlyAppendedTo.add(write.table);
             }
             notOnlyAppendedTo.addAll(schema.tablesNamedIn(write.queries()));
+            if (write.verb != Verb.INSERT) { // of a view, it reads the rows
+                notOnlyAppendedTo.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
+            }
             boolean truncates = write.verb == Verb.DELETE && write.where() == write.returning;
             if (truncates
                     && cause == Cause.TRIGGER

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,15 +72,37 @@ public final class RowidReservations {
             }
         }
 
+        long lastNeededByOthers(String table, long last) {
+            synchronized (tables) {
+                Room own = rooms.get(table);
+                long ownRoom = own == null ? 0 : own.size;
+                // Its own floating rows come after those of any transaction that commits first.
+                long highest = ofOthers(table)
+                        .findFirst()
+                        .map(range -> Math.max(plus(range.last, ownRoom), last))
+                        .orElse(last);
+                return plus(highest, roomIn(table) - ownRoom);
+            }
+        }
+
+        OptionalLong highest(String table) {
+            synchronized (tables) {
+                return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().values().stream()
+                        .filter(range -> range.owner == this)
+                        .mapToLong(range -> range.last)
+                        .findFirst();
+            }
+        }
+
         /** Highest first. */
         private Stream<Range> ofOthers(String table) {
             return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().values().stream()
                     .filter(range -> range.owner != this);
         }
 
-        boolean startPinning(String table) {
+        void startPinning(String table) {
             synchronized (tables) {
-                return pinnedTables.add(table);
+                pinnedTables.add(table);
             }
         }
 
@@ -185,6 +208,11 @@ public final class RowidReservations {
     private static @Nullable Range floor(NavigableMap<Long, Range> ranges, long rowid) {
         Map.Entry<Long, Range> entry = ranges.floorEntry(rowid);
         return entry == null ? null : entry.getValue();
+    }
+
+    /** Stops at the largest rowid. */
+    static long plus(long rowid, long room) {
+        return Math.min(rowid, Long.MAX_VALUE - room) + room;
     }
 
     private static LongStream descending(long highest, long lowest) {

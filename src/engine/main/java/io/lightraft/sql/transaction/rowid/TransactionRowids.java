@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.rowid;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +63,17 @@ public final class TransactionRowids {
 
     /** Skips as many rowids as the triggers of open transactions will need in a table. */
     public long afterRoomForTriggers(String table, long highestTaken) {
-        long room = reservations.roomIn(table);
-        return Math.min(highestTaken, Long.MAX_VALUE - room) + room;
+        return RowidReservations.plus(highestTaken, reservations.roomIn(table));
+    }
+
+    /** Like {@link #afterRoomForTriggers}, but a lone transaction gets the table's last rowid back. */
+    public long lastNeededByOthers(String table, long last) {
+        return owner.lastNeededByOthers(table, last);
+    }
+
+    /** Returns the highest rowid that it has reserved in a table. */
+    public OptionalLong highest(String table) {
+        return owner.highest(table);
     }
 
     /**
@@ -96,9 +106,9 @@ public final class TransactionRowids {
         owner.dropRoom(table);
     }
 
-    /** Notes that its triggers' rows in a table get reserved rowids from now on. Returns false if they already do. */
-    public boolean startPinning(String table) {
-        return owner.startPinning(table);
+    /** Notes that its triggers' rows in a table get reserved rowids from now on. */
+    public void startPinning(String table) {
+        owner.startPinning(table);
     }
 
     /** See {@link #startPinning}. */

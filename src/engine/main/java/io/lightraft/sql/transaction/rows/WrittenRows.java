@@ -28,7 +28,7 @@ public final class WrittenRows {
      * What one run has left. The hashes are sums, as the order of the rows doesn't matter.
      *
      * @param values of all tables, without the keys that triggers have left to SQLite
-     * @param appended its rowids in the tables that it only appends to
+     * @param appended the pins that would repeat its rowids, in the tables that it only appends to
      */
     public record Hashes(long values, Map<String, Long> byTable, List<PinnedRowids> appended) {
         /** The table is spelled as in the schema. */

@@ -138,6 +138,7 @@ public final class Attempt {
         Set<String> used = tablesUsed();
         LockSet guards = new LockSet();
         List<String> pinnable = new ArrayList<>();
+        List<String> floating = new ArrayList<>();
         for (String name : used) {
             UnstableWrites.Table table = record.unstable().table(name).orElse(null);
             if (table == null) {
@@ -146,6 +147,8 @@ public final class Attempt {
             boolean canPin = table.isAppendedTo() && triggerRowids.canPin(name);
             if (canPin) {
                 pinnable.add(name);
+            } else {
+                floating.add(name);
             }
             if (!canPin || !table.differsOnlyInRowids()) {
                 guards.addAll(table.guards());
@@ -169,6 +172,7 @@ public final class Attempt {
             }
         }
         workspace.with(neededSteps()); // this replay is the one that counts
+        floating.forEach(record.unstable()::noteUsedRowids);
         used.forEach(table -> shownWrites.put(table, record.unstable().unfixed(table)));
         return Optional.empty();
     }

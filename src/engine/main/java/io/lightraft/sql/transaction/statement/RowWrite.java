@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.statement;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.schema.SchemaObject;
@@ -633,7 +634,10 @@ final class RowWrite {
         if (plan.inserts() && table.isPresent()) {
             reserveRowids(trial, table.get());
         }
-        trial.run().recorded().pins().forEach(attempt.triggerRowids::reserve);
+        for (PinnedRowids pin : trial.run().recorded().pins()) {
+            record.rowids().reserve(pin.table(), pin.first(), pin.last());
+            attempt.triggerRowids.lockLast(pin.table());
+        }
         if (!numberedBySqlite(trial).isEmpty()) {
             record.rowids().useRoom();
         }
@@ -707,7 +711,7 @@ final class RowWrite {
                             guards,
                             isReported || isNamed,
                             effects.onlyAppendsTo(name),
-                            hasStableRows && effects.onlyLogsTo(name)));
+                            hasStableRows && effects.onlyAuditsIn(name)));
         }
         return tables;
     }

@@ -14,7 +14,6 @@ import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.TouchedRows;
-import io.lightraft.sql.transaction.rows.WrittenRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +43,8 @@ final class TriggerRowids {
         return table != null
                 && record.canPinRowids(connection)
                 && (record.rowids().pins(table.definition().name())
-                        || connection.canPinRowidsIn(table.definition().name()));
+                        || (!record.unstable().dependOnRowidsIn(name)
+                                && connection.canPinRowidsIn(table.definition().name())));
     }
 
     /** Whether a write's rows in a table get pinned rowids. */
@@ -62,31 +62,29 @@ final class TriggerRowids {
     boolean pin(String name) throws SQLException, TransactionEndedException {
         TableShape table = attempt.planner().table(name).orElseThrow();
         String spelled = table.definition().name();
-        if (!record.rowids().startPinning(spelled) || !record.isReplayable()) {
+        if (record.rowids().pins(spelled)) {
+            lockLast(spelled);
             return false;
         }
-        attempt.workspace.with(attempt.neededSteps()); // so that the writes know their present rowids
         Map<Integer, PinnedRowids> present = new TreeMap<>();
-        boolean keepsFloating = false;
-        for (Map.Entry<Integer, WrittenRows> write :
-                record.unstable().numbering(name).entrySet()) {
-            WrittenRows rows = write.getValue();
-            if (rows.plan().effects().onlyAppendsTo(name) && !rows.isFixedIn(name)) {
-                rows.last().appendedTo(spelled).ifPresent(rowids -> present.put(write.getKey(), rowids));
-            } else {
-                keepsFloating = true;
-            }
-        }
-        if (!keepsFloating) {
+        if (record.isReplayable()) {
+            attempt.workspace.with(attempt.neededSteps()); // so that the writes know their present rowids
+            record.unstable()
+                    .numbering(name)
+                    .forEach((position, rows) ->
+                            rows.last().appendedTo(spelled).ifPresent(rowids -> present.put(position, rowids)));
             record.rowids().dropRoom(spelled);
         }
+        record.rowids().startPinning(spelled);
         long first =
                 present.values().stream().mapToLong(PinnedRowids::first).min().orElse(PinnedRowids.MAX);
         long distance = distanceToFree(spelled, first);
         present.forEach((position, rowids) -> {
-            record.pin(position, rowids.shiftedBy(distance));
-            reserve(rowids.shiftedBy(distance));
+            PinnedRowids pin = rowids.shiftedBy(distance);
+            record.pin(position, pin);
+            record.rowids().reserve(spelled, pin.first(), pin.last());
         });
+        lockLast(spelled);
         if (distance > 0) {
             attempt.workspace.replayAnew(record);
         }
@@ -98,7 +96,7 @@ final class TriggerRowids {
         if (Math.abs(first) >= PinnedRowids.MAX) {
             return 0;
         }
-        long last = record.rowids().afterRoomForTriggers(table, record.rowids().highestOfOthers(table, first - 1));
+        long last = record.rowids().lastNeededByOthers(table, first - 1);
         return last < PinnedRowids.MAX ? last + 1 - first : 0;
     }
 
@@ -136,11 +134,12 @@ final class TriggerRowids {
                 Objects.requireNonNull(connection.row(table.lastRowidQuery()).get(0));
     }
 
-    /** Reserves pinned rowids. The lock is what a trigger waits for whose own rowids can't be pinned. */
-    void reserve(PinnedRowids rowids) {
-        record.rowids().reserve(rowids.table(), rowids.first(), rowids.last());
-        LockSet last =
-                new LockSet().add(LockKey.ofRow(AsciiCase.lower(rowids.table()), rowids.last()), LockMode.UPDATE);
+    /** Gives triggers whose rowids can't be pinned something to wait for. The table is spelled as in the schema. */
+    void lockLast(String table) {
+        LockSet last = new LockSet();
+        record.rowids()
+                .highest(table)
+                .ifPresent(rowid -> last.add(LockKey.ofRow(AsciiCase.lower(table), rowid), LockMode.UPDATE));
         if (attempt.locks.tryAcquire(last).isEmpty()) {
             attempt.locks.hold(last);
         }
