@@ -174,13 +174,15 @@ final class WriteText {
 
     /** Whether it is an INSERT that leaves all its rowids to SQLite. */
     boolean generatesAllRowids(TableShape shape) {
+        if (verb != Verb.INSERT) {
+            return false;
+        }
         int[] named = rowidColumns(shape);
+        if (named.length != 1) {
+            return named.length == 0;
+        }
         List<Integer> rows = valueRows();
-        return verb == Verb.INSERT
-                && (named.length == 0
-                        || (named.length == 1
-                                && !rows.isEmpty()
-                                && rows.stream().allMatch(row -> isNull(valueAt(row, named[0])))));
+        return !rows.isEmpty() && rows.stream().allMatch(row -> isNull(valueAt(row, named[0])));
     }
 
     private boolean isNull(int value) {

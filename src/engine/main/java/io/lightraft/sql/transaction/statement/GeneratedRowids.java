@@ -165,7 +165,7 @@ public record GeneratedRowids(TransactionRecord record, TransactionConnection co
                         || (insert.numbering.hasComputed() && insert.takesRowid()));
     }
 
-    private long lastRowid(TableShape table) throws SQLException {
+    long lastRowid(TableShape table) throws SQLException {
         return (Long)
                 Objects.requireNonNull(connection.row(table.lastRowidQuery()).get(0));
     }

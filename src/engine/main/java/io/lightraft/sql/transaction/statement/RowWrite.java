@@ -390,8 +390,9 @@ final class RowWrite {
         boolean isReplayed = isLogged && !needsWriteLock && record.isReplayable();
         Set<String> used = isReplayed ? definitionsUsed(trial) : Set.of();
         LockSet reserved = rowidsInTheWay(trial);
-        boolean mayRaiseSequences = attempt.mayLogOwnStatements() && areInSequences(reserved, trial);
-        if (!reserved.isEmpty() && (mayRaiseSequences || canPinAny(reserved.tables(), trial.plan()))) {
+        boolean mayRaiseSequences =
+                !reserved.isEmpty() && attempt.mayLogOwnStatements() && areInSequences(reserved, trial);
+        if (mayRaiseSequences || (!reserved.isEmpty() && canPinAny(reserved.tables(), trial.plan()))) {
             undo();
             return skip(reserved, trial.plan(), mayRaiseSequences);
         }

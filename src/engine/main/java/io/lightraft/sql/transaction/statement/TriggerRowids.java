@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -109,7 +108,7 @@ final class TriggerRowids {
             TableShape table = record.planner(connection).table(name).orElseThrow();
             if (arePinned(plan, table, connection)) {
                 tables.add(table);
-                long next = Math.min(lastRowid(connection, table), PinnedRowids.MAX) + 1;
+                long next = Math.min(new GeneratedRowids(record, connection).lastRowid(table), PinnedRowids.MAX) + 1;
                 long distance = distanceToFree(table.definition().name(), next);
                 if (distance > 0) {
                     open.add(new PinnedRowids(table.definition().name(), next + distance, Long.MAX_VALUE));
@@ -122,16 +121,13 @@ final class TriggerRowids {
             LongSummaryStatistics inserted = new LongSummaryStatistics();
             touched.forEachInserted(table, inserted);
             if (inserted.getCount() > 0) {
-                long last = touched.areTooMany() ? lastRowid(connection, table) : inserted.getMax();
+                long last = touched.areTooMany()
+                        ? new GeneratedRowids(record, connection).lastRowid(table)
+                        : inserted.getMax();
                 used.add(new PinnedRowids(table.definition().name(), inserted.getMin(), last));
             }
         }
         return tables.isEmpty() ? run : run.recordedAs(write.with(used));
-    }
-
-    private static long lastRowid(TransactionConnection connection, TableShape table) throws SQLException {
-        return (Long)
-                Objects.requireNonNull(connection.row(table.lastRowidQuery()).get(0));
     }
 
     /** Gives triggers whose rowids can't be pinned something to wait for. The table is spelled as in the schema. */
