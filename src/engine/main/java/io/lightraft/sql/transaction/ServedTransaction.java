@@ -16,6 +16,7 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
+import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.report.HeldLock;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
 import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
@@ -58,7 +59,7 @@ final class ServedTransaction {
     /** The last reply, for a repeated request. Hundreds of transactions may each have had megabytes of rows. */
     private SoftReference<@Nullable TransactionReply> lastReply = new SoftReference<>(null);
 
-    /** Null until the COMMIT has arrived. */
+    /** Null until the COMMIT has arrived, and while it waits for a row. */
     private @Nullable TransactionCommit commit;
 
     /** The request that is being answered. */
@@ -173,15 +174,23 @@ final class ServedTransaction {
     /** Starts the COMMIT and waits for it, up to the request's timeout. A repeated request waits for the same one. */
     private TransactionReply commit(TransactionRequest request) {
         RequestDeadline deadline = RequestDeadline.in(request.timeout(), leader.time());
-        if (commit == null) {
-            Optional<TransactionReply> refusal = runner.prepareCommit(deadline);
-            if (refusal.isPresent()) {
-                return refusal.get();
+        Optional<RowsTakenException> taken = Optional.empty();
+        while (true) {
+            if (commit == null) {
+                Optional<TransactionReply> refusal = runner.prepareCommit(taken, deadline);
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+                commit = new TransactionCommit(transaction, leader, request);
+                commit.start(deadline, request.work(), usedNanos - startNanos);
             }
-            commit = new TransactionCommit(transaction, leader, request);
-            commit.start(deadline, request.work(), usedNanos - startNanos);
+            try {
+                return commit.await(deadline);
+            } catch (RowsTakenException e) {
+                commit = null;
+                taken = Optional.of(e);
+            }
         }
-        return commit.await(deadline);
     }
 
     /** Returns the reply to a request that has none of its own, once the transaction has ended. */

@@ -51,6 +51,11 @@ class RowLockTests {
     }
 
     @Test
+    void rowsThatOnlyAReplayFinds() throws IOException {
+        play("rows-found-in-replays.txt");
+    }
+
+    @Test
     void besideOtherModes() throws IOException {
         play("row-locks-beside-other-modes.txt");
     }

@@ -12,6 +12,7 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.Replayer;
+import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import io.lightraft.sql.transaction.rowid.RowidReservations;
@@ -178,6 +179,9 @@ public final class GroupCheck {
                 } else {
                     replayer.replayAll();
                 }
+            } catch (RowsTakenException e) {
+                member.outcome().completeExceptionally(e);
+                return undo(shared);
             } catch (ConflictException e) {
                 stats.conflict(e.conflict());
                 member.outcome().complete(List.of(e.conflict().ofConcurrent()));

@@ -11,6 +11,7 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
+import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import java.util.ArrayDeque;
@@ -60,7 +61,8 @@ public final class GroupCommit {
      *
      * @param hasGeneratedKey whether a node or the driver has made the key for this COMMIT, so that no other has it
      * @param outcome completed with the results of its entry, or with a conflict as its only result. It fails with a
-     *     {@link TransactionEndedException}, or as {@link WriteLock#append} does
+     *     {@link TransactionEndedException}, with a {@link RowsTakenException} if the member has to wait and ask again, or
+     *     as {@link WriteLock#append} does
      * @param sinceNanos when its COMMIT arrived
      * @param ranNanos how long it had been open by then
      */

@@ -202,9 +202,8 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
     }
 
-    /** Gives up its snapshot, to write without the write lock. */
+    /** Gives up its snapshot, to write without the write lock; or leaves the queue of COMMITs, to wait for a row. */
     void becomeOptimistic(long term) throws TransactionEndedException {
-
         move(new Optimistic(term));
     }
 

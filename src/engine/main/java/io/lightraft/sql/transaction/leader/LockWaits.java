@@ -17,6 +17,7 @@ import io.lightraft.sql.transaction.lock.RowLocks.Locker;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.WaitReason;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
@@ -88,6 +89,15 @@ final class LockWaits {
                 LockTable.IfTaken.WAIT,
                 transaction.locker().statement(),
                 deadline);
+    }
+
+    /** Waits for the rows that a replay has reached. Returns the failure if that takes too long. */
+    Optional<Failed> await(RowsTakenException taken, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (transaction.state() instanceof Exclusive) {
+            transaction.releaseLock(); // its connection has only a part of its writes
+        }
+        return acquire(taken.locks(), LockTable.IfTaken.WAIT, taken.conflict().statement(), deadline);
     }
 
     private void suspendGuards(int lockMark) throws TransactionEndedException {

@@ -28,6 +28,7 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Nesting;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import io.lightraft.sql.transaction.replay.Execution;
+import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
@@ -177,8 +178,12 @@ public final class RequestRunner {
         }
     }
 
-    /** Takes the locks that the COMMIT needs. Returns the reply to the COMMIT if that has ended the transaction. */
-    public Optional<TransactionReply> prepareCommit(RequestDeadline deadline) {
+    /**
+     * Takes the locks that the COMMIT needs. Returns the reply to the COMMIT if that has ended the transaction.
+     *
+     * @param taken present if a group has sent the COMMIT back
+     */
+    public Optional<TransactionReply> prepareCommit(Optional<RowsTakenException> taken, RequestDeadline deadline) {
         turn.lock();
         try {
             idleSinceNanos = OptionalLong.empty();
@@ -187,14 +192,7 @@ public final class RequestRunner {
         }
         TransactionReply reply = replyTo(
                 () -> {
-                    if (new LockWaits(writer).awaitGuards(deadline).isPresent()) {
-                        throw EndReason.COMMIT_TIMED_OUT.exception();
-                    }
-                    Optional<LockReason> reason =
-                            ExecutionPolicy.beforeCommit(transaction.state(), transaction.record());
-                    if (reason.isPresent()) {
-                        writer.takeLock(reason.get(), deadline);
-                    }
+                    lockForCommit(taken, deadline);
                     return reply(Status.OPEN, "", List.of());
                 },
                 new ArrayList<>());
@@ -203,6 +201,25 @@ public final class RequestRunner {
             case NOT_DONE -> Optional.of(rollBack(EndReason.COMMIT_REFUSED.ending(reply.message()), List.of()));
             default -> Optional.of(reply);
         };
+    }
+
+    private void lockForCommit(Optional<RowsTakenException> first, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        LockWaits waits = new LockWaits(writer);
+        Optional<RowsTakenException> taken = first;
+        while ((taken.isEmpty() || waits.await(taken.get(), deadline).isEmpty())
+                && waits.awaitGuards(deadline).isEmpty()) {
+            try {
+                Optional<LockReason> reason = ExecutionPolicy.beforeCommit(transaction.state(), transaction.record());
+                if (reason.isPresent()) {
+                    writer.takeLock(reason.get(), deadline);
+                }
+                return;
+            } catch (RowsTakenException e) {
+                taken = Optional.of(e);
+            }
+        }
+        throw EndReason.COMMIT_TIMED_OUT.exception();
     }
 
     private interface Work {

@@ -17,6 +17,7 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
+import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.statement.Attempt;
@@ -119,7 +120,7 @@ final class StatementLoop {
         beginStatement();
         try {
             while (statements.hasNext()) {
-                advance();
+                advanceOrAwaitRows();
             }
         } catch (ReplicaException e) {
             transaction.locker().releaseAfter(firstLockMark);
@@ -153,6 +154,18 @@ final class StatementLoop {
         }
         statements.answer(result);
         beginStatement();
+    }
+
+    private void advanceOrAwaitRows() throws SQLException, TransactionLost, TransactionEndedException {
+        try {
+            advance();
+        } catch (RowsTakenException taken) {
+            Optional<StatementResult.Failed> failure =
+                    new LockWaits(writer).await(taken, lockTimeout.orElse(deadline.get()));
+            if (failure.isPresent()) {
+                giveUp(failure.get());
+            }
+        }
     }
 
     private void advance() throws SQLException, TransactionLost, TransactionEndedException {

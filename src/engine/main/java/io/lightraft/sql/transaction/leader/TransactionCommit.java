@@ -24,6 +24,7 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
+import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.statement.GeneratedRowids;
 import java.io.InputStream;
@@ -54,6 +55,7 @@ public final class TransactionCommit {
     /** The results of its entry, completed by the thread that learns them. */
     private final CompletableFuture<List<StatementResult>> outcome = new CompletableFuture<>();
 
+    /** Fails only with a {@link RowsTakenException}. */
     private final CompletableFuture<TransactionReply> reply;
 
     /** The statements that have yet to be charged for being applied, by their positions in the entry. */
@@ -99,8 +101,12 @@ public final class TransactionCommit {
         }
     }
 
-    /** Waits for the outcome. A COMMIT that is still queued at the deadline is rolled back. */
-    public TransactionReply await(RequestDeadline deadline) {
+    /**
+     * Waits for the outcome. A COMMIT that is still queued at the deadline is rolled back.
+     *
+     * @throws RowsTakenException if the transaction is still open, and needs a new COMMIT once it has those rows
+     */
+    public TransactionReply await(RequestDeadline deadline) throws RowsTakenException {
         try {
             TransactionReply answer =
                     leader.time().await(reply, deadline.remaining().toNanos());
@@ -113,6 +119,9 @@ public final class TransactionCommit {
             outcome.completeExceptionally(EndReason.COMMIT_TIMED_OUT.exception());
             return reply.join();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof RowsTakenException taken) {
+                throw taken;
+            }
             throw new IllegalStateException("a COMMIT failed unexpectedly", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -187,6 +196,14 @@ public final class TransactionCommit {
     }
 
     private TransactionReply failed(Throwable failure) {
+        if (failure instanceof RowsTakenException) {
+            try {
+                transaction.becomeOptimistic(transaction.term());
+            } catch (TransactionEndedException e) {
+                return failed(e);
+            }
+            throw new CompletionException(failure);
+        }
         Ending ending = endingOf(
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);
         transaction.finishCommit(ending);

@@ -1,7 +1,7 @@
 package io.lightraft.sql.transaction.outcome;
 
 /** Thrown when a replay shows that a transaction can't continue on the current state. */
-public final class ConflictException extends TransactionEndedException {
+public non-sealed class ConflictException extends TransactionEndedException {
 
     private final transient Conflict conflict;
 

@@ -253,7 +253,7 @@ public final class Replayer {
         if (unstable.isPresent()
                 && !record.unstable().ran(position, unstable.get().hash(before, touched, planner, rows))) {
             throw new ConflictException(Conflict.ofRows(sql));
-        } else if (passesOn.isPresent()) {
+        } else if (passesOn.isPresent() && listing.isEmpty()) { // a listing leaves no writes, and precedes any wait
             lockAgain(passesOn.get(), touched, sql);
         }
         return result;
@@ -272,7 +272,7 @@ public final class Replayer {
                         Conflict.ofLockedRow(plan.table())); // a write without locks has taken its key
             }
             if (!(record.locker().acquire(locks, LockTable.IfTaken.REFUSE, sql) instanceof LockTable.Granted)) {
-                throw new ConflictException(Conflict.ofTriggers(sql));
+                throw new RowsTakenException(locks, sql);
             }
         } finally {
             record.hashes().truncate(hashes); // the connection may have writes that are not committed yet
