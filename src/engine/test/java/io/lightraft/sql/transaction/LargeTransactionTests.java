@@ -60,6 +60,23 @@ class LargeTransactionTests {
         assertThat(batch.run("COMMIT").rows("SELECT n FROM item WHERE id = 0")).isEqualTo("9");
     }
 
+    @Test
+    void afterFillingATemporaryTableRowByRowItWaitsForARowAndCommits() {
+        Client holder = leader.client(BEGIN, "UPDATE item SET n = 8 WHERE id = 1");
+        Client batch = leader.client(BEGIN, "CREATE TEMP TABLE staged(id INTEGER PRIMARY KEY, note)");
+        for (int id = 1; id <= ROWS; id++) {
+            batch.run("INSERT INTO staged VALUES(%d, '%s')".formatted(id, "x".repeat(400)));
+        }
+
+        CompletableFuture<String> waiting = leader.start(
+                () -> batch.ask("UPDATE item SET n = n + length(note) FROM staged WHERE staged.id = item.id"));
+        assertThat(waiting).isNotDone();
+        holder.run("COMMIT");
+
+        assertThat(waiting.join()).startsWith("changed " + ROWS);
+        assertThat(batch.run("COMMIT").rows("SELECT max(n), min(n) FROM item")).isEqualTo("408:400");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {3_000, 9_000, ROWS})
     void aLargeInsertKeepsItsKeysIfANestedTransactionGeneratesOneInItsTable(int rows) {

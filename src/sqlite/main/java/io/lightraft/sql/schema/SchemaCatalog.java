@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One version of the schema of a database. Names are compared as SQLite does. Thread-safe. */
@@ -42,6 +43,14 @@ public final class SchemaCatalog {
 
     public static SchemaCatalog read(SchemaReader reader) throws SQLException {
         return new SchemaCatalog(reader.objects());
+    }
+
+    /** Returns a catalog that also has objects of another database. Their root pages mean nothing in it. */
+    public SchemaCatalog with(List<SchemaObject> others) {
+        return others.isEmpty()
+                ? this
+                : new SchemaCatalog(
+                        Stream.concat(others.stream(), objects.stream()).toList());
     }
 
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */

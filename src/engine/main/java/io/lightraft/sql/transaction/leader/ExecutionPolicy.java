@@ -107,7 +107,7 @@ final class ExecutionPolicy {
         if (state instanceof Exclusive || readsSnapshot) {
             return Run.ON_OWN_CONNECTION;
         }
-        if (record.replaysNeedWriteLock()) { // it has waited for a lock
+        if (record.replaysNeedWriteLock()) { // it has waited for a lock, or lent this one
             return new Escalate(LockReason.SCHEMA_CHANGE);
         } else if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
@@ -134,7 +134,10 @@ final class ExecutionPolicy {
 
     /** Decides whether a transaction with row locks has needed the write lock only for the request that ends. */
     static boolean givesLockBack(TransactionState state, TransactionRecord record, Purpose purpose) {
-        if (!(state instanceof Exclusive exclusive) || !record.locksRows() || !record.isReplayable()) {
+        if (!(state instanceof Exclusive exclusive)
+                || !record.locksRows()
+                || !record.canWait()
+                || record.replaysNeedWriteLock()) {
             return false;
         } else if (purpose == Purpose.AUTO_COMMIT) {
             return record.loggedBytes() == 0; // otherwise its COMMIT comes next

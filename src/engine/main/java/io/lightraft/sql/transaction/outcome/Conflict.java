@@ -48,6 +48,13 @@ public record Conflict(String cause, String statement) {
                 "the triggers or cascades of this statement now reach a row that another transaction has locked", sql);
     }
 
+    public static Conflict ofCopy(String temporaryTable, String sql) {
+        return new Conflict(
+                "the TEMP table " + Token.quoted(temporaryTable)
+                        + " may lack rows that others have committed to the table of this statement",
+                sql);
+    }
+
     public static Conflict ofRowid(String table) {
         return new Conflict(
                 "another write has taken a rowid that was reserved in " + Token.quoted(table)

@@ -242,7 +242,8 @@ public final class Replayer {
         StatementPlanner planner = record.planner(connection);
         RowSource rows = RowSource.of(connection);
         long before = unstable.isPresent() ? WrittenRows.before(unstable.get().plan(), planner, rows) : 0;
-        TouchedRows touched = new TouchedRows(record.locker().limitPerWrite());
+        TouchedRows touched = new TouchedRows(
+                record.locker().limitPerWrite(), unstable.map(WrittenRows::plan).orElseGet(passesOn::orElseThrow));
         StatementResult result;
         connection.onRowChanged(touched);
         try {

@@ -119,7 +119,7 @@ public final class RowListing implements AutoCloseable {
         StatementPlanner planner = record.planner(connection);
         RowSource rows = RowSource.of(connection);
         long before = WrittenRows.before(written.plan(), planner, rows);
-        TouchedRows touched = new TouchedRows(Integer.MAX_VALUE);
+        TouchedRows touched = new TouchedRows(Integer.MAX_VALUE, written.plan());
         connection.onRowChanged(touched);
         try {
             StatementResult own = connection.write(replacement.statement);

@@ -50,6 +50,17 @@ public final class Steps {
         steps.add(merged);
     }
 
+    /** Returns the position after the last step from a position on that changes the schema, or else that position. */
+    int afterDefinitions(int from) {
+        int position = steps.size();
+        while (position > from
+                && !(get(position - 1) instanceof Step.Single single
+                        && single.text().head().changesSchema())) {
+            position--;
+        }
+        return position;
+    }
+
     /** Returns the position of the step that has a statement of the log. */
     int positionOf(int statement) {
         int position = steps.size() - 1;

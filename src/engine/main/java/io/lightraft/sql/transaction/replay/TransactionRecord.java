@@ -13,9 +13,6 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.memory.HeapCost;
-import io.lightraft.sql.schema.SchemaCatalog;
-import io.lightraft.sql.schema.SchemaObject;
-import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.SqlText;
@@ -83,7 +80,8 @@ public final class TransactionRecord {
             int settings,
             Replays replays,
             UnstableWrites.Tables unstable,
-            UsedDefinitions definitions) {}
+            UsedDefinitions definitions,
+            TemporaryCopies copies) {}
 
     private final Isolation isolation;
     private final TransactionRowids rowids;
@@ -122,15 +120,13 @@ public final class TransactionRecord {
     private OptionalLong validAt = OptionalLong.empty();
 
     private UsedDefinitions definitions = UsedDefinitions.NONE;
+    private TemporaryCopies copies = TemporaryCopies.NONE;
 
     /** The number of its hashes before it changed the schema. */
     private int hashesOfCommittedSchema;
 
-    /** For a schema that the transaction has changed itself; null until they are needed. */
-    private StatementPlanner.@Nullable Cache ownPlans;
-
-    /** Read together with {@link #ownPlans}. */
-    private List<SchemaObject> temporary = List.of();
+    /** Null until it is needed, and after each DDL. */
+    private @Nullable OwnSchema ownSchema;
 
     public TransactionRecord(
             Isolation isolation,
@@ -311,7 +307,7 @@ public final class TransactionRecord {
             throws SQLException {
         RecordedLog.End start = log.end();
         int bytes = log.add(write);
-        if (plan.isPresent()) {
+        if (plan.isPresent() && !plan.get().isTemporary()) {
             writtenTables.addAll(plan.get().effects().written());
         }
         if (hasChangedDefinitions()
@@ -337,7 +333,7 @@ public final class TransactionRecord {
     /** Whether a replay of a write may find rows that are not locked yet. */
     private boolean locksAgain(WritePlan plan) {
         boolean searchesAgain = plan.effects().passesOn() || plan.effects().mayReplaceRowsOf(plan.table());
-        return !hasChangedDefinitions() && (searchesAgain || checksAllReads());
+        return !hasChangedDefinitions() && !plan.isTemporary() && (searchesAgain || checksAllReads());
     }
 
     /** Notes the tables and views whose definitions a write with row locks depends on. */
@@ -359,9 +355,10 @@ public final class TransactionRecord {
         return steps.size() == 0 && reads.isEmpty();
     }
 
-    /** Merges the steps since the last savepoint if they are many. Returns whether it has, which changes their positions. */
+    /** Merges the steps since the last savepoint or DDL if they are many. Returns whether it has, which changes their positions. */
     public boolean mergeSteps() {
-        int from = savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).steps;
+        int saved = savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).steps;
+        int from = usesTemporaryObjects() ? steps.afterDefinitions(saved) : saved;
         if (recordsReads() || !isReplayable() || steps.size() - from <= MAX_UNMERGED_STEPS) {
             return false;
         }
@@ -444,9 +441,9 @@ public final class TransactionRecord {
 
     // What a replay depends on.
 
-    /** If it is not, its transaction can't move to another state of the database. */
+    /** If it is not, its transaction moves to another state of the database only when it has to wait, or not at all. */
     public boolean isReplayable() {
-        return canWait() && !replaysNeedWriteLock();
+        return canWait() && !hasChangedDefinitions() && !checksAllReads();
     }
 
     /** Whether its transaction can give up the write lock while it waits, even if it then has to take it again. */
@@ -486,7 +483,25 @@ public final class TransactionRecord {
         replays = replays.afterDefinition(changedSchema);
     }
 
-    /** Notes that locks don't keep the statement that is added next the same in a replay. */
+    /** Notes that the statement that is added next creates a TEMP object, in a transaction with row locks. */
+    public void addTemporaryObject() {
+        replays = replays.withTemporaryObjects();
+    }
+
+    /** See {@link #addTemporaryObject}. */
+    public boolean usesTemporaryObjects() {
+        return replays.hasTemporaryObjects();
+    }
+
+    public TemporaryCopies copies() {
+        return copies;
+    }
+
+    public void setCopies(TemporaryCopies now) {
+        copies = now;
+    }
+
+    /** Notes that locks don't keep the present statement the same in a replay. */
     public void checkAllReads() {
         replays = replays.checkingAllReads();
     }
@@ -536,12 +551,13 @@ public final class TransactionRecord {
                 saved.settings,
                 replays,
                 unstable.tables(),
-                saved.definitions));
+                saved.definitions,
+                saved.copies));
     }
 
     /** Stops keeping what a replay needs if that has become too much, unless its row locks rely on replays. */
     public void trim(ReplayBudget.Retention retention) {
-        if ((recordsReads() || replaysNeedWriteLock()) && budget.exceeds(retention)) {
+        if ((recordsReads() || !isReplayable()) && budget.exceeds(retention)) {
             makeUnreplayable();
         }
     }
@@ -616,7 +632,7 @@ public final class TransactionRecord {
 
     /** Whether its plans know all triggers, and nothing but its log repeats its writes. */
     public boolean canPinRowids(TransactionConnection connection) {
-        return recovery == null && !connection.hasChangedSchema();
+        return recovery == null && (isReplayable() || !connection.hasChangedSchema());
     }
 
     /** Whether a write has pinned that rowid. The table is spelled as in the schema. */
@@ -668,25 +684,34 @@ public final class TransactionRecord {
     }
 
     public StatementPlanner planner(TransactionConnection connection) throws SQLException {
-        if (!connection.hasChangedSchema()) {
-            return services.plans().on(connection);
-        } else if (ownPlans == null) {
-            ownPlans = new StatementPlanner.Cache(SchemaCatalog.read(connection.sqlite()));
-            temporary = SchemaReader.of(connection.sqlite()).temporaryObjects();
-        }
-        return new StatementPlanner(ownPlans, connection.sqlite());
+        return connection.hasChangedSchema()
+                ? new StatementPlanner(ownSchema(connection).plans(), connection.sqlite())
+                : services.plans().on(connection);
     }
 
-    /** Whether a TEMP object hides a table or is a trigger on it, which its plans don't know. */
+    private OwnSchema ownSchema(TransactionConnection connection) throws SQLException {
+        if (ownSchema == null) {
+            ownSchema = OwnSchema.read(connection.sqlite());
+        }
+        return ownSchema;
+    }
+
+    /** Whether it has TEMP objects that its plans don't know. */
+    public boolean hasUnplannedObjects(TransactionConnection connection) throws SQLException {
+        return connection.hasChangedSchema()
+                && !ownSchema(connection).unplanned().isEmpty();
+    }
+
+    /** Whether such an object is a table of that name, hides one, or is a trigger on it. */
     public boolean hasTemporary(String table) {
-        return ownPlans != null
-                && temporary.stream()
+        return ownSchema != null
+                && ownSchema.unplanned().stream()
                         .anyMatch(object -> AsciiCase.lower(object.table()).equals(table));
     }
 
     public void willChangeSchema(TransactionConnection connection) {
         connection.willChangeSchema();
-        ownPlans = null;
+        ownSchema = null;
     }
 
     /** Prepares to find the locks of a write that has just run on the connection. */
@@ -723,7 +748,8 @@ public final class TransactionRecord {
                 settings.size(),
                 replays,
                 unstable.tables(),
-                definitions));
+                definitions,
+                copies));
     }
 
     public OptionalInt findSavepoint(String name) {
@@ -748,7 +774,8 @@ public final class TransactionRecord {
         replays = saved.replays;
         unstable.rollBack(saved.end.statements(), saved.unstable);
         definitions = saved.definitions;
-        ownPlans = null;
+        copies = saved.copies;
+        ownSchema = null;
         List<Statement> later = settings.subList(saved.settings, settings.size());
         List<Statement> lasting = List.copyOf(later);
         later.clear();

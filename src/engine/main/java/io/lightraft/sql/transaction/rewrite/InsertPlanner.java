@@ -82,6 +82,7 @@ final class InsertPlanner {
     /** See {@link WritePlan.Selected#counting}. A row that is skipped would leave a gap, which SQLite doesn't. */
     private Optional<SqlFragment> counting() throws SQLException {
         if (!table.reportsRows()
+                || !table.sharesRowids()
                 || write.rowidColumns(table).length > 0
                 || effects.triggersAffectRowids()
                 || effects.hasEarlyTriggers()
@@ -124,9 +125,9 @@ final class InsertPlanner {
         return !isCompound() && schema.accepts(nested.sql()) ? Optional.of(nested) : Optional.empty();
     }
 
-    /** Empty if the table has no rowids. */
+    /** Empty if the table has no rowids that need to be reserved. */
     Optional<Numbering> numbering() throws SQLException {
-        if (!table.definition().hasRowid()) {
+        if (!table.sharesRowids()) {
             return Optional.empty();
         }
         int[] named = write.rowidColumns(table);

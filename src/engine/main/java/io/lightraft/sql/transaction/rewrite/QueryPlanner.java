@@ -20,7 +20,7 @@ final class QueryPlanner {
     };
 
     /** An item of a FROM clause. The table is empty unless its rows can be locked. */
-    private record Item(String alias, Optional<TableShape> table, boolean isFunction) {}
+    private record Item(String alias, Optional<TableShape> table, boolean needsLocks) {}
 
     private final StatementPlanner schema;
     private final SourceText source;
@@ -148,21 +148,23 @@ final class QueryPlanner {
             boolean hasAlias = alias < next && !tokens.isAnyAt(alias, AFTER_TABLE);
             boolean isStored = tokens.isName(name) && !isFunction && !tokens.definesCommonTable(tokens.name(name));
             Optional<TableShape> table = isStored ? schema.table(tokens.name(name)) : Optional.empty();
+            boolean needsLocks =
+                    !isFunction && table.filter(TableShape::isTemporary).isEmpty();
             items.add(
-                    new Item(tokens.name(hasAlias ? alias : name), table.filter(TableShape::hasRowLocks), isFunction));
+                    new Item(tokens.name(hasAlias ? alias : name), table.filter(TableShape::hasRowLocks), needsLocks));
             at = next + 1;
         }
         return items;
     }
 
-    /** Empty if the rows of one of them can't be locked. Those of a function need no locks. */
+    /** Empty if the rows of one of them can't be locked. Those of a function or a TEMP table need no locks. */
     private List<QueryPlan.Source> sources(List<Item> items) {
         List<QueryPlan.Source> sources = new ArrayList<>();
         for (Item item : items) {
             List<ForUpdate> own = clauses.stream()
                     .filter(clause -> appliesTo(clause, item, items))
                     .toList();
-            if (item.isFunction || (own.isEmpty() && !clauses.isEmpty())) {
+            if (!item.needsLocks || (own.isEmpty() && !clauses.isEmpty())) {
                 continue;
             } else if (item.table.isEmpty()) {
                 return List.of();

@@ -11,6 +11,7 @@ import io.lightraft.sql.schema.TableColumn;
 import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.ForUpdate;
+import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.text.Token;
@@ -49,6 +50,7 @@ public final class StatementPlanner {
     /** The plans for one version of the schema, which connections share. Thread-safe. */
     public static final class Cache {
         private final SchemaCatalog catalog;
+        private final Set<String> temporary;
         private final List<String> definitions;
         private final Map<String, Set<String>> definitionsByTable;
         private final Map<String, Optional<TableShape>> tables = new ConcurrentHashMap<>();
@@ -59,13 +61,21 @@ public final class StatementPlanner {
         private final TextCache<Set<SchemaObject>> objects = new TextCache<>();
         private final TextCache<ColumnUse> columns = new TextCache<>();
 
-        public Cache(SchemaCatalog catalog) {
-            this.catalog = catalog;
+        public Cache(SchemaCatalog main) {
+            this(main, List.of());
+        }
+
+        /** Also plans for TEMP tables and their indexes, whose names must differ from those in the database. */
+        public Cache(SchemaCatalog main, List<SchemaObject> temporaryObjects) {
+            catalog = main.with(temporaryObjects);
+            temporary = temporaryObjects.stream()
+                    .map(object -> AsciiCase.lower(object.table()))
+                    .collect(Collectors.toSet());
             definitions = catalog.objects().stream()
                     .filter(object -> !object.isInternal())
                     .map(SchemaObject::sql)
                     .toList();
-            definitionsByTable = catalog.objects().stream()
+            definitionsByTable = main.objects().stream()
                     .filter(object -> object.type() != SchemaObject.Type.INDEX)
                     .collect(Collectors.groupingBy(
                             object -> AsciiCase.lower(object.table()),
@@ -140,9 +150,10 @@ public final class StatementPlanner {
                 table.isEmpty() || (table.get().reportsRows() && !table.get().isKeyAmong(outline.assigned()));
         return new WritePlan(
                 outline.table,
+                table.filter(TableShape::isTemporary).isPresent(),
                 inserts,
                 Unrepeatable.TOO_LONG,
-                table.filter(shape -> inserts && shape.definition().hasRowid())
+                table.filter(shape -> inserts && shape.sharesRowids())
                         .map(shape -> new Numbering(
                                 shape, List.of(new Numbering.Absent()), Optional.empty(), /* isOneRow= */ false)),
                 isReported ? new WritePlan.Reported() : new WritePlan.Unreported(),
@@ -279,7 +290,8 @@ public final class StatementPlanner {
     }
 
     private Optional<TableShape> read(SchemaObject table) throws SQLException {
-        SchemaReader reader = SchemaReader.of(connection);
+        boolean isTemporary = cache.temporary.contains(AsciiCase.lower(table.name()));
+        SchemaReader reader = SchemaReader.of(connection).in(isTemporary ? "temp" : "main");
         boolean isShadow = cache.catalog.objects().stream().anyMatch(owner -> owner.ownsShadow(table.name()))
                 && !reader.tableNames().contains(table.name());
         if (table.type() != SchemaObject.Type.TABLE || table.isInternal() || isShadow) {
@@ -287,15 +299,28 @@ public final class StatementPlanner {
         } else if (table.isVirtualTable()) {
             TableDefinition definition = new TableDefinition(
                     table.name(), table.sql(), reader.columns(table.name()), List.of(), /* hasRowid= */ true);
-            return Optional.of(new TableShape(table, definition, List.of()));
+            return Optional.of(new TableShape(table, definition, List.of(), isTemporary));
         }
-        return Optional.of(new TableShape(table, reader.table(table), reader.foreignKeys(table.name())));
+        return Optional.of(new TableShape(table, reader.table(table), reader.foreignKeys(table.name()), isTemporary));
     }
 
     /** See {@link #tablesNamedIn(String, SchemaCatalog)}. */
     public Set<String> tablesNamedIn(String sql) {
         Set<String> known = cache.names.get(sql);
         return known != null ? known : cache.names.put(sql, tablesNamedIn(sql, cache.catalog));
+    }
+
+    /** Whether the name after a statement's first words is that of a TEMP table. */
+    public boolean isTemporary(SqlHead head) {
+        String name = head.table();
+        return name != null && cache.temporary.contains(AsciiCase.lower(name));
+    }
+
+    /** Like {@link #tablesNamedIn(String)}, without the TEMP tables. */
+    public Set<String> sharedTablesNamedIn(String sql) {
+        Set<String> tables = new TreeSet<>(tablesNamedIn(sql));
+        tables.removeAll(cache.temporary);
+        return tables;
     }
 
     /** Returns the tables whose names occur in a statement or in its views, sorted and in lower case. */
@@ -325,7 +350,7 @@ public final class StatementPlanner {
         return cache.definitions;
     }
 
-    /** Returns the CREATE statements of a table or view and of its triggers. The name is in lower case. */
+    /** Returns the CREATE statements of a table or view and of its triggers, unless it is TEMP. The name is in lower case. */
     public Set<String> definitionsOf(String table) {
         return cache.definitionsByTable.getOrDefault(table, Set.of());
     }

@@ -33,6 +33,7 @@ public final class TableShape {
     private final Set<String> referringColumns = new HashSet<>();
     private final Set<String> parents = new HashSet<>();
     private final boolean isVirtual;
+    private final boolean isTemporary;
     private final VirtualRowids virtualRowids;
     private final boolean hidesConflicts;
     private final String rowid;
@@ -49,7 +50,8 @@ public final class TableShape {
     private final String keysQuery;
     private final String lastRowidQuery;
 
-    TableShape(SchemaObject object, TableDefinition definition, List<ForeignKey> foreignKeys) {
+    TableShape(SchemaObject object, TableDefinition definition, List<ForeignKey> foreignKeys, boolean isTemporary) {
+        this.isTemporary = isTemporary;
         this.definition = definition;
         this.foreignKeys = foreignKeys;
         isVirtual = object.isVirtualTable();
@@ -121,7 +123,8 @@ public final class TableShape {
     }
 
     private String select(String results, String condition) {
-        return "SELECT " + results + "\nFROM main." + Token.quoted(name) + " WHERE " + condition;
+        return "SELECT " + results + "\nFROM " + (isTemporary ? "temp." : "main.") + Token.quoted(name) + " WHERE "
+                + condition;
     }
 
     private static String lastRowidQuery(TableDefinition table, String rowid) {
@@ -152,6 +155,16 @@ public final class TableShape {
 
     public boolean isVirtual() {
         return isVirtual;
+    }
+
+    /** Whether only its transaction can see it, so that nothing in it is locked. */
+    public boolean isTemporary() {
+        return isTemporary;
+    }
+
+    /** Whether it has rowids that other transactions could choose too. */
+    boolean sharesRowids() {
+        return definition.hasRowid() && !isTemporary;
     }
 
     /** Returns the row that has these values of the {@link #keyList}. */

@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
  * How an INSERT, UPDATE or DELETE runs so that a replay on a later state does the same.
  *
  * @param table the table or view that it names, in lower case
- * @param numbering present for an INSERT into a table with rowids
+ * @param isTemporary whether that is a TEMP table. It then changes no other kind, and locks no rows
+ * @param numbering present for an INSERT into a table with rowids, unless it is TEMP
  * @param ownRows how to learn which rows of that table it changes
  * @param withCounts the statement with two more values in place of {@code last_insert_rowid()} and {@code changes()};
  *     empty if it calls neither
  */
 public record WritePlan(
         String table,
+        boolean isTemporary,
         boolean inserts,
         Method method,
         Optional<Numbering> numbering,

@@ -55,6 +55,7 @@ final class WritePlanner {
     private WritePlan plan(Method method, Optional<Numbering> numbering, WritePlan.OwnRows ownRows) {
         return new WritePlan(
                 write.table,
+                table.filter(TableShape::isTemporary).isPresent(),
                 write.verb == WriteText.Verb.INSERT,
                 tokens.hasSubquery(write.returning, write.order()) ? Unrepeatable.SUBQUERY_IN_RETURNING : method,
                 numbering,

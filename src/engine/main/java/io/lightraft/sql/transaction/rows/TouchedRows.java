@@ -1,10 +1,12 @@
 package io.lightraft.sql.transaction.rows;
 
 import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.lock.LongSet;
 import io.lightraft.sql.transaction.rewrite.RowId;
 import io.lightraft.sql.transaction.rewrite.TableShape;
 import io.lightraft.sql.transaction.rewrite.WriteEffects;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,17 +38,29 @@ public final class TouchedRows implements SQLiteUpdateListener {
 
     private final Map<String, Rows> tables = new LinkedHashMap<>();
     private final int limit;
+    private final String watched;
 
     private long size;
 
-    /** Creates a listener that keeps at most about as many rows as can be locked. */
+    /** Creates a listener that keeps at most about as many rows as can be locked, and none of TEMP tables. */
     public TouchedRows(int limit) {
+        this(limit, "main");
+    }
+
+    /** Creates a listener for the database that a write changes. */
+    public TouchedRows(int limit, WritePlan write) {
+        this(limit, write.isTemporary() ? "temp" : "main");
+    }
+
+    private TouchedRows(int limit, String watched) {
         this.limit = limit;
+        this.watched = watched;
     }
 
     @Override
     public void onUpdate(Type type, String database, String table, long rowid) {
-        if (!database.equals("main")) {
+        boolean isBookkeeping = database.equals("temp") && table.startsWith(SqlText.RESERVED_PREFIX);
+        if (!database.equals(watched) || isBookkeeping) {
             return;
         }
         Rows rows = tables.computeIfAbsent(table, name -> new Rows());

@@ -96,6 +96,9 @@ public final class Attempt {
         if (request.text.control().isSavepoint() && !record.recordsReads()) {
             return savepoint(request.text.control());
         }
+        if (record.usesTemporaryObjects()) {
+            temporaryTables().noteUse(request.text);
+        }
         boolean isDone = false;
         try {
             Optional<Outcome> blocked = stabilizeInputs();
@@ -203,14 +206,25 @@ public final class Attempt {
         String violation = ShadowTables.isSuspect(head) ? workspace.any().violation(statement.sql()) : null;
         if (violation != null) {
             return answer(new StatementResult.Failed(SqlErrors.REFUSED, violation));
+        } else if (text.kind() == Kind.TEMPORARY && record.locksRows()) {
+            return temporaryTables().create(statement);
         } else if (head.changesSchema()) {
+            if (record.usesTemporaryObjects()) {
+                temporaryTables().updateCopiesBefore(text);
+            }
             record.willChangeSchema(workspace.any());
+        } else if (head.countsRows() && record.usesTemporaryObjects()) {
+            return temporaryTables().write(statement);
         } else if (head.countsRows()) {
             return record.locksRows() ? new RowWrite(this).run(statement) : writeWithoutLocks(statement);
         } else if (FeedPragma.of(head) == FeedPragma.CONSUMED) {
             return runBarrier(statement);
         }
         return runAsWritten(statement);
+    }
+
+    private TemporaryTables temporaryTables() {
+        return new TemporaryTables(this, record);
     }
 
     /** Runs an INSERT, UPDATE or DELETE whose replay is checked by its answer alone. */
@@ -239,7 +253,7 @@ public final class Attempt {
     }
 
     /** Runs a statement that locks no rows, and that any later one may depend on. */
-    private Done runBarrier(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
+    Done runBarrier(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
         Execution run = write(workspace.with(record.steps().neededFor(TableSet.ALL)), statement);
         if (run.hasFailed() && !record.recordsReads()) {
             workspace.undoTrial();
@@ -272,13 +286,18 @@ public final class Attempt {
         return answer(withSessionRowid(run.result()));
     }
 
-    private void limitReplays(boolean changedSchema) {
+    private void limitReplays(boolean changedSchema) throws SQLException, TransactionEndedException {
         if (RedefinedTables.isDefinition(request.text)) {
             record.changeDefinitions(changedSchema);
-        } else if (record.locksRows()) {
-            record.checkAllReads();
-        } else {
+        } else if (record.recordsReads()) {
             record.makeUnreplayable();
+        } else if (request.text.kind() == Kind.TEMPORARY) {
+            record.addTemporaryObject();
+        } else if (!temporaryTables().isAnalyzedBy(request.text)) {
+            record.checkAllReads();
+        }
+        if (record.usesTemporaryObjects() && record.hasUnplannedObjects(workspace.any())) {
+            record.checkAllReads();
         }
     }
 

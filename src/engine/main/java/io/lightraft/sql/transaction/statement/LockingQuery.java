@@ -122,7 +122,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
                 text.kind() != SqlText.Kind.WRITE && !attempt.logsEverything() && mode != LockMode.KEY_SHARE;
         // A lock that covers more rows than the query has asked for gives way in a deadlock, if a replay would notice.
         LockSet locks = TableLocks.of(
-                planner.tablesNamedIn(text.sql()),
+                planner.sharedTablesNamedIn(text.sql()),
                 attempt.record.analysis(text),
                 isChecked && mode == LockMode.UPDATE ? LockMode.UNKNOWN_ROWS : mode);
         if (locks.isEmpty()) {

@@ -490,8 +490,10 @@ final class RowWrite {
         Set<String> tables = new TreeSet<>(written); // in one order, so that guards don't deadlock each other
         tables.addAll(read);
         tables.addAll(plan.effects().readByTriggers());
-        tables.forEach(table ->
-                guards.add(LockKey.ofContent(table), written.contains(table) ? LockMode.UPDATE : LockMode.SHARE));
+        for (String table : tables) {
+            boolean changesSharedRows = written.contains(table) && !plan.isTemporary();
+            guards.add(LockKey.ofContent(table), changesSharedRows ? LockMode.UPDATE : LockMode.SHARE);
+        }
         return guards;
     }
 
@@ -632,7 +634,7 @@ final class RowWrite {
     private void keep(Trial trial) throws SQLException, TransactionEndedException {
         WritePlan plan = trial.plan();
         Optional<TableShape> table = target(trial);
-        if (plan.inserts() && table.isPresent()) {
+        if (plan.inserts() && table.isPresent() && !plan.isTemporary()) {
             reserveRowids(trial, table.get());
         }
         for (PinnedRowids pin : trial.run().recorded().pins()) {

@@ -106,8 +106,11 @@ record Trial(
         long seed = ThreadLocalRandom.current().nextLong();
         Optional<List<RowId>> ownRows = probe(attempt, connection, plan, form, seed);
         long emptiedRows = WrittenRows.before(plan, record.planner(connection), RowSource.of(connection));
-        TouchedRows touched = new TouchedRows(Math.min(
-                record.locker().room() + record.hashes().size(), record.locker().limitPerWrite()));
+        TouchedRows touched = new TouchedRows(
+                Math.min(
+                        record.locker().room() + record.hashes().size(),
+                        record.locker().limitPerWrite()),
+                plan);
         Optional<Answered> answered = answerFirst(attempt, connection, plan, form, seed);
         Statement recorded = answered.map(Answered::rest).orElse(form.statement);
         Execution run;
@@ -122,21 +125,24 @@ record Trial(
                 answered.filter(first -> !run.hasFailed()).map(Answered::answer).orElse(run.result());
         // A full-text table flushes earlier writes during any statement, which the hook reports.
         boolean hasFoundNothing = form.searched.filter(List::isEmpty).isPresent();
-        boolean hasWritten = !hasFoundNothing && hasWritten(plan, run, touched);
+        boolean hasWritten = !hasFoundNothing && hasWritten(plan, run, touched, record.hasUnplannedObjects(connection));
         if (plan.ownRows() instanceof WritePlan.LastInserted && !run.hasFailed()) {
             ownRows = Optional.of(hasWritten ? List.of(RowId.ofRowid(run.after().rowid())) : List.of());
         }
         List<RowId> named = ownRows.orElse(List.of());
-        if (!hasWritten && (run.hasFailed() || named.isEmpty())) {
+        boolean hasMetNoRow = !hasWritten && (run.hasFailed() || named.isEmpty());
+        boolean hasUnknownRows =
+                hasWritten && (ownRows.isEmpty() || hasMissedRows(plan, run, touched, record.planner(connection)));
+        if (hasMetNoRow || plan.isTemporary()) {
             return new Trial(
                     plan,
                     form,
                     run,
                     answer,
                     touched,
-                    List.of(),
-                    /* knowsOwnRows= */ true,
-                    /* hasWritten= */ false,
+                    hasMetNoRow ? List.of() : named,
+                    !hasUnknownRows,
+                    hasWritten,
                     new LockSet(),
                     emptiedRows);
         }
@@ -149,10 +155,10 @@ record Trial(
             if (attempt.commitsWithLock(plan)) {
                 locks.skipHashes();
             }
+            if (hasUnknownRows) {
+                locks.addUnknownRows(plan.table());
+            }
             if (hasWritten) {
-                if (ownRows.isEmpty() || hasMissedRows(plan, run, touched, record.planner(connection))) {
-                    locks.addUnknownRows(plan.table());
-                }
                 locks.addTouched(touched);
             }
             if (locks.hasTooManyKeys()) {
@@ -242,9 +248,9 @@ record Trial(
     }
 
     /** OR FAIL and triggers can write without a count. */
-    private static boolean hasWritten(WritePlan plan, Execution run, TouchedRows touched) {
+    private static boolean hasWritten(
+            WritePlan plan, Execution run, TouchedRows touched, boolean mayHaveTemporaryTriggers) {
         WriteEffects effects = plan.effects();
-        boolean mayHaveTemporaryTriggers = run.connection().hasChangedSchema();
         if (run.result() instanceof StatementResult.Failed failed) {
             boolean mayHaveBegun = touched.hasRowsOf(effects) || effects.mayEscapeHook();
             return SqlErrors.isConstraint(failed.code())
