@@ -135,7 +135,7 @@ public final class Attempt {
 
     /** What a client has seen of its writes must be what gets committed. So their replays may no longer differ. */
     Optional<Outcome> stabilizeInputs() throws SQLException, TransactionEndedException {
-        if (record.unstable().isEmpty() || !record.isReplayable()) {
+        if (record.unstable().isEmpty() || !record.canWait() || record.checksAllReads()) {
             return Optional.empty();
         }
         Set<String> used = tablesUsed();
