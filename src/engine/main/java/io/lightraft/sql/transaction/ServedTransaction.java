@@ -59,7 +59,7 @@ final class ServedTransaction {
     /** The last reply, for a repeated request. Hundreds of transactions may each have had megabytes of rows. */
     private SoftReference<@Nullable TransactionReply> lastReply = new SoftReference<>(null);
 
-    /** Null until the COMMIT has arrived, and while it waits for a row. */
+    /** Null while no COMMIT has been started, or one has been sent back to wait for a row. */
     private @Nullable TransactionCommit commit;
 
     /** The request that is being answered. */

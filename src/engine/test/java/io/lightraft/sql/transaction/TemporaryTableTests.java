@@ -162,7 +162,7 @@ class TemporaryTableTests {
         }
     }
 
-    /** The job is idle, so it lends its write lock, and then gives up its guards. */
+    /** The job is idle, so it lends its write lock after a while, and then gives up its guards. */
     private void commitMeanwhile(Client other, String write, String context) {
         CompletableFuture<String> answer = leader.start(() -> other.ask(write));
         for (int second = 0; second < 20 && !answer.isDone(); second++) {

@@ -159,6 +159,8 @@ final class ExecutionPolicy {
                 || !record.isReplayable()
                 || !onlySavesReplays(exclusive)) {
             return false;
+        } else if (record.usesTemporaryObjects()) { // its copies should stay current while it works
+            return idle.compareTo(maxIdle) >= 0;
         }
         return nowNanos - exclusive.held().sinceNanos()
                         >= REPLAYS_PER_HOLD * record.budget().replayTime().toNanos()

@@ -62,7 +62,7 @@ final class LockWaits {
             throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = transaction.record();
         LockSet locks = record.commitLocks();
-        // One that can't be replayed has the write lock, which the holder of a guard needs in order to finish.
+        // One that can't be replayed has or takes the write lock, which the holder of a guard needs in order to finish.
         return locks.isEmpty() || !record.isReplayable()
                 ? Optional.empty()
                 : acquire(locks, LockTable.IfTaken.WAIT, transaction.locker().statement(), deadline);

@@ -207,8 +207,12 @@ public final class RequestRunner {
             throws SQLException, TransactionLost, TransactionEndedException {
         LockWaits waits = new LockWaits(writer);
         Optional<RowsTakenException> taken = first;
-        while ((taken.isEmpty() || waits.await(taken.get(), deadline).isEmpty())
-                && waits.awaitGuards(deadline).isEmpty()) {
+        while (true) {
+            Optional<StatementResult.Failed> timeout =
+                    taken.isPresent() ? waits.await(taken.get(), deadline) : Optional.empty();
+            if (timeout.isPresent() || waits.awaitGuards(deadline).isPresent()) {
+                throw EndReason.COMMIT_TIMED_OUT.exception();
+            }
             try {
                 Optional<LockReason> reason = ExecutionPolicy.beforeCommit(transaction.state(), transaction.record());
                 if (reason.isPresent()) {
@@ -219,7 +223,6 @@ public final class RequestRunner {
                 taken = Optional.of(e);
             }
         }
-        throw EndReason.COMMIT_TIMED_OUT.exception();
     }
 
     private interface Work {

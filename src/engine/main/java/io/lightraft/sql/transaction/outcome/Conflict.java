@@ -48,10 +48,10 @@ public record Conflict(String cause, String statement) {
                 "the triggers or cascades of this statement now reach a row that another transaction has locked", sql);
     }
 
-    public static Conflict ofCopy(String temporaryTable, String sql) {
+    public static Conflict ofCopy(String table, String sql) {
         return new Conflict(
-                "the TEMP table " + Token.quoted(temporaryTable)
-                        + " may lack rows that others have committed to the table of this statement",
+                "a TEMP table may lack what others have committed to " + Token.quoted(table)
+                        + " since it was copied, and this statement would remove that",
                 sql);
     }
 

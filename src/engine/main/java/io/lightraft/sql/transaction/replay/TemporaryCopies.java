@@ -1,67 +1,55 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.analysis.TableSet;
-import io.lightraft.sql.command.Statement;
-import java.util.Collections;
-import java.util.HashMap;
+import io.lightraft.sql.transaction.rewrite.TableCopy;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * Where the rows of a transaction's TEMP tables came from. They stay as they were copied, so a table that is rebuilt from
- * them would lose what others have committed since. Tables are named in lower case. Immutable.
+ * The tables from which a transaction has copied rows to TEMP tables. Those keep their rows, so a table that is rebuilt
+ * from them would lose what others have committed since. Immutable.
  */
-public record TemporaryCopies(Map<String, Copy> byTable) {
+public record TemporaryCopies(List<Source> sources) {
 
-    static final TemporaryCopies NONE = new TemporaryCopies(Map.of());
+    static final TemporaryCopies NONE = new TemporaryCopies(List.of());
 
     /**
-     * What one TEMP table depends on.
+     * One table that was copied.
      *
-     * @param index the {@code last_sql_index} when it was first written
-     * @param fill its only write, if that could be repeated unnoticed: nothing has used the table, or changed its sources
+     * @param table in lower case
+     * @param index the {@code last_sql_index} at that time
+     * @param repeatable the statement, as long as running it again would go unnoticed
      */
-    public record Copy(String table, Set<String> sources, long index, Optional<Statement> fill) {}
+    public record Source(String table, long index, Optional<TableCopy> repeatable) {}
 
-    /** Adds a write to a TEMP table. */
-    public TemporaryCopies with(Copy write) {
-        Map<String, Copy> all = new HashMap<>(byTable);
-        all.merge(write.table, write, (earlier, later) -> {
-            Set<String> sources = new TreeSet<>(earlier.sources);
-            sources.addAll(later.sources);
-            return new Copy(earlier.table, sources, earlier.index, Optional.empty());
-        });
-        return new TemporaryCopies(all);
+    public TemporaryCopies with(Set<String> tables, long index, Optional<TableCopy> repeatable) {
+        List<Source> all = new ArrayList<>(sources);
+        tables.forEach(table -> all.add(new Source(table, index, repeatable)));
+        return of(all.stream());
     }
 
-    /** Notes a statement that has read some tables, and changed others. */
-    public TemporaryCopies afterUseOf(Set<String> read, Set<String> changed) {
-        Map<String, Copy> all = new HashMap<>(byTable);
-        all.replaceAll((table, copy) -> read.contains(table) || !Collections.disjoint(copy.sources, changed)
-                ? new Copy(table, copy.sources, copy.index, Optional.empty())
-                : copy);
-        return new TemporaryCopies(all);
+    /** Notes that no copy so far can be repeated. */
+    public TemporaryCopies settled() {
+        return of(sources.stream().map(source -> new Source(source.table, source.index, Optional.empty())));
     }
 
-    /** Forgets sources that are locked against others, and that the copies are up to date with. */
-    public TemporaryCopies without(Set<String> locked) {
-        Map<String, Copy> all = new HashMap<>(byTable);
-        all.replaceAll((table, copy) -> {
-            Set<String> sources = new TreeSet<>(copy.sources);
-            return sources.removeAll(locked) ? new Copy(table, sources, copy.index, Optional.empty()) : copy;
-        });
-        return new TemporaryCopies(all);
+    /** Forgets a copy that each replay makes anew. */
+    public TemporaryCopies without(TableCopy copy) {
+        return of(sources.stream().filter(source -> !source.repeatable.equals(Optional.of(copy))));
     }
 
-    /** Returns the copies that may lack something which was committed to one of these tables. */
-    public List<Copy> outdatedIn(Set<String> tables, TableChanges changes) {
-        return byTable.values().stream()
-                .filter(copy -> copy.sources.stream()
-                        .filter(tables::contains)
-                        .anyMatch(source -> changes.changedSince(copy.index, TableSet.of(source))))
+    private static TemporaryCopies of(Stream<Source> sources) {
+        return new TemporaryCopies(sources.distinct().toList());
+    }
+
+    /** Returns those of these tables that others may have changed since they were copied. */
+    public List<Source> outdatedAmong(Set<String> tables, TableChanges changes) {
+        return sources.stream()
+                .filter(source -> tables.contains(source.table))
+                .filter(source -> changes.changedSince(source.index, TableSet.of(source.table)))
                 .toList();
     }
 }

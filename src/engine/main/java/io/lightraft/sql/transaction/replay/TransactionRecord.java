@@ -451,7 +451,7 @@ public final class TransactionRecord {
         return replays.arePossible();
     }
 
-    /** Whether its transaction can give up the write lock between two statements, as it has run no DDL. */
+    /** Whether its transaction can give up the write lock between two statements, as it is no migration. */
     public boolean canGiveUpWriteLock() {
         return canWait() && !hasChangedDefinitions();
     }
@@ -483,7 +483,7 @@ public final class TransactionRecord {
         replays = replays.afterDefinition(changedSchema);
     }
 
-    /** Notes that the statement that is added next creates a TEMP object, in a transaction with row locks. */
+    /** Notes that a transaction with row locks is about to create a TEMP object. */
     public void addTemporaryObject() {
         replays = replays.withTemporaryObjects();
     }

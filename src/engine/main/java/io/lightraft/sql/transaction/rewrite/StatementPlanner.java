@@ -316,6 +316,24 @@ public final class StatementPlanner {
         return name != null && cache.temporary.contains(AsciiCase.lower(name));
     }
 
+    public boolean namesTemporaryTable(String sql) {
+        return !Collections.disjoint(tablesNamedIn(sql), cache.temporary);
+    }
+
+    /** Returns the tables that a statement may take all rows or a whole column from, or take away under their names. */
+    public Set<String> tablesClearedBy(SqlText text) throws SQLException {
+        SqlHead head = text.head();
+        if (head.word().equals("TABLE")) {
+            Tokens tokens = new Tokens(text.sql());
+            boolean adds = tokens.find(0, tokens.size(), "ADD") < tokens.size();
+            return adds ? Set.of() : RedefinedTables.of(text, cache.catalog);
+        }
+        WritePlan plan = head.verb().equals("DELETE") ? write(text.sql()).orElse(null) : null;
+        return plan != null && WriteText.outlineOf(text.sql()).deletesAll()
+                ? plan.effects().written()
+                : Set.of();
+    }
+
     /** Like {@link #tablesNamedIn(String)}, without the TEMP tables. */
     public Set<String> sharedTablesNamedIn(String sql) {
         Set<String> tables = new TreeSet<>(tablesNamedIn(sql));

@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
@@ -17,27 +16,22 @@ import org.jspecify.annotations.Nullable;
  * @param create makes the same columns, and no row
  * @param drop undoes that
  */
-public record TableCopy(Statement create, Statement fill, Statement drop) {
+public record TableCopy(Statement original, Statement create, Statement fill, Statement drop) {
 
-    /** Whether the statement, which creates a TEMP object, has a query that may read the database's tables. */
-    public static boolean readsData(String sql, StatementPlanner schema) {
+    /** Whether the statement, which creates a TEMP object, makes a new table from a query. */
+    public static boolean hasQuery(String sql, StatementPlanner schema) {
         Tokens tokens = new Tokens(sql);
         SqlHead head = SqlHead.of(sql);
         return head.word().equals("TABLE")
                 && !schema.isTemporary(head)
-                && tokens.find(0, tokens.size(), "AS") < tokens.size()
-                && !schema.sharedTablesNamedIn(sql).isEmpty();
+                && tokens.find(0, tokens.size(), "AS") < tokens.size();
     }
 
-    /** Splits a statement that {@link #readsData}. Empty if the steps might do something else. */
+    /** Splits a statement that {@link #hasQuery}. Empty if the steps might do something else. */
     public static Optional<TableCopy> of(Statement statement, StatementPlanner schema) throws SQLException {
         String sql = statement.sql();
         String table = SqlHead.of(sql).table();
-        // Unlike the original, the INSERT changes the last rowid that a later trigger would see.
-        if (table == null
-                || schema.catalog().find(table) != null
-                || schema.definitions().stream().anyMatch(other -> AsciiCase.contains(other, "last_insert_rowid"))
-                || !schema.accepts(sql)) {
+        if (table == null || schema.catalog().find(table) != null || !schema.accepts(sql)) {
             return Optional.empty();
         }
         SourceText source = new SourceText(sql);
@@ -51,6 +45,7 @@ public record TableCopy(Statement create, Statement fill, Statement drop) {
         }
         String name = "temp." + Token.quoted(table);
         return Optional.of(new TableCopy(
+                statement,
                 new Statement(create, values.get().subList(0, new SourceText(create).parameterCount()), Map.of()),
                 SqlFragment.of("INSERT INTO " + name)
                         .then(source.cut(query, tokens.size()))

@@ -110,6 +110,11 @@ final class WriteText {
         return tokens.find(afterTarget, where(), "SET");
     }
 
+    /** Whether it is a DELETE with neither WHERE nor LIMIT. */
+    boolean deletesAll() {
+        return verb == Verb.DELETE && where() == returning && order() == tokens.size();
+    }
+
     /** The VALUES or SELECT of an INSERT. */
     int rows() {
         return tokens.get(afterTarget).isOther('(') ? tokens.after(afterTarget) : afterTarget;

@@ -86,7 +86,6 @@ public final class Attempt {
         this.request = request;
         locks = new StatementLocks(record, request);
         triggerRowids = new TriggerRowids(this);
-        needsChecks = record.checksAllReads();
     }
 
     /** Runs the statement. One that changes more than rows needs the write lock. */
@@ -97,13 +96,16 @@ public final class Attempt {
             return savepoint(request.text.control());
         }
         if (record.usesTemporaryObjects()) {
-            temporaryTables().noteUse(request.text);
+            temporaryTables().updateCopiesBefore(request.text);
         }
         boolean isDone = false;
         try {
             Optional<Outcome> blocked = stabilizeInputs();
             Outcome outcome = blocked.isPresent() ? blocked.get() : run(request.statement, request.text);
             if (outcome instanceof Done) {
+                if (record.usesTemporaryObjects()) {
+                    temporaryTables().noteUseBy(request.text, outcome);
+                }
                 recordChecks();
                 locks.settle();
                 isDone = true;
@@ -209,12 +211,7 @@ public final class Attempt {
         } else if (text.kind() == Kind.TEMPORARY && record.locksRows()) {
             return temporaryTables().create(statement);
         } else if (head.changesSchema()) {
-            if (record.usesTemporaryObjects()) {
-                temporaryTables().updateCopiesBefore(text);
-            }
             record.willChangeSchema(workspace.any());
-        } else if (head.countsRows() && record.usesTemporaryObjects()) {
-            return temporaryTables().write(statement);
         } else if (head.countsRows()) {
             return record.locksRows() ? new RowWrite(this).run(statement) : writeWithoutLocks(statement);
         } else if (FeedPragma.of(head) == FeedPragma.CONSUMED) {
@@ -291,14 +288,16 @@ public final class Attempt {
             record.changeDefinitions(changedSchema);
         } else if (record.recordsReads()) {
             record.makeUnreplayable();
-        } else if (request.text.kind() == Kind.TEMPORARY) {
-            record.addTemporaryObject();
-        } else if (!temporaryTables().isAnalyzedBy(request.text)) {
+        } else if (request.text.kind() != Kind.TEMPORARY && !analyzesTemporaryTable()) {
             record.checkAllReads();
         }
         if (record.usesTemporaryObjects() && record.hasUnplannedObjects(workspace.any())) {
             record.checkAllReads();
         }
+    }
+
+    private boolean analyzesTemporaryTable() throws SQLException, TransactionEndedException {
+        return request.text.head().verb().equals("ANALYZE") && planner().isTemporary(request.text.head());
     }
 
     /** The log gets SAVEPOINT and RELEASE, so that a replay has the savepoints. ROLLBACK TO shortens the record instead. */
@@ -353,7 +352,7 @@ public final class Attempt {
 
     /** Whether a replay has to repeat what the statement reads; see {@link #checked}. */
     boolean needsChecks() {
-        return needsChecks;
+        return needsChecks || record.checksAllReads();
     }
 
     boolean logsEverything() {
@@ -394,7 +393,7 @@ public final class Attempt {
 
     /** Notes a query for replays if its answer has to stay the same. */
     Execution checked(Execution query) {
-        if (record.recordsReads() || (needsChecks && !query.hasFailed())) {
+        if (record.recordsReads() || (needsChecks() && !query.hasFailed())) {
             addCheck(query);
         }
         return query;

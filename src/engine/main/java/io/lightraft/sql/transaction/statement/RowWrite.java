@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 final class RowWrite {
     private static final TableSet SEQUENCES = TableSet.of("sqlite_sequence");
 
-    /** An UPDATE's new values go into the log only while its transaction stays below this size, far from any limit. */
+    /** Computed values go into the log only while their transaction stays below this size, far from any limit. */
     private static final long MAX_BYTES_WITH_NEW_VALUES = 1 << 20;
 
     /** The rowids in a form depend on the rows that the connection has. */
@@ -204,8 +204,7 @@ final class RowWrite {
                 ThreadLocalRandom.current().nextLong());
         if (!(result instanceof StatementResult.Rows changed) || changed.rows().isEmpty()) {
             return runForResult(plan, statement);
-        } else if (record.loggedBytes() + ExpectedResult.bytes(changed) > MAX_BYTES_WITH_NEW_VALUES
-                || !changed.rows().stream().allMatch(SqlFragment::areExact)) {
+        } else if (!fitInLog(changed) || !changed.rows().stream().allMatch(SqlFragment::areExact)) {
             return runGuarded(plan, statement, returned.otherwise());
         }
         TableShape table = attempt.planner().table(plan.table()).orElseThrow();
@@ -217,6 +216,10 @@ final class RowWrite {
         }
         undo(); // it may exceed a limit that the original doesn't
         return runForResult(plan, statement);
+    }
+
+    private boolean fitInLog(StatementResult.Rows values) {
+        return record.loggedBytes() + ExpectedResult.bytes(values) <= MAX_BYTES_WITH_NEW_VALUES;
     }
 
     private boolean findsFewRows(WritePlan.Returned returned, List<@Nullable Object> values)
@@ -305,7 +308,9 @@ final class RowWrite {
                 || found.rows().isEmpty()) {
             return runForResult(plan, statement);
         }
-        if (found.rows().size() > WritePlan.MAX_LISTED_ROWS) {
+        // The rows of a TEMP table would otherwise count towards no limit.
+        boolean areTooLong = plan.isTemporary() && !fitInLog(found);
+        if (found.rows().size() > WritePlan.MAX_LISTED_ROWS || areTooLong) {
             return selectGuarded(plan, statement, selected.counting(), values, Unrepeatable.TOO_MANY_ROWS);
         }
         Statement withResults = selected.ofRows(found.rows(), values);

@@ -5,53 +5,102 @@ import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlText;
-import io.lightraft.sql.text.Token;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
-import io.lightraft.sql.transaction.replay.TemporaryCopies.Copy;
+import io.lightraft.sql.transaction.replay.TemporaryCopies.Source;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
-import io.lightraft.sql.transaction.rewrite.RedefinedTables;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.TableCopy;
-import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The statements of a transaction with row locks that concern its TEMP tables, to which a replay gives the same rows. */
+/** Runs the statements of a transaction with row locks and TEMP objects, so that a replay gives its tables the same rows. */
 record TemporaryTables(Attempt attempt, TransactionRecord record) {
+
+    private static final String SCRATCH = "temp.\"lightraft last rowid\"";
+
+    /** Comes before any statement. If it removes all rows of a table, the copies must have what others have committed. */
+    void updateCopiesBefore(SqlText text) throws SQLException, TransactionLost, TransactionEndedException {
+        Set<String> cleared = attempt.planner().tablesClearedBy(text);
+        for (Source outdated :
+                record.copies().outdatedAmong(cleared, record.services().tables())) {
+            TableCopy copy = outdated.repeatable().orElse(null);
+            if (copy == null
+                    || !attempt.mayLogOwnStatements()
+                    || !defineOwn(copy.drop())
+                    || !defineOwn(copy.original())) {
+                throw new ConflictException(Conflict.ofCopy(outdated.table(), text.sql()));
+            }
+            record.checkAllReads();
+            record.setCopies(record.copies().without(copy));
+        }
+    }
+
+    /** Comes after any statement that has a result. */
+    void noteUseBy(SqlText text, Outcome outcome) throws SQLException, TransactionEndedException {
+        StatementPlanner planner = attempt.planner();
+        boolean writesRows = text.head().countsRows();
+        if (writesRows && planner.isTemporary(text.head())) {
+            noteCopy(text.sql(), Optional.empty());
+        }
+        boolean mayHaveWritten = writesRows || (text.kind() == SqlText.Kind.WRITE && hasSucceeded(outcome));
+        if (mayHaveWritten || (text.kind() != SqlText.Kind.TEMPORARY && planner.namesTemporaryTable(text.sql()))) {
+            record.setCopies(record.copies().settled());
+        }
+    }
 
     /** Creates any TEMP object. */
     Outcome create(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
-        if (!TableCopy.readsData(statement.sql(), attempt.planner())) {
-            return define(statement);
-        }
-        Optional<TableCopy> copy = record.isReplayable() && attempt.mayLogOwnStatements()
+        record.addTemporaryObject();
+        boolean hasQuery = TableCopy.hasQuery(statement.sql(), attempt.planner());
+        Optional<TableCopy> copy = hasQuery && record.isReplayable() && attempt.mayLogOwnStatements()
                 ? TableCopy.of(statement, attempt.planner())
                 : Optional.empty();
         if (copy.isPresent()) {
             return create(copy.get());
         }
+        record.setCopies(record.copies().settled());
         Outcome outcome = define(statement);
-        if (hasSucceeded(outcome)) {
+        if (hasQuery && hasSucceeded(outcome)) {
             record.checkAllReads();
         }
         return outcome;
     }
 
     private Outcome create(TableCopy copy) throws SQLException, TransactionLost, TransactionEndedException {
+        String sql = copy.original().sql();
+        boolean usesOtherCopies = attempt.planner().namesTemporaryTable(sql);
         Outcome created = define(copy.create());
         if (!hasSucceeded(created)) {
             return created;
         }
         Counts counts = record.sessionCounts();
-        Outcome filled = write(copy.fill());
-        record.setSessionCounts(counts);
-        if (hasSucceeded(filled)) {
-            return created;
+        Outcome filled = new RowWrite(attempt).run(copy.fill());
+        restore(counts);
+        if (!hasSucceeded(filled)) {
+            defineOwn(copy.drop());
+            return filled;
         }
-        define(copy.drop());
-        return filled;
+        noteCopy(sql, Optional.of(copy));
+        if (usesOtherCopies) {
+            record.setCopies(record.copies().settled());
+        }
+        return created;
+    }
+
+    /** Triggers see the log's last rowid, which the original statement would have left alone. */
+    private void restore(Counts counts) throws SQLException, TransactionLost, TransactionEndedException {
+        record.setSessionCounts(counts);
+        if (record.logCounts().rowid() != counts.rowid()
+                && defineOwn(Statement.of("CREATE TABLE " + SCRATCH + "(a)"))) {
+            attempt.runBarrier(
+                    new Statement("INSERT INTO " + SCRATCH + "(rowid) VALUES(?)", List.of(counts.rowid()), Map.of()));
+            defineOwn(Statement.of("DROP TABLE " + SCRATCH));
+        }
     }
 
     private Outcome define(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
@@ -59,54 +108,15 @@ record TemporaryTables(Attempt attempt, TransactionRecord record) {
         return attempt.runAsWritten(statement);
     }
 
-    /** Runs any INSERT, UPDATE or DELETE, and notes what it does to the copies. */
-    Outcome write(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
-        Outcome outcome = new RowWrite(attempt).run(statement);
-        WritePlan plan = attempt.planner().write(statement.sql()).orElse(null);
-        if (plan == null || !(outcome instanceof Outcome.Done)) {
-            return outcome;
-        } else if (plan.isTemporary()) {
-            record.setCopies(record.copies()
-                    .with(new Copy(
-                            plan.table(),
-                            attempt.planner().sharedTablesNamedIn(statement.sql()),
-                            attempt.workspace.any().lastSqlIndex(),
-                            Optional.of(statement).filter(fill -> plan.inserts() && hasSucceeded(outcome)))));
-        } else {
-            record.setCopies(record.copies().afterUseOf(Set.of(), plan.effects().written()));
-        }
-        return outcome;
+    /** Runs DDL that the client has not sent. Returns whether it has succeeded. */
+    private boolean defineOwn(Statement statement) throws SQLException, TransactionLost, TransactionEndedException {
+        record.willChangeSchema(attempt.workspace.any());
+        return hasSucceeded(attempt.runBarrier(statement));
     }
 
-    /** Whether a statement is the ANALYZE of one of them, which has the same result in a replay. */
-    boolean isAnalyzedBy(SqlText text) throws SQLException, TransactionEndedException {
-        return text.head().verb().equals("ANALYZE") && attempt.planner().isTemporary(text.head());
-    }
-
-    /** Comes before any statement. */
-    void noteUse(SqlText text) throws SQLException, TransactionEndedException {
-        if (!text.head().word().equals("INDEX") && !isAnalyzedBy(text)) {
-            record.setCopies(record.copies().afterUseOf(attempt.planner().tablesNamedIn(text.sql()), Set.of()));
-        }
-    }
-
-    /** Comes before DDL, which has locked its tables. If it replaces one, the copies of that must be complete. */
-    void updateCopiesBefore(SqlText definition) throws SQLException, TransactionLost, TransactionEndedException {
-        if (!definition.head().word().equals("TABLE")) {
-            return;
-        }
-        Set<String> tables = RedefinedTables.of(definition, attempt.planner().catalog());
-        for (Copy copy : record.copies().outdatedIn(tables, record.services().tables())) {
-            boolean isUpdated = copy.fill().isPresent()
-                    && attempt.mayLogOwnStatements()
-                    && hasSucceeded(attempt.runBarrier(Statement.of("DELETE FROM temp." + Token.quoted(copy.table()))))
-                    && hasSucceeded(attempt.runBarrier(copy.fill().get()));
-            if (!isUpdated) {
-                throw new ConflictException(Conflict.ofCopy(copy.table(), definition.sql()));
-            }
-            record.checkAllReads();
-        }
-        record.setCopies(record.copies().without(tables));
+    private void noteCopy(String sql, Optional<TableCopy> repeatable) throws SQLException, TransactionEndedException {
+        Set<String> sources = attempt.planner().sharedTablesNamedIn(sql);
+        record.setCopies(record.copies().with(sources, attempt.workspace.any().lastSqlIndex(), repeatable));
     }
 
     private static boolean hasSucceeded(Outcome outcome) {
