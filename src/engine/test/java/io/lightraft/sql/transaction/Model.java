@@ -102,7 +102,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         } else if (exchange.sql.plain().equals("COMMIT")) {
             if (exchange.answer.equals(Answer.OK)
                     && !isSerializable(session)
-                    && (hasNewChildren(transaction) || hasLostOnlyNewKeys(transaction))) {
+                    && (hasNewChildren(transaction) || hasLostOnlyRowsWithoutHashes(transaction))) {
                 return repeatWrites(session).commit(session, exchange.answer);
             }
             boolean runsAtCommit = isSerializable(session)
@@ -172,12 +172,26 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
                 && setting.reference.violatesForeignKeys(transaction.own.over(committed));
     }
 
-    /** Whether another mode has inserted the keys of its new rows. A trigger's upsert then updates those at COMMIT. */
-    private boolean hasLostOnlyNewKeys(Open transaction) {
+    /**
+     * Whether another mode has only inserted the keys of its new rows, or changed rows that SQLite doesn't report of its
+     * triggers. A trigger's upsert then updates those at COMMIT.
+     */
+    private boolean hasLostOnlyRowsWithoutHashes(Open transaction) {
         List<RowId> lost = transaction.own.overwrittenIn(committed);
         return !setting.script.isFreeOfConflicts()
                 && !lost.isEmpty()
-                && lost.stream().allMatch(row -> transaction.own.rows().get(row).committed() == null);
+                && lost.stream()
+                        .allMatch(row -> transaction.own.rows().get(row).committed() == null || isUnreported(row));
+    }
+
+    private boolean isUnreported(RowId row) {
+        String table = row.table().replace("\"", "");
+        List<String> schema =
+                setting.script.schema().stream().map(one -> one.plain()).toList();
+        return schema.stream()
+                        .anyMatch(sql -> sql.startsWith("CREATE TABLE " + table + "(") && sql.endsWith("WITHOUT ROWID"))
+                && schema.stream()
+                        .anyMatch(sql -> sql.startsWith("CREATE TRIGGER") && sql.contains("INTO " + table + " "));
     }
 
     /** Runs the statements again that have changed rows, which must give the same answers. */

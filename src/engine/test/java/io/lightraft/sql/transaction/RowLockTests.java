@@ -51,6 +51,11 @@ class RowLockTests {
     }
 
     @Test
+    void reachOfTriggers() throws IOException {
+        play("trigger-reach.txt");
+    }
+
+    @Test
     void rowsThatOnlyAReplayFinds() throws IOException {
         play("rows-found-in-replays.txt");
     }

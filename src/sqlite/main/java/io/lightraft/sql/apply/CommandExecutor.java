@@ -68,6 +68,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final Rules rules;
     private final ChangeRecorder feed;
     private final RowidPins pins;
+    private final ReachLimits reach;
     /** A script of small DELETEs, each with its own text, would take twice as long if all were checked for their size. */
     private final Set<@Nullable String> tablesWithSmallDeletes = new HashSet<>();
 
@@ -96,6 +97,7 @@ public final class CommandExecutor implements AutoCloseable {
         deletes = new LargeDeletes(writer, runner, counts);
         feed = new ChangeRecorder(writer, rules, runner.budget(), applies);
         pins = new RowidPins(writer, runner.currentSchema(), counts, feed);
+        reach = new ReachLimits(writer, counts, feed);
     }
 
     /** Whether statements may have {@link RecordedStatement#pins} in a table. */
@@ -331,7 +333,9 @@ public final class CommandExecutor implements AutoCloseable {
         CachedStatement text = writer.cache().get(statement.sql());
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
             Call call = new Call(statement, text, recorded.moment(), 0, shortcuts);
-            return recorded.pins().isEmpty() ? runBySize(call) : pins.run(recorded.pins(), () -> runBySize(call));
+            return recorded.reach().isEmpty()
+                    ? runWithPins(call, recorded)
+                    : reach.run(recorded.reach(), () -> runWithPins(call, recorded));
         }
         counts.prepareForStatement();
         try (PreparedStatement prepared = text.prepare()) {
@@ -348,6 +352,10 @@ public final class CommandExecutor implements AutoCloseable {
             }
             return SqlErrors.failed(e);
         }
+    }
+
+    private StatementResult runWithPins(Call call, RecordedStatement recorded) throws TransactionLost, SQLException {
+        return recorded.pins().isEmpty() ? runBySize(call) : pins.run(recorded.pins(), () -> runBySize(call));
     }
 
     private StatementResult runBySize(Call call) throws TransactionLost, SQLException {

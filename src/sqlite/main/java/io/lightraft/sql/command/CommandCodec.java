@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandCodec {
 
-    /** The format version in which transactions are written, unless they have {@link PinnedRowids}. */
+    /** The format version in which transactions are written, unless they have {@link PinnedRowids} or {@link ReachedRows}. */
     public static final int TRANSACTION_FORMAT = 2;
 
     // The flags with which a write or a transaction begins.
@@ -82,6 +83,9 @@ public final class CommandCodec {
     /** Begins a recorded statement that has {@link PinnedRowids}. Others begin with their clock, which is never this. */
     private static final long HAS_PINS = Long.MIN_VALUE;
 
+    /** Begins a recorded statement that has {@link ReachedRows}. They are followed by the statement as without them. */
+    private static final long HAS_REACH = Long.MIN_VALUE + 1;
+
     private static final int SHA256_BYTES = 32;
 
     /** The format, the kind and the replace flag of a load, followed by the file's length and hash. */
@@ -110,9 +114,10 @@ public final class CommandCodec {
 
     /** Encodes what precedes a transaction's encoded statements, which the caller appends. */
     public static byte[] encodeHead(Command.Transaction transaction, List<byte[]> statements) {
-        boolean hasPins =
-                statements.stream().anyMatch(bytes -> ByteBuffer.wrap(bytes).getLong() == HAS_PINS);
-        return ValueCodec.bytes(out -> writeHead(out, transaction, hasPins));
+        boolean needsFormat8 = statements.stream()
+                .mapToLong(bytes -> ByteBuffer.wrap(bytes).getLong())
+                .anyMatch(start -> start == HAS_PINS || start == HAS_REACH);
+        return ValueCodec.bytes(out -> writeHead(out, transaction, needsFormat8));
     }
 
     private static void write(DataOutputStream out, Command command) throws IOException {
@@ -219,9 +224,9 @@ public final class CommandCodec {
         }
     }
 
-    private static void writeHead(DataOutputStream out, Command.Transaction transaction, boolean hasPins)
+    private static void writeHead(DataOutputStream out, Command.Transaction transaction, boolean needsFormat8)
             throws IOException {
-        writeKind(out, hasPins ? FORMAT_8 : TRANSACTION_FORMAT, TRANSACTION);
+        writeKind(out, needsFormat8 ? FORMAT_8 : TRANSACTION_FORMAT, TRANSACTION);
         writeSession(out, Mode.EACH, transaction.session(), transaction.key());
         out.writeLong(transaction.base());
         out.writeLong(transaction.digest());
@@ -234,6 +239,17 @@ public final class CommandCodec {
     }
 
     private static void write(DataOutputStream out, RecordedStatement recorded) throws IOException {
+        if (!recorded.reach().isEmpty()) {
+            out.writeLong(HAS_REACH);
+            ValueCodec.writeVarint(out, recorded.reach().size());
+            for (ReachedRows rows : recorded.reach()) {
+                ValueCodec.writeText(out, rows.table());
+                ValueCodec.writeVarint(out, rows.size());
+                for (long rowid : rows.rowids().toArray()) {
+                    out.writeLong(rowid);
+                }
+            }
+        }
         if (!recorded.pins().isEmpty()) {
             out.writeLong(HAS_PINS);
             ValueCodec.writeVarint(out, recorded.pins().size());
@@ -456,10 +472,21 @@ public final class CommandCodec {
     }
 
     private static RecordedStatement readRecorded(DataInputStream in) throws IOException {
-        long start = in.readLong();
+        long first = in.readLong();
+        List<ReachedRows> reach = first == HAS_REACH ? ValueCodec.readList(in, () -> readReach(in)) : List.of();
+        long start = first == HAS_REACH ? in.readLong() : first;
         List<PinnedRowids> pins = start == HAS_PINS ? ValueCodec.readList(in, () -> readPin(in)) : List.of();
         Moment moment = start == HAS_PINS ? readMoment(in) : new Moment(start, in.readLong());
-        return new RecordedStatement(readStatement(in), moment, pins);
+        return new RecordedStatement(readStatement(in), moment, pins, reach);
+    }
+
+    private static ReachedRows readReach(DataInputStream in) throws IOException {
+        String table = ValueCodec.readText(in);
+        LongStream.Builder rowids = LongStream.builder();
+        for (int left = ValueCodec.readCount(in); left > 0; left--) {
+            rowids.add(in.readLong());
+        }
+        return new ReachedRows(table, rowids.build());
     }
 
     private static PinnedRowids readPin(DataInputStream in) throws IOException {

@@ -2,8 +2,12 @@ package io.lightraft.sql.command;
 
 import java.util.List;
 
-/** A statement of an interactive transaction, recorded with all that could differ between two runs on the same rows. */
-public record RecordedStatement(Statement statement, Moment moment, List<PinnedRowids> pins) {
+/**
+ * A statement of an interactive transaction, recorded with all that could differ between two runs on the same rows.
+ *
+ * @param reach for some tables, the only rows that it and its triggers may update or delete
+ */
+public record RecordedStatement(Statement statement, Moment moment, List<PinnedRowids> pins, List<ReachedRows> reach) {
 
     /** The clock (milliseconds since 1970 UTC) and the seed of one statement. */
     public record Moment(long clockMillis, long seed) {}
@@ -27,7 +31,19 @@ public record RecordedStatement(Statement statement, Moment moment, List<PinnedR
         this(statement, moment, List.of());
     }
 
+    public RecordedStatement(Statement statement, Moment moment, List<PinnedRowids> pins) {
+        this(statement, moment, pins, List.of());
+    }
+
     public RecordedStatement with(List<PinnedRowids> otherPins) {
-        return new RecordedStatement(statement, moment, otherPins);
+        return new RecordedStatement(statement, moment, otherPins, reach);
+    }
+
+    public RecordedStatement with(Statement otherStatement, Moment otherMoment) {
+        return new RecordedStatement(otherStatement, otherMoment, pins, reach);
+    }
+
+    public RecordedStatement limitedTo(List<ReachedRows> rows) {
+        return new RecordedStatement(statement, moment, pins, rows);
     }
 }

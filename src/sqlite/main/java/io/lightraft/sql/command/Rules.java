@@ -254,6 +254,11 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
+    /** Whether a recorded statement may have {@link ReachedRows}. */
+    public boolean limitsReachOfTriggers() {
+        return areAtLeast(8);
+    }
+
     /** Whether every node knows read leases, and the cluster has a setting for them. */
     public boolean hasReadLeases() {
         return areAtLeast(8);

@@ -1,7 +1,9 @@
 package io.lightraft.sql.feed;
 
+import io.lightraft.sql.command.ReachedRows;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.table.RunningHash;
@@ -93,6 +95,18 @@ public final class ChangeRecorder implements AutoCloseable {
         return isWatching()
                 && new StoredChanges(writer.connection())
                         .watched().stream().map(AsciiCase::lower).anyMatch(AsciiCase.lower(table)::equals);
+    }
+
+    /**
+     * Captures nothing of rows that other TEMP triggers skip, until the result is closed. Nodes may run those before or
+     * after the capture triggers. A table whose rows can't be told apart here gets a reset in any case.
+     */
+    public Cleanup ignoreRowsBeyond(List<ReachedRows> reach) {
+        capture.ignoreRowsBeyond(reach);
+        return () -> {
+            capture.ignoreRowsBeyond(List.of());
+            reach.forEach(rows -> schema.resetIfUnlisted(rows.table()));
+        };
     }
 
     /** Leaves the session's counts alone. */

@@ -1,5 +1,6 @@
 package io.lightraft.sql.feed;
 
+import io.lightraft.sql.command.ReachedRows;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.CaptureTriggers.Event;
@@ -70,6 +71,7 @@ final class RowCapture extends Function {
     private final RawStatements statements;
     private final SavedRows saved = new SavedRows();
     private final List<@Nullable Object> reported = new ArrayList<>();
+    private List<ReachedRows> reach = List.of();
     private boolean mayReplace;
     private @Nullable Throwable fault;
 
@@ -86,6 +88,11 @@ final class RowCapture extends Function {
     void beforeStatement(boolean replaces) {
         mayReplace = replaces;
         reported.clear();
+    }
+
+    /** See {@link ChangeRecorder#ignoreRowsBeyond}. */
+    void ignoreRowsBeyond(List<ReachedRows> rows) {
+        reach = rows;
     }
 
     /** Throws what made the function fail during the last statement. That is a fault of this node, never a result. */
@@ -127,12 +134,23 @@ final class RowCapture extends Function {
         if (event == Event.VALUES) {
             return;
         }
+        if (isOutOfReach(event, table)) {
+            reported.clear();
+            return;
+        }
         schema.affect(watch).rowsTouched = true;
         watch.needsReset |= event == Event.UNLISTED;
         if (!watch.isReset()) {
             saveFor(event, watch, table);
         }
         reported.clear();
+    }
+
+    private boolean isOutOfReach(Event event, WatchedTable table) {
+        return !reach.isEmpty()
+                && (event == Event.OLD_ROW || event == Event.UPDATING)
+                && reported.get(0) instanceof Long rowid
+                && reach.stream().anyMatch(rows -> rows.table().equals(table.name) && !rows.contains(rowid));
     }
 
     private @Nullable Object argument(int i) throws SQLException {

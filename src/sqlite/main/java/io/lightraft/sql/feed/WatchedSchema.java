@@ -60,6 +60,16 @@ final class WatchedSchema {
         return watches.get(id);
     }
 
+    /** Gives a table a reset if it is watched, and its rows can't be listed. It is spelled as in the schema. */
+    void resetIfUnlisted(String name) {
+        for (Watch watch : watches) {
+            WatchedTable table = watch.table;
+            if (table != null && table.resetsOnly && table.name.equals(name)) {
+                affect(watch).needsReset = true;
+            }
+        }
+    }
+
     /** Whether a statement, a constraint or a trigger may resolve conflicts by REPLACE. */
     boolean mayReplace(String statement) {
         return definitionsMentionReplace || mentionsReplace(statement);

@@ -14,6 +14,7 @@ import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Commands;
 import io.lightraft.sql.command.IdempotencyKey;
+import io.lightraft.sql.command.ReachedRows;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
@@ -42,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -204,8 +206,15 @@ class StateFormatTests {
                 Statement.of("DELETE FROM t"), new Moment(1, 2), List.of(new PinnedRowids("audit", 3, 4)));
         Command transaction = new Command.Transaction(SessionValues.NONE, null, 40, -5, 1, List.of(pinned));
         now.put("pinned-rowids", Golden.hex(CommandCodec.encode(transaction)));
+        RecordedStatement limited = pinned.limitedTo(List.of(new ReachedRows("item", LongStream.of(7, -5))));
+        Command reaching = new Command.Transaction(SessionValues.NONE, null, 40, -5, 1, List.of(limited));
+        now.put("reached-rows", Golden.hex(CommandCodec.encode(reaching)));
 
         eighth.assertEqual(now);
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes("reached-rows"))))
+                .isInstanceOfSatisfying(
+                        Command.Transaction.class,
+                        read -> assertThat(read.statements()).containsExactly(limited));
         assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes("pinned-rowids"))))
                 .isInstanceOfSatisfying(
                         Command.Transaction.class,

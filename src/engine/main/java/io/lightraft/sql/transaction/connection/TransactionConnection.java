@@ -338,6 +338,10 @@ public final class TransactionConnection {
         return executor.canPinRowidsIn(table);
     }
 
+    public Rules rules() {
+        return rules;
+    }
+
     /** See {@link CommandExecutor#counts}. */
     public Counts counts() throws SQLException {
         return executor.counts();
@@ -487,6 +491,12 @@ public final class TransactionConnection {
     public void execute(String sql) throws SQLException {
         areCountsUnsure = true;
         writer.execute(sql);
+    }
+
+    /** Like {@link #execute}, between two statements, of which the second continues from these counts. */
+    public void executeAndContinue(String sql, Counts counts) throws SQLException {
+        execute(sql);
+        continueFrom(counts);
     }
 
     /** Stores a part as its entry will. */

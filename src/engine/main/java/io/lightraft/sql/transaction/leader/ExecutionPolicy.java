@@ -159,7 +159,7 @@ final class ExecutionPolicy {
                 || !record.isReplayable()
                 || !onlySavesReplays(exclusive)) {
             return false;
-        } else if (record.usesTemporaryObjects()) { // its copies should stay current while it works
+        } else if (!record.copies().sources().isEmpty()) { // they should stay current while it works
             return idle.compareTo(maxIdle) >= 0;
         }
         return nowNanos - exclusive.held().sinceNanos()

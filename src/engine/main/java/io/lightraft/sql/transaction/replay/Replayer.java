@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.ReachedRows;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
@@ -43,6 +44,19 @@ public final class Replayer {
     interface Run {
         StatementResult run() throws SQLException, TransactionLost, TransactionEndedException;
     }
+
+    /** One of the connection's ways to run a write. */
+    private interface Writer {
+        StatementResult run(RecordedStatement write) throws SQLException, TransactionLost;
+    }
+
+    /** @param passesOn its plan, if it may find rows that are not locked yet */
+    private record Write(
+            int position, RecordedStatement recorded, Optional<WritePlan> passesOn, String sql, Writer writer) {}
+
+    private record Observed(StatementResult result, TouchedRows touched) {}
+
+    private static final String SAVEPOINT = "_lightraft_reach";
 
     private final TransactionRecord record;
     private final TransactionConnection connection;
@@ -186,13 +200,12 @@ public final class Replayer {
             expect(
                     write.expected(),
                     write.text(),
-                    () -> runWrite(
+                    () -> runWrite(new Write(
                             write.start().statements(),
+                            write.recorded(),
                             write.passesOn(),
                             write.text().sql(),
-                            () -> write.fails()
-                                    ? connection.write(write.recorded())
-                                    : connection.redo(write.recorded())));
+                            write.fails() ? connection::write : connection::redo)));
         } else if (step instanceof Step.Merged writes) {
             run(writes, isNeeded);
         } else {
@@ -225,39 +238,82 @@ public final class Replayer {
         }
     }
 
-    private StatementResult runWrite(int position, Optional<WritePlan> passesOn, String sql, Run write)
-            throws SQLException, TransactionLost, TransactionEndedException {
+    private StatementResult runWrite(Write write) throws SQLException, TransactionLost, TransactionEndedException {
         return listing.isPresent()
-                ? listing.get().run(connection, position, () -> runAndCheck(position, passesOn, sql, write))
-                : runAndCheck(position, passesOn, sql, write);
+                ? listing.get().run(connection, write.position, () -> runAndCheck(write))
+                : runAndCheck(write);
     }
 
-    /** Runs the write at a position of the log, and checks the rows that it leaves if they could be others. */
-    private StatementResult runAndCheck(int position, Optional<WritePlan> passesOn, String sql, Run write)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        Optional<WrittenRows> unstable = record.unstable().at(position);
-        if (unstable.isEmpty() && passesOn.isEmpty()) {
-            return write.run();
+    /** Runs a write, and checks the rows that it leaves if they could be others. */
+    private StatementResult runAndCheck(Write write) throws SQLException, TransactionLost, TransactionEndedException {
+        Optional<WrittenRows> unstable = record.unstable().at(write.position);
+        List<ReachedRows> reach =
+                write.recorded.reach().isEmpty() ? record.reach().at(write.position) : List.of();
+        if (unstable.isEmpty() && write.passesOn.isEmpty() && reach.isEmpty()) {
+            return write.writer.run(write.recorded);
         }
         StatementPlanner planner = record.planner(connection);
         RowSource rows = RowSource.of(connection);
         long before = unstable.isPresent() ? WrittenRows.before(unstable.get().plan(), planner, rows) : 0;
-        TouchedRows touched = new TouchedRows(
-                record.locker().limitPerWrite(), unstable.map(WrittenRows::plan).orElseGet(passesOn::orElseThrow));
-        StatementResult result;
+        Observed run = reach.isEmpty() ? observe(write, write.recorded) : runWithin(reach, write);
+        if (unstable.isPresent()
+                && !record.unstable().ran(write.position, unstable.get().hash(before, run.touched, planner, rows))) {
+            throw new ConflictException(Conflict.ofRows(write.sql));
+        } else if (write.passesOn.isPresent()
+                && listing.isEmpty()) { // a listing leaves no writes, and precedes any wait
+            lockAgain(write.passesOn.get(), run.touched, write.sql);
+        }
+        return run.result;
+    }
+
+    /** A limit slows a write down on every node, so it is recorded only once the write has gone beyond it. */
+    private Observed runWithin(List<ReachedRows> reach, Write write)
+            throws SQLException, TransactionLost, ConflictException {
+        Counts before = connection.counts();
+        connection.executeAndContinue("SAVEPOINT " + SAVEPOINT, before);
+        Observed run = tryWithoutLimit(reach, write).orElse(null);
+        if (run == null) {
+            try {
+                connection.executeAndContinue("ROLLBACK TO " + SAVEPOINT, before);
+            } catch (SQLException e) {
+                if (SqlErrors.isDeterministic(e)) { // the write has rolled back the SQLite transaction
+                    throw new ConflictException(Conflict.ofAnswer(write.sql));
+                }
+                throw e;
+            }
+            RecordedStatement limited = write.recorded.limitedTo(reach);
+            record.replaceInLog(write.position, limited);
+            run = observe(write, limited);
+        }
+        connection.executeAndContinue("RELEASE " + SAVEPOINT, connection.counts());
+        return run;
+    }
+
+    /** Empty if the write has reached other rows, or has failed, as it may on such a row. */
+    private Optional<Observed> tryWithoutLimit(List<ReachedRows> reach, Write write) throws SQLException {
+        try {
+            Observed run = observe(write, write.recorded);
+            boolean isWithin = !(run.result instanceof StatementResult.Failed)
+                    && reach.stream()
+                            .allMatch(rows -> run.touched.rowidsIn(rows.table()).allMatch(rows::contains));
+            return isWithin ? Optional.of(run) : Optional.empty();
+        } catch (TransactionLost lost) {
+            return Optional.empty();
+        }
+    }
+
+    private Observed observe(Write write, RecordedStatement form) throws SQLException, TransactionLost {
+        int limit = record.locker().limitPerWrite();
+        TouchedRows touched = record.unstable()
+                .at(write.position)
+                .map(rows -> new TouchedRows(limit, rows.plan()))
+                .orElseGet(() -> new TouchedRows(limit));
         connection.onRowChanged(touched);
         try {
-            result = write.run();
+            return new Observed(write.writer.run(form), touched);
         } finally {
             connection.onRowChanged(null);
         }
-        if (unstable.isPresent()
-                && !record.unstable().ran(position, unstable.get().hash(before, touched, planner, rows))) {
-            throw new ConflictException(Conflict.ofRows(sql));
-        } else if (passesOn.isPresent() && listing.isEmpty()) { // a listing leaves no writes, and precedes any wait
-            lockAgain(passesOn.get(), touched, sql);
-        }
-        return result;
     }
 
     /** Triggers, cascades and REPLACE search again, and may find rows that the first run did not. */
@@ -291,8 +347,8 @@ public final class Replayer {
                 checkReadsUpTo(position, isNeeded);
                 connection.continueFrom(counts);
                 RecordedStatement write = record.log().get(position);
-                StatementResult result =
-                        runWrite(position, Optional.empty(), write.statement().sql(), () -> connection.write(write));
+                StatementResult result = runWrite(new Write(
+                        position, write, Optional.empty(), write.statement().sql(), connection::write));
                 digest = RunningHash.fold(digest, position, List.of(result));
                 counts = connection.counts();
             }

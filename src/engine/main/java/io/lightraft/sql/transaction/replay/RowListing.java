@@ -81,8 +81,7 @@ public final class RowListing implements AutoCloseable {
 
     private static void execute(TransactionConnection connection, String savepointVerb, Counts next)
             throws SQLException {
-        connection.execute(savepointVerb + " " + SAVEPOINT);
-        connection.continueFrom(next);
+        connection.executeAndContinue(savepointVerb + " " + SAVEPOINT, next);
     }
 
     /** Empty if the write has no listed form, or its rows are too large. The caller must undo what it has written. */
@@ -102,8 +101,7 @@ public final class RowListing implements AutoCloseable {
                 returned -> form.joined(returned).map(rows::add).orElse(false));
         return (hasAll ? rows.finish() : Optional.<Statement>empty())
                 .map(listed -> OriginalText.addTo(listed, recorded.statement()))
-                .map(listed -> new Replacement(
-                        position, new RecordedStatement(listed, recorded.moment(), recorded.pins()), rows));
+                .map(listed -> new Replacement(position, recorded.with(listed, recorded.moment()), rows));
     }
 
     /** Empty if it does something else than the first run. */

@@ -102,6 +102,7 @@ public final class TransactionRecord {
     private final Set<String> withUntrackedRows = new TreeSet<>();
 
     private final UnstableWrites unstable = new UnstableWrites();
+    private final TriggerReach reach = new TriggerReach();
 
     private SessionValues session;
     private Counts sessionCounts = log.end().counts();
@@ -428,13 +429,7 @@ public final class TransactionRecord {
             if (steps.get(i) instanceof Step.Single write) {
                 RecordedStatement.Moment now = new RecordedStatement.Moment(
                         System.currentTimeMillis(), write.recorded().moment().seed());
-                replace(
-                        i,
-                        write,
-                        new RecordedStatement(
-                                write.recorded().statement(),
-                                now,
-                                write.recorded().pins()));
+                replace(i, write, write.recorded().with(write.recorded().statement(), now));
             }
         }
     }
@@ -541,6 +536,7 @@ public final class TransactionRecord {
         reads.clear();
         hashes.truncate(0);
         unstable.clear();
+        reach.rollBack(0);
         savepoints.replaceAll(saved -> new Savepoint(
                 saved.name,
                 saved.end,
@@ -596,6 +592,10 @@ public final class TransactionRecord {
         return unstable;
     }
 
+    public TriggerReach reach() {
+        return reach;
+    }
+
     /** Whether a replay may fail if others commit changes to the tables that it guards. */
     public boolean needsGuards() {
         return unstable.hasFixed() || !reads.isEmpty();
@@ -621,7 +621,7 @@ public final class TransactionRecord {
         }
     }
 
-    private void replaceInLog(int position, RecordedStatement other) {
+    void replaceInLog(int position, RecordedStatement other) {
         int step = steps.positionOf(position);
         if (steps.get(step) instanceof Step.Single write) {
             replace(step, write, other);
@@ -773,6 +773,7 @@ public final class TransactionRecord {
         locker.releaseAfter(saved.locks);
         replays = saved.replays;
         unstable.rollBack(saved.end.statements(), saved.unstable);
+        reach.rollBack(saved.end.statements());
         definitions = saved.definitions;
         copies = saved.copies;
         ownSchema = null;
@@ -800,6 +801,7 @@ public final class TransactionRecord {
                         + (long) LOCK_BYTES * hashes.size()
                         + (long) KEY_BYTES * hashes.keyCount()
                         + (long) UNSTABLE_WRITE_BYTES * unstable.size()
+                        + reach.heapBytes()
                 : 0;
         return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
     }

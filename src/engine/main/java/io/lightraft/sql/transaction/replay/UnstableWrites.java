@@ -29,6 +29,11 @@ public final class UnstableWrites {
      * @param differsOnlyInRowids whether it needs no guards once those are pinned
      */
     public record Table(LockSet guards, boolean isHashed, boolean isAppendedTo, boolean differsOnlyInRowids) {
+        /** For a table in which the writes depend only on rows that are locked. */
+        public Table withoutGuards() {
+            return new Table(new LockSet(), isHashed, isAppendedTo, differsOnlyInRowids);
+        }
+
         private Table and(Table other) {
             return new Table(
                     new LockSet().addAll(guards).addAll(other.guards),

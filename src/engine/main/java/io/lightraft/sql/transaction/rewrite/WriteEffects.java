@@ -38,6 +38,14 @@ public final class WriteEffects {
     /** The virtual tables in which what its triggers write depends on the rows that are there. */
     private final Set<String> unstableVirtual = new HashSet<>();
 
+    private final Set<String> insertedByTriggers = new HashSet<>();
+    /** The tables in which its triggers look for rows to update or delete. */
+    private final Set<String> searchedByTriggers = new TreeSet<>();
+    /** The tables that the queries in its triggers name. */
+    private final Set<String> queriedByTriggers = new HashSet<>();
+    /** The tables in which it may have to change rows that it has not reported before, as a cascade does. */
+    private final Set<String> withOpenReach = new HashSet<>();
+
     private final Set<String> namedInOwnTriggers = new HashSet<>();
     private Optional<Set<String>> onlyColumns = Optional.empty();
     private boolean passesOn;
@@ -166,6 +174,32 @@ public final class WriteEffects {
     /** Whether it {@link #onlyAppendsTo} a table, and those rows follow from its own alone, as in an audit table. */
     public boolean onlyAuditsIn(String table) {
         return onlyAppendsTo(table) && !writtenIndirectly.contains(table) && !triggersRead && !othersAffectOwnTable;
+    }
+
+    public Set<String> insertedByTriggers() {
+        return insertedByTriggers;
+    }
+
+    /**
+     * Returns the tables in which a replay may keep its triggers to the rows of the first run. There are none if the
+     * triggers also query one that they search: they might copy a new row, and then not delete it.
+     */
+    public Set<String> withLimitableReach() {
+        Set<String> tables = new TreeSet<>();
+        if (!triggersSkipRows && !mayFailPartly && Collections.disjoint(queriedByTriggers, searchedByTriggers)) {
+            tables.addAll(searchedByTriggers);
+            List.of(insertedByTriggers, withOpenReach, withReplacedRows, unobserved)
+                    .forEach(tables::removeAll);
+        }
+        return tables;
+    }
+
+    /** Whether its triggers write the same to these tables in each replay, if they are kept to the same rows there. */
+    public boolean dependsOnlyOnRowsIn(Set<String> limited) {
+        return queriedByTriggers.isEmpty()
+                && !othersAffectOwnTable
+                && limited.containsAll(searchedByTriggers)
+                && insertedByTriggers.stream().allMatch(this::onlyAppendsTo);
     }
 
     /** Whether it has triggers or foreign key actions, or writes a virtual table. */
@@ -312,6 +346,10 @@ public final class WriteEffects {
                 withReplacedRows.add(change.table);
                 add(new Change(change.table, Verb.DELETE, Set.of(), "", change.cause));
             }
+            boolean maySkipRows = change.resolution.equals("ignore") || table.hidesConflicts();
+            if (maySkipRows || !table.reportsRows() || !table.rowidNames().contains("rowid")) {
+                withOpenReach.add(change.table);
+            }
             boolean movesRows = table.isKeyAmong(change.assigned);
             if (movesRows) {
                 withMovedRows.add(change.table);
@@ -345,6 +383,7 @@ public final class WriteEffects {
                         && tokens.areAt(at, "ON", parent.verb.name())
                         && tokens.isAnyAt(at + 2, "CASCADE", "SET")) {
                     passesOn = true;
+                    withOpenReach.add(name);
                     othersAffectOwnTable |= name.equals(target);
                     Set<String> columns =
                             schema.table(name).map(TableShape::referringColumns).orElse(Set.of());
@@ -413,6 +452,7 @@ public final class WriteEffects {
                 if (SqlHead.of(statement).countsRows()) {
                     WriteText write = new WriteText(statement);
                     add(write, change.resolution, Cause.TRIGGER);
+                    noteSearch(write, change.table);
                     if (!change.table.equals(target)) {
                         writtenIndirectly.add(write.table);
                     }
@@ -425,10 +465,24 @@ public final class WriteEffects {
             }
         }
 
+        /** @param owner the table that the write's trigger is on */
+        private void noteSearch(WriteText write, String owner) throws SQLException {
+            queriedByTriggers.addAll(schema.tablesNamedIn(write.queries()));
+            TableShape table = schema.table(write.table).orElse(null);
+            if (write.verb == Verb.INSERT) {
+                insertedByTriggers.add(write.table);
+            } else if (table == null) { // of a view, it reads the rows
+                queriedByTriggers.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
+            } else if (!write.table.equals(owner) || !write.findsRowOfTrigger(table)) {
+                searchedByTriggers.add(write.table);
+            }
+        }
+
         private void noteQuery(SourceText trigger, int from, int to) {
             if (trigger.tokens.hasSubquery(from, to)) {
-                notOnlyAppendedTo.addAll(
-                        schema.tablesNamedIn(trigger.cut(from, to).sql()));
+                Set<String> tables = schema.tablesNamedIn(trigger.cut(from, to).sql());
+                notOnlyAppendedTo.addAll(tables);
+                queriedByTriggers.addAll(tables);
             }
         }
     }

@@ -110,6 +110,17 @@ final class WriteText {
         return tokens.find(afterTarget, where(), "SET");
     }
 
+    /** Whether it is in a trigger on its own table, and its condition is only like {@code id = new.id}. */
+    boolean findsRowOfTrigger(TableShape shape) {
+        int column = where() + 1;
+        return returning == column + 5
+                && tokens.get(column + 1).isOther('=')
+                && tokens.isAnyAt(column + 2, "NEW", "OLD")
+                && tokens.get(column + 3).isOther('.')
+                && tokens.name(column + 4).equals(tokens.name(column))
+                && shape.isIdentifiedBy(Set.of(tokens.name(column)));
+    }
+
     /** Whether it is a DELETE with neither WHERE nor LIMIT. */
     boolean deletesAll() {
         return verb == Verb.DELETE && where() == returning && order() == tokens.size();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteUpdateListener;
@@ -132,9 +133,14 @@ public final class TouchedRows implements SQLiteUpdateListener {
 
     /** Returns the keys of a table's rows. */
     public Stream<List<@Nullable Object>> keysIn(TableShape table) {
-        LongSet rowids = of(table).rowids;
-        return IntStream.range(0, rowids.size())
-                .mapToObj(position -> RowId.ofRowid(rowids.get(position)).key());
+        return rowidsIn(table.definition().name())
+                .mapToObj(rowid -> RowId.ofRowid(rowid).key());
+    }
+
+    /** Returns the rowids of a table's rows. */
+    public LongStream rowidsIn(String table) {
+        LongSet rowids = tables.getOrDefault(table, NONE).rowids;
+        return IntStream.range(0, rowids.size()).mapToLong(rowids::get);
     }
 
     public int countIn(TableShape table) {

@@ -160,7 +160,7 @@ public final class Attempt {
             }
             needsChecks |= !table.isHashed();
         }
-        if (guards.isEmpty() && pinnable.isEmpty()) {
+        if (floating.isEmpty() && pinnable.isEmpty()) {
             return Optional.empty();
         } else if (needsChecks) {
             used.forEach(table -> guards.add(LockKey.ofContent(table), LockMode.SHARE));

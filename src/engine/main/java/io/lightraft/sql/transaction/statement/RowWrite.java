@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.statement;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.ReachedRows;
 import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
@@ -693,12 +694,42 @@ final class RowWrite {
                     .map(run -> new UnstableWrites.FirstRun(ExpectedResult.of(run.result()), trial.knowsOwnRows()));
             record.unstable().addGuarded(position, tables, first);
         }
+        Set<String> limited = limitReach(trial, position);
         Set<String> ofTriggers = unstableTablesOfTriggers(trial, own);
         if (isGuarded || !ofTriggers.isEmpty()) {
             WrittenRows rows = writtenRows(trial, own);
             effects.emptied().forEach(rows::fix); // it keeps others out of those already
-            record.unstable().add(position, rows, unstableTables(trial, ofTriggers, Set.of()));
+            Map<String, UnstableWrites.Table> tables = unstableTables(trial, ofTriggers, Set.of());
+            if (!isGuarded && effects.dependsOnlyOnRowsIn(limited)) {
+                limited.forEach(name -> tables.computeIfPresent(name, (same, table) -> table.withoutGuards()));
+            }
+            record.unstable().add(position, rows, tables);
         }
+    }
+
+    /** Notes the rows that its triggers have reached, and returns the tables in which a replay reaches no others. */
+    private Set<String> limitReach(Trial trial, int position) throws SQLException {
+        TransactionConnection connection = trial.run().connection();
+        WriteEffects effects = trial.plan().effects();
+        if (!effects.passesOn() || !connection.rules().limitsReachOfTriggers() || !record.canPinRowids(connection)) {
+            return Set.of();
+        }
+        Set<String> limited = effects.withLimitableReach();
+        limited.removeIf(name -> !record.reach().canNameRowsIn(name));
+        List<ReachedRows> reach = new ArrayList<>();
+        for (String name : limited) {
+            String spelled = record.planner(connection)
+                    .table(name)
+                    .orElseThrow()
+                    .definition()
+                    .name();
+            reach.add(new ReachedRows(spelled, trial.touched().rowidsIn(spelled)));
+        }
+        if (!reach.isEmpty()) {
+            record.reach().add(position, reach);
+        }
+        record.reach().noteInsertsInto(effects.insertedByTriggers());
+        return limited;
     }
 
     private Map<String, UnstableWrites.Table> unstableTables(Trial trial, Set<String> written, Set<String> read)
