@@ -115,7 +115,7 @@ final class ColumnForms {
     private boolean needsColumns(ParsedSql sql, List<Argument> arguments) {
         for (Argument argument : arguments) {
             if (mode == TypeMode.DECLARED || argument.isUuid()) {
-                return sql.isDataStatement();
+                return sql.isDataStatement() || rewrites(sql);
             }
         }
         return false;

@@ -124,7 +124,9 @@ final class PostgresExecution implements Runner, Compatibility.Session {
                 compatibility.interpret(sql, this);
             } else {
                 AllOrNothing.run(session, call, () -> {
-                    execute("SELECT 1 FOR UPDATE"); // takes the write lock, so that the schema stays as it is read
+                    if (!Compatibility.createsTemporaryTable(sql)) {
+                        execute("SELECT 1 FOR UPDATE"); // takes the write lock, so that the schema stays as it is read
+                    }
                     compatibility.interpret(sql, this);
                 });
             }

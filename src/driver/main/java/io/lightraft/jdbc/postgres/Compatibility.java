@@ -93,7 +93,7 @@ public final class Compatibility {
     }
 
     public Handling handling(ParsedSql sql, TableKeys.Query query) throws SQLException {
-        if (!mayStandAlone(sql)) {
+        if (!mayStandAlone(sql) || TemporaryCopy.of(sql).isPresent()) {
             return Handling.SENT;
         } else if (sql.isDataStatement()) {
             return cache.derive(rewriting(sql.text()), query).handling;
@@ -105,6 +105,11 @@ public final class Compatibility {
 
     /** Returns a statement in SQLite's SQL. One that needs more than that stays as it is. */
     public ParsedSql rewrite(ParsedSql sql, TableKeys.Query query) throws SQLException {
+        TemporaryCopy copy = TemporaryCopy.of(sql).orElse(null);
+        if (copy != null) {
+            return ParsedSql.of(copy.head()
+                    + cache.derive(rewriting(copy.query()), query).sql.text());
+        }
         return sql.isDataStatement() ? cache.derive(rewriting(sql.text()), query).sql : sql;
     }
 
@@ -123,9 +128,14 @@ public final class Compatibility {
         return new Cursor(sql.text()).sees("CREATE INDEX", "CREATE UNIQUE INDEX");
     }
 
+    /** Whether it is a CREATE TEMP TABLE, which needs no write lock that its transaction would have to keep. */
+    public static boolean createsTemporaryTable(ParsedSql sql) {
+        return Statements.acceptTemporaryTable(new Cursor(sql.text()));
+    }
+
     /**
-     * Runs the statements that one stands for. Unless it {@link #buildsIndex}, the caller holds the write lock,
-     * and rolls back if this fails.
+     * Runs the statements that one stands for. Unless it {@link #buildsIndex} or {@link #createsTemporaryTable}, the
+     * caller holds the write lock. It rolls back if this fails.
      */
     public void interpret(ParsedSql sql, Session session) throws SQLException {
         Statements.Queries queries =

@@ -28,7 +28,8 @@ final class Indexes {
         words.expect("ON");
         words.accept("ONLY");
         String name = words.name();
-        CreateTable table = schema.table(name);
+        Optional<CreateTable> temporary = schema.findTemporaryTable(name);
+        CreateTable table = temporary.isPresent() ? temporary.get() : schema.table(name);
         boolean isOrdered = !words.accept("USING") || words.word().matches("(?i)btree|hash|brin");
         List<String> terms = new ArrayList<>();
         List<String> columns = new ArrayList<>();

@@ -58,8 +58,19 @@ final class Schema {
         return definition("table", name).map(CreateTable::parse);
     }
 
+    Optional<CreateTable> findTemporaryTable(String name) throws SQLException {
+        return names("SELECT sql FROM sqlite_temp_schema WHERE type = 'table' AND name = ? COLLATE NOCASE", name)
+                .stream()
+                .findFirst()
+                .map(CreateTable::parse);
+    }
+
     CreateTable table(String name) throws SQLException {
-        return findTable(name).orElseThrow(() -> new SQLSyntaxErrorException("no such table: " + name, "42S02"));
+        Optional<CreateTable> table = findTable(name);
+        if (table.isEmpty() && findTemporaryTable(name).isPresent()) {
+            throw new Refusal(name, "A TEMP table can't be altered. Create it with all its columns.");
+        }
+        return table.orElseThrow(() -> new SQLSyntaxErrorException("no such table: " + name, "42S02"));
     }
 
     List<String> columns(String table) throws SQLException {

@@ -33,6 +33,8 @@ final class Statements {
         "DROP STATISTICS"
     };
 
+    private static final String[] TEMPORARY = {"TEMP", "TEMPORARY", "LOCAL TEMPORARY", "GLOBAL TEMPORARY"};
+
     private static final Pattern HARMLESS_SETTING = Pattern.compile("(?i)search_path|schema|\\w+_timeout|client_\\w+|"
             + "check_function_bodies|xmloption|row_security|default_(tablespace|table_access_method|with_oids)|"
             + "(maintenance_)?work_mem|application_name|mode");
@@ -71,6 +73,11 @@ final class Statements {
         return words.sees(WITHOUT_EFFECT);
     }
 
+    /** Reads the words CREATE TEMP TABLE, and returns whether a statement begins with them. */
+    static boolean acceptTemporaryTable(Cursor words) {
+        return words.accept("CREATE") && words.accept(TEMPORARY) && words.accept("TABLE");
+    }
+
     void run(String sql) throws SQLException {
         Cursor words = new Cursor(sql);
         if (words.accept("CREATE")) {
@@ -97,7 +104,7 @@ final class Statements {
 
     private void create(Cursor words, String sql) throws SQLException {
         boolean replaces = words.accept("OR REPLACE");
-        String lifetime = words.accept("TEMP", "TEMPORARY", "LOCAL TEMPORARY", "GLOBAL TEMPORARY") ? "TEMP " : "";
+        String lifetime = words.accept(TEMPORARY) ? "TEMP " : "";
         words.accept("UNLOGGED", "MEMORY", "CACHED");
         if (words.accept("TABLE")) {
             createTable(words, lifetime + "TABLE");

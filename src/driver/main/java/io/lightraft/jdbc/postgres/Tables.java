@@ -69,6 +69,9 @@ final class Tables {
             body.group();
         }
         body.accept("WITHOUT OIDS");
+        if (!kind.equals("TABLE")) {
+            body.accept("ON COMMIT DROP"); // as all TEMP tables are
+        }
         if (body.accept("TABLESPACE")) {
             body.word();
         }

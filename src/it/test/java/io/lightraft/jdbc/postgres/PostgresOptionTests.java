@@ -20,7 +20,9 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLSyntaxErrorException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import liquibase.Liquibase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
@@ -140,6 +142,39 @@ class PostgresOptionTests {
 
         assertThat(column("SELECT name FROM sqlite_schema WHERE name NOT LIKE 'sqlite%'"))
                 .isEmpty();
+    }
+
+    @Test
+    void aJobCopiesRowsToATemporaryTableWithParametersAndIndexesIt() throws SQLException {
+        db.execute("CREATE TABLE t(id int PRIMARY KEY, price numeric(5,2), day date)");
+        db.execute("INSERT INTO t VALUES(1, 1.50, '2024-01-01'), (2, 2.50, '2024-01-01'), (3, 2.50, '2025-01-01')");
+        connection.setAutoCommit(false);
+
+        db.update(
+                "CREATE TEMPORARY TABLE old ON COMMIT DROP AS SELECT id, price::text AS shown FROM t"
+                        + " WHERE price * 2 > ? AND day < ?",
+                new BigDecimal("3.00"),
+                LocalDate.of(2024, 1, 2));
+        db.execute("CREATE INDEX ON old(id)");
+
+        assertThat(column("SELECT id || ' ' || shown FROM old")).containsExactly("2 2.50");
+        assertThatThrownBy(() -> db.execute("ALTER TABLE old ADD n int")).hasMessageContaining("TEMP table");
+    }
+
+    @Test
+    void othersWriteWhileAJobFillsATemporaryTable() throws SQLException {
+        db.execute("CREATE TABLE t(id int PRIMARY KEY)");
+        connection.setAutoCommit(false);
+        db.execute("CREATE TEMP TABLE staged(id int) ON COMMIT DROP; INSERT INTO staged VALUES(1)");
+
+        try (Connection other = node.connect(OPTION)) {
+            CompletableFuture.runAsync(() -> template(other).update("INSERT INTO t VALUES(2)"))
+                    .join();
+        }
+        db.update("INSERT INTO t SELECT id FROM staged");
+        connection.commit();
+
+        assertThat(column("SELECT id FROM t ORDER BY id")).containsExactly("1", "2");
     }
 
     @Test

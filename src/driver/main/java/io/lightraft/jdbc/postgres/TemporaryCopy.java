@@ -1,0 +1,31 @@
+package io.lightraft.jdbc.postgres;
+
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.text.ParsedSql;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * A CREATE TEMP TABLE … AS. Unlike other DDL it stays one statement, so that its query can have parameters.
+ *
+ * @param head SQLite's words before the query
+ */
+record TemporaryCopy(String head, String query) {
+
+    static Optional<TemporaryCopy> of(ParsedSql sql) throws SQLException {
+        if (!sql.firstWord().equals("CREATE") || sql.mayCallSequences()) {
+            return Optional.empty();
+        }
+        Cursor words = new Cursor(sql.text());
+        if (!Statements.acceptTemporaryTable(words)) {
+            return Optional.empty();
+        }
+        String ifMissing = words.accept("IF NOT EXISTS") ? "IF NOT EXISTS " : "";
+        String head = "CREATE TEMP TABLE " + ifMissing + quote(words.name()) + " AS ";
+        words.accept("ON COMMIT DROP");
+        return words.accept("AS") && !words.sees("(")
+                ? Optional.of(new TemporaryCopy(head, words.rest()))
+                : Optional.empty();
+    }
+}
