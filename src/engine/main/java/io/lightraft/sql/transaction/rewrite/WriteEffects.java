@@ -43,6 +43,8 @@ public final class WriteEffects {
     private final Set<String> searchedByTriggers = new TreeSet<>();
     /** The tables that the queries in its triggers name. */
     private final Set<String> queriedByTriggers = new HashSet<>();
+    /** Those of them whose values may end up in another table. */
+    private final Set<String> copiedByTriggers = new HashSet<>();
     /** The tables in which it may have to change rows that it has not reported before, as a cascade does. */
     private final Set<String> withOpenReach = new HashSet<>();
 
@@ -181,15 +183,15 @@ public final class WriteEffects {
     }
 
     /**
-     * Returns the tables in which a replay may keep its triggers to the rows of the first run. There are none if the
-     * triggers also query one that they search: they might copy a new row, and then not delete it.
+     * Returns the tables in which a replay may keep its triggers to the rows of the first run. There are none if a new row
+     * could still affect another table: it might be copied, and then not be deleted.
      */
     public Set<String> withLimitableReach() {
-        Set<String> tables = new TreeSet<>();
-        if (!triggersSkipRows && !mayFailPartly && Collections.disjoint(queriedByTriggers, searchedByTriggers)) {
-            tables.addAll(searchedByTriggers);
-            List.of(insertedByTriggers, withOpenReach, withReplacedRows, unobserved)
-                    .forEach(tables::removeAll);
+        Set<String> tables = new TreeSet<>(searchedByTriggers);
+        List.of(insertedByTriggers, withOpenReach, withReplacedRows, unobserved).forEach(tables::removeAll);
+        Set<String> passedOn = tables.equals(searchedByTriggers) ? copiedByTriggers : queriedByTriggers;
+        if (triggersSkipRows || mayFailPartly || !Collections.disjoint(passedOn, searchedByTriggers)) {
+            tables.clear();
         }
         return tables;
     }
@@ -467,14 +469,19 @@ public final class WriteEffects {
 
         /** @param owner the table that the write's trigger is on */
         private void noteSearch(WriteText write, String owner) throws SQLException {
-            queriedByTriggers.addAll(schema.tablesNamedIn(write.queries()));
+            Set<String> queried = new HashSet<>(schema.tablesNamedIn(write.queries()));
             TableShape table = schema.table(write.table).orElse(null);
             if (write.verb == Verb.INSERT) {
                 insertedByTriggers.add(write.table);
             } else if (table == null) { // of a view, it reads the rows
-                queriedByTriggers.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
+                queried.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
             } else if (!write.table.equals(owner) || !write.findsRowOfTrigger(table)) {
                 searchedByTriggers.add(write.table);
+            }
+            queriedByTriggers.addAll(queried);
+            if (write.verb != Verb.DELETE || table == null) {
+                queried.remove(write.table);
+                copiedByTriggers.addAll(queried);
             }
         }
 

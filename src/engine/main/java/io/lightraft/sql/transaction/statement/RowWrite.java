@@ -715,7 +715,9 @@ final class RowWrite {
             return Set.of();
         }
         Set<String> limited = effects.withLimitableReach();
-        limited.removeIf(name -> !record.reach().canNameRowsIn(name));
+        if (!limited.stream().allMatch(record.reach()::canNameRowsIn)) {
+            limited.clear(); // what it does in the others may follow from such rows
+        }
         List<ReachedRows> reach = new ArrayList<>();
         for (String name : limited) {
             String spelled = record.planner(connection)
