@@ -635,6 +635,14 @@ public final class TransactionRecord {
         return recovery == null && (isReplayable() || !connection.hasChangedSchema());
     }
 
+    /** See {@link TriggerReach}. A request that commits by itself needs no limit, and may run at another time. */
+    public boolean canLimitTriggers(TransactionConnection connection) {
+        return connection.rules().limitsReachOfTriggers()
+                && canPinRowids(connection)
+                && !isOneStatement
+                && !followsClock;
+    }
+
     /** Whether a write has pinned that rowid. The table is spelled as in the schema. */
     boolean hasPinned(String table, long rowid) {
         return unstable.numbering(AsciiCase.lower(table)).keySet().stream()

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.command.ReachedRows;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -18,17 +19,16 @@ public final class TriggerReach {
     /** By the positions of the writes in the log. */
     private final NavigableMap<Integer, List<ReachedRows>> writes = new TreeMap<>();
 
-    private final Set<String> withRowsOfTriggers = new HashSet<>();
+    private final Set<String> open = new HashSet<>();
     private long bytes;
 
-    /** Notes tables to which a trigger adds rows. Those may have other rowids in a replay. */
-    public void noteInsertsInto(Set<String> tables) {
-        withRowsOfTriggers.addAll(tables);
+    /** Notes tables that a trigger adds rows to, queries, or changes without a limit. Later ones get no limit there. */
+    public void leaveOpen(Set<String> tables) {
+        open.addAll(tables);
     }
 
-    /** Whether the rowids that a write reaches in a table name the same rows in each replay. */
-    public boolean canNameRowsIn(String table) {
-        return !withRowsOfTriggers.contains(table);
+    public boolean canLimit(Set<String> tables) {
+        return Collections.disjoint(open, tables);
     }
 
     public void add(int position, List<ReachedRows> reached) {

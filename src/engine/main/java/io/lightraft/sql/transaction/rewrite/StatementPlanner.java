@@ -132,7 +132,7 @@ public final class StatementPlanner {
         Stream<String> views = cache.catalog.objectsNamedIn(results).stream()
                 .filter(object -> object.type() == SchemaObject.Type.VIEW)
                 .map(SchemaObject::sql);
-        if (Stream.concat(Stream.of(results), views).anyMatch(RANDOM_FUNCTION.asPredicate())
+        if (Stream.concat(Stream.of(results), views).anyMatch(StatementPlanner::mayDrawRandomNumbers)
                 || !Collections.disjoint(tablesNamedIn(results, cache.catalog), effects.writtenByTriggers())) {
             return Optional.empty();
         }
@@ -241,6 +241,10 @@ public final class StatementPlanner {
             }
         }
         return true;
+    }
+
+    static boolean mayDrawRandomNumbers(String sql) {
+        return RANDOM_FUNCTION.matcher(sql).find();
     }
 
     /** Whether some SQL could tell JSON from the same text. */

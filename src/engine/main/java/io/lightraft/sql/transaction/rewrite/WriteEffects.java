@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What a write may do, with its triggers and foreign key actions, judged by their texts. It errs towards too much. Tables
@@ -41,12 +42,13 @@ public final class WriteEffects {
     private final Set<String> insertedByTriggers = new HashSet<>();
     /** The tables in which its triggers look for rows to update or delete. */
     private final Set<String> searchedByTriggers = new TreeSet<>();
-    /** The tables that the queries in its triggers name. */
+
     private final Set<String> queriedByTriggers = new HashSet<>();
-    /** Those of them whose values may end up in another table. */
-    private final Set<String> copiedByTriggers = new HashSet<>();
-    /** The tables in which it may have to change rows that it has not reported before, as a cascade does. */
-    private final Set<String> withOpenReach = new HashSet<>();
+    private final Set<String> cascadedTo = new HashSet<>();
+    /** The tables and views whose triggers it may set off. */
+    private final Set<String> withTriggers = new HashSet<>();
+    /** The tables in which it may meet rows that the update hook doesn't name. */
+    private final Set<String> withUnnamedRows = new HashSet<>();
 
     private final Set<String> namedInOwnTriggers = new HashSet<>();
     private Optional<Set<String>> onlyColumns = Optional.empty();
@@ -59,6 +61,8 @@ public final class WriteEffects {
     private boolean mayFailPartly;
     private boolean triggersAffectRowids;
     private boolean othersAffectOwnTable;
+    /** Whether a query, a count or a random number may affect the condition of a trigger, or its UPDATE or DELETE. */
+    private boolean triggersAreSteered;
 
     private WriteEffects() {}
 
@@ -182,26 +186,33 @@ public final class WriteEffects {
         return insertedByTriggers;
     }
 
-    /**
-     * Returns the tables in which a replay may keep its triggers to the rows of the first run. There are none if a new row
-     * could still affect another table: it might be copied, and then not be deleted.
-     */
-    public Set<String> withLimitableReach() {
-        Set<String> tables = new TreeSet<>(searchedByTriggers);
-        List.of(insertedByTriggers, withOpenReach, withReplacedRows, unobserved).forEach(tables::removeAll);
-        Set<String> passedOn = tables.equals(searchedByTriggers) ? copiedByTriggers : queriedByTriggers;
-        if (triggersSkipRows || mayFailPartly || !Collections.disjoint(passedOn, searchedByTriggers)) {
-            tables.clear();
-        }
+    /** Returns the tables in which its triggers add rows, or look for some. */
+    public Set<String> withRowsOfTriggers() {
+        Set<String> tables = new HashSet<>(insertedByTriggers);
+        tables.addAll(searchedByTriggers);
         return tables;
     }
 
-    /** Whether its triggers write the same to these tables in each replay, if they are kept to the same rows there. */
-    public boolean dependsOnlyOnRowsIn(Set<String> limited) {
-        return queriedByTriggers.isEmpty()
-                && !othersAffectOwnTable
-                && limited.containsAll(searchedByTriggers)
-                && insertedByTriggers.stream().allMatch(this::onlyAppendsTo);
+    /** Returns the tables that the queries in its triggers name. */
+    public Set<String> queriedByTriggers() {
+        return queriedByTriggers;
+    }
+
+    /**
+     * Returns the tables in which its triggers update or delete rows, if those rows and their values follow from locked rows
+     * alone. A replay may then skip all others. Otherwise there are none, as it could skip a row that it needs, or only a
+     * part of what a new row sets off.
+     */
+    public Set<String> withLimitableReach() {
+        Set<String> unforeseen = new HashSet<>(insertedByTriggers);
+        List.of(cascadedTo, withReplacedRows).forEach(unforeseen::addAll);
+        boolean isLimitable = !triggersAreSteered
+                && !triggersSkipRows
+                && !mayFailPartly
+                && Collections.disjoint(withTriggers, unforeseen)
+                && Stream.of(unforeseen, queriedByTriggers, withUnnamedRows, withMovedRows, unobserved)
+                        .allMatch(tables -> Collections.disjoint(tables, searchedByTriggers));
+        return isLimitable ? searchedByTriggers : Set.of();
     }
 
     /** Whether it has triggers or foreign key actions, or writes a virtual table. */
@@ -350,7 +361,7 @@ public final class WriteEffects {
             }
             boolean maySkipRows = change.resolution.equals("ignore") || table.hidesConflicts();
             if (maySkipRows || !table.reportsRows() || !table.rowidNames().contains("rowid")) {
-                withOpenReach.add(change.table);
+                withUnnamedRows.add(change.table);
             }
             boolean movesRows = table.isKeyAmong(change.assigned);
             if (movesRows) {
@@ -385,7 +396,7 @@ public final class WriteEffects {
                         && tokens.areAt(at, "ON", parent.verb.name())
                         && tokens.isAnyAt(at + 2, "CASCADE", "SET")) {
                     passesOn = true;
-                    withOpenReach.add(name);
+                    cascadedTo.add(name);
                     othersAffectOwnTable |= name.equals(target);
                     Set<String> columns =
                             schema.table(name).map(TableShape::referringColumns).orElse(Set.of());
@@ -421,7 +432,7 @@ public final class WriteEffects {
             }
             passesOn = true;
             notOnlyAppendedTo.add(change.table);
-
+            withTriggers.add(change.table);
             if (tokens.hasSubquery(on, end) || tokens.find(on, end, "FROM") < end) {
                 triggersRead = true;
                 readByTriggers.addAll(
@@ -448,6 +459,7 @@ public final class WriteEffects {
                                             begin + 1, "INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "VALUES",
                                             "WITH"));
             noteQuery(trigger, on + 2, at);
+            triggersAreSteered |= mayVary(trigger, on + 2, at);
             while (at < end) {
                 int semicolon = tokens.find(at, end, i -> tokens.get(i).kind() == Token.Kind.SEMICOLON);
                 String statement = trigger.cut(at, semicolon).sql();
@@ -469,20 +481,26 @@ public final class WriteEffects {
 
         /** @param owner the table that the write's trigger is on */
         private void noteSearch(WriteText write, String owner) throws SQLException {
-            Set<String> queried = new HashSet<>(schema.tablesNamedIn(write.queries()));
-            TableShape table = schema.table(write.table).orElse(null);
+            queriedByTriggers.addAll(schema.tablesNamedIn(write.queries()));
             if (write.verb == Verb.INSERT) {
                 insertedByTriggers.add(write.table);
-            } else if (table == null) { // of a view, it reads the rows
-                queried.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
+                return;
+            }
+            TableShape table = schema.table(write.table).orElse(null);
+            triggersAreSteered |= table == null // of a view, it reads the rows
+                    || !write.queries().isEmpty()
+                    || mayVary(write.source, write.afterTarget, write.tokens.size());
+            if (table == null) {
+                queriedByTriggers.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
             } else if (!write.table.equals(owner) || !write.findsRowOfTrigger(table)) {
                 searchedByTriggers.add(write.table);
             }
-            queriedByTriggers.addAll(queried);
-            if (write.verb != Verb.DELETE || table == null) {
-                queried.remove(write.table);
-                copiedByTriggers.addAll(queried);
-            }
+        }
+
+        private boolean mayVary(SourceText text, int from, int to) {
+            return text.tokens.hasSubquery(from, to)
+                    || !Collections.disjoint(text.tokens.names(from, to), WritePlanner.COUNT_FUNCTIONS)
+                    || StatementPlanner.mayDrawRandomNumbers(text.cut(from, to).sql());
         }
 
         private void noteQuery(SourceText trigger, int from, int to) {

@@ -700,7 +700,7 @@ final class RowWrite {
             WrittenRows rows = writtenRows(trial, own);
             effects.emptied().forEach(rows::fix); // it keeps others out of those already
             Map<String, UnstableWrites.Table> tables = unstableTables(trial, ofTriggers, Set.of());
-            if (!isGuarded && effects.dependsOnlyOnRowsIn(limited)) {
+            if (!isGuarded) {
                 limited.forEach(name -> tables.computeIfPresent(name, (same, table) -> table.withoutGuards()));
             }
             record.unstable().add(position, rows, tables);
@@ -711,13 +711,14 @@ final class RowWrite {
     private Set<String> limitReach(Trial trial, int position) throws SQLException {
         TransactionConnection connection = trial.run().connection();
         WriteEffects effects = trial.plan().effects();
-        if (!effects.passesOn() || !connection.rules().limitsReachOfTriggers() || !record.canPinRowids(connection)) {
+        if (!effects.passesOn()) {
             return Set.of();
         }
-        Set<String> limited = effects.withLimitableReach();
-        if (!limited.stream().allMatch(record.reach()::canNameRowsIn)) {
-            limited.clear(); // what it does in the others may follow from such rows
-        }
+        Set<String> limitable = effects.withLimitableReach();
+        boolean canLimit = record.canLimitTriggers(connection)
+                && !trial.plan().searchesView()
+                && record.reach().canLimit(limitable);
+        Set<String> limited = canLimit ? limitable : Set.of();
         List<ReachedRows> reach = new ArrayList<>();
         for (String name : limited) {
             String spelled = record.planner(connection)
@@ -730,7 +731,8 @@ final class RowWrite {
         if (!reach.isEmpty()) {
             record.reach().add(position, reach);
         }
-        record.reach().noteInsertsInto(effects.insertedByTriggers());
+        record.reach().leaveOpen(effects.queriedByTriggers());
+        record.reach().leaveOpen(limited.isEmpty() ? effects.withRowsOfTriggers() : effects.insertedByTriggers());
         return limited;
     }
 
