@@ -35,7 +35,7 @@ enum PlantedRowLockBug {
     A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY(
             "rows/WriteLocks.java", "!isOwn || !locksNewRowsLast", "isOwn && !locksNewRowsLast", "triggers that count"),
     A_TRIGGER_REACHES_LATER_ROWS(
-            "statement/RowWrite.java", "if (!reach.isEmpty())", "if (reach.size() > 9)", "triggers that search"),
+            "replay/TriggerReach.java", "writes.put(position, reached);", "", "triggers that search"),
     LISTED_ROWS_ARE_NOT_COMPARED(
             "replay/RowListing.java",
             "ran(replacement.position, written.hash(before, touched, planner, rows))",

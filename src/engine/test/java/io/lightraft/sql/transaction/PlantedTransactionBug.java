@@ -155,9 +155,9 @@ enum PlantedTransactionBug {
             "transaction.RowLockTests#replays"),
     A_REPLAYED_TRIGGER_LOCKS_NOTHING(
             "transaction/replay/Replayer.java",
-            "lockAgain(passesOn.get(), touched, sql);",
-            "return result;",
-            "transaction.RowLockTests#replays"),
+            "lockAgain(write.passesOn.get(), run.touched, write.sql);",
+            "return run.result;",
+            "transaction.RowLockTests#rowsThatOnlyAReplayFinds"),
     A_WRITE_WITHOUT_EFFECT_IS_RECORDED(
             "transaction/statement/RowWrite.java",
             "trial.hasWritten() || attempt.logsEverything()",

@@ -179,12 +179,8 @@ public final class GroupCheck {
                 } else {
                     replayer.replayAll();
                 }
-            } catch (RowsTakenException e) {
-                member.outcome().completeExceptionally(e);
-                return undo(shared);
             } catch (ConflictException e) {
-                stats.conflict(e.conflict());
-                member.outcome().complete(List.of(e.conflict().ofConcurrent()));
+                turnAway(member, e);
                 return undo(shared);
             } catch (TransactionEndedException e) {
                 member.outcome().completeExceptionally(e);
@@ -194,6 +190,15 @@ public final class GroupCheck {
         }
         pass(member, record);
         return true;
+    }
+
+    private void turnAway(GroupCommit.Member member, ConflictException cause) {
+        if (cause instanceof RowsTakenException) {
+            member.outcome().completeExceptionally(cause);
+        } else {
+            stats.conflict(cause.conflict());
+            member.outcome().complete(List.of(cause.conflict().ofConcurrent()));
+        }
     }
 
     private void pass(GroupCommit.Member member, TransactionRecord record) {

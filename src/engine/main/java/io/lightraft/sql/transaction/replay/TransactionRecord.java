@@ -29,6 +29,7 @@ import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import io.lightraft.sql.transaction.rows.CommittedRows;
 import io.lightraft.sql.transaction.rows.RowHashes;
 import io.lightraft.sql.transaction.rows.RowSource;
+import io.lightraft.sql.transaction.rows.TouchedRows;
 import io.lightraft.sql.transaction.rows.WriteLocks;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -592,7 +593,7 @@ public final class TransactionRecord {
         return unstable;
     }
 
-    public TriggerReach reach() {
+    TriggerReach reach() {
         return reach;
     }
 
@@ -635,12 +636,15 @@ public final class TransactionRecord {
         return recovery == null && (isReplayable() || !connection.hasChangedSchema());
     }
 
-    /** See {@link TriggerReach}. A request that commits by itself needs no limit, and may run at another time. */
-    public boolean canLimitTriggers(TransactionConnection connection) {
-        return connection.rules().limitsReachOfTriggers()
+    /** See {@link TriggerReach#add}, for the write that is added next. */
+    public Set<String> noteReach(WritePlan plan, TouchedRows touched, TransactionConnection connection)
+            throws SQLException {
+        // A request that commits by itself needs no limit, and its replay may run at another time.
+        boolean mayLimit = connection.rules().limitsReachOfTriggers()
                 && canPinRowids(connection)
                 && !isOneStatement
                 && !followsClock;
+        return reach.add(nextPosition(), plan, touched, planner(connection), mayLimit);
     }
 
     /** Whether a write has pinned that rowid. The table is spelled as in the schema. */

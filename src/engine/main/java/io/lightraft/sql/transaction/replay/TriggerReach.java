@@ -1,6 +1,12 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.command.ReachedRows;
+import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.WriteEffects;
+import io.lightraft.sql.transaction.rewrite.WritePlan;
+import io.lightraft.sql.transaction.rows.TouchedRows;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -12,28 +18,42 @@ import java.util.TreeMap;
  * The rows that the triggers of a transaction's writes have updated or deleted. A replay that reaches others is repeated
  * with these as its limit, so that a trigger leaves alone what was committed after its statement. Not thread-safe.
  */
-public final class TriggerReach {
+final class TriggerReach {
 
     private static final int BYTES_PER_TABLE = 120;
 
     /** By the positions of the writes in the log. */
     private final NavigableMap<Integer, List<ReachedRows>> writes = new TreeMap<>();
 
+    /** The tables that a trigger has added rows to, queried, or changed without a limit. Later ones get none there. */
     private final Set<String> open = new HashSet<>();
+
     private long bytes;
 
-    /** Notes tables that a trigger adds rows to, queries, or changes without a limit. Later ones get no limit there. */
-    public void leaveOpen(Set<String> tables) {
-        open.addAll(tables);
-    }
-
-    public boolean canLimit(Set<String> tables) {
-        return Collections.disjoint(open, tables);
-    }
-
-    public void add(int position, List<ReachedRows> reached) {
+    /**
+     * Notes a write that has just run, and returns the tables in which a replay reaches no other rows.
+     *
+     * @param mayLimit false if its transaction can't have limits
+     */
+    Set<String> add(int position, WritePlan plan, TouchedRows touched, StatementPlanner planner, boolean mayLimit)
+            throws SQLException {
+        WriteEffects effects = plan.effects();
+        Set<String> limitable = effects.withLimitableReach();
+        boolean isLimited =
+                mayLimit && !limitable.isEmpty() && !plan.searchesView() && Collections.disjoint(open, limitable);
+        open.addAll(effects.queriedByTriggers());
+        open.addAll(isLimited ? effects.insertedByTriggers() : effects.withRowsOfTriggers());
+        if (!isLimited) {
+            return Set.of();
+        }
+        List<ReachedRows> reached = new ArrayList<>();
+        for (String name : limitable) {
+            String spelled = planner.table(name).orElseThrow().definition().name();
+            reached.add(new ReachedRows(spelled, touched.rowidsIn(spelled)));
+        }
         writes.put(position, reached);
         bytes += bytesOf(reached);
+        return limitable;
     }
 
     List<ReachedRows> at(int position) {

@@ -3,7 +3,6 @@ package io.lightraft.sql.transaction.statement;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
-import io.lightraft.sql.command.ReachedRows;
 import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
@@ -694,7 +693,9 @@ final class RowWrite {
                     .map(run -> new UnstableWrites.FirstRun(ExpectedResult.of(run.result()), trial.knowsOwnRows()));
             record.unstable().addGuarded(position, tables, first);
         }
-        Set<String> limited = limitReach(trial, position);
+        Set<String> limited = effects.passesOn()
+                ? record.noteReach(trial.plan(), trial.touched(), trial.run().connection())
+                : Set.of();
         Set<String> ofTriggers = unstableTablesOfTriggers(trial, own);
         if (isGuarded || !ofTriggers.isEmpty()) {
             WrittenRows rows = writtenRows(trial, own);
@@ -705,35 +706,6 @@ final class RowWrite {
             }
             record.unstable().add(position, rows, tables);
         }
-    }
-
-    /** Notes the rows that its triggers have reached, and returns the tables in which a replay reaches no others. */
-    private Set<String> limitReach(Trial trial, int position) throws SQLException {
-        TransactionConnection connection = trial.run().connection();
-        WriteEffects effects = trial.plan().effects();
-        if (!effects.passesOn()) {
-            return Set.of();
-        }
-        Set<String> limitable = effects.withLimitableReach();
-        boolean canLimit = record.canLimitTriggers(connection)
-                && !trial.plan().searchesView()
-                && record.reach().canLimit(limitable);
-        Set<String> limited = canLimit ? limitable : Set.of();
-        List<ReachedRows> reach = new ArrayList<>();
-        for (String name : limited) {
-            String spelled = record.planner(connection)
-                    .table(name)
-                    .orElseThrow()
-                    .definition()
-                    .name();
-            reach.add(new ReachedRows(spelled, trial.touched().rowidsIn(spelled)));
-        }
-        if (!reach.isEmpty()) {
-            record.reach().add(position, reach);
-        }
-        record.reach().leaveOpen(effects.queriedByTriggers());
-        record.reach().leaveOpen(limited.isEmpty() ? effects.withRowsOfTriggers() : effects.insertedByTriggers());
-        return limited;
     }
 
     private Map<String, UnstableWrites.Table> unstableTables(Trial trial, Set<String> written, Set<String> read)
