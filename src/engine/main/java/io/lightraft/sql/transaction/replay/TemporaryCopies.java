@@ -36,7 +36,7 @@ public record TemporaryCopies(List<Source> sources) {
         return of(sources.stream().map(source -> new Source(source.table, source.index, Optional.empty())));
     }
 
-    /** Forgets a copy that each replay makes anew. */
+    /** Forgets a copy that each replay makes again. */
     public TemporaryCopies without(TableCopy copy) {
         return of(sources.stream().filter(source -> !source.repeatable.equals(Optional.of(copy))));
     }
