@@ -8,8 +8,9 @@ import io.lightraft.sql.transaction.rows.TouchedRows;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,8 +26,11 @@ final class TriggerReach {
     /** By the positions of the writes in the log. */
     private final NavigableMap<Integer, List<ReachedRows>> writes = new TreeMap<>();
 
-    /** The tables that a trigger has added rows to, queried, or changed without a limit. Later ones get none there. */
-    private final Set<String> open = new HashSet<>();
+    /** The tables that triggers have queried, with the position of the first such write. */
+    private final Map<String, Integer> queried = new HashMap<>();
+
+    /** The same for those in which a replay of triggers may leave other rows or values, which steer later triggers. */
+    private final Map<String, Integer> varying = new HashMap<>();
 
     private long bytes;
 
@@ -39,10 +43,15 @@ final class TriggerReach {
             throws SQLException {
         WriteEffects effects = plan.effects();
         Set<String> limitable = effects.withLimitableReach();
-        boolean isLimited =
-                mayLimit && !limitable.isEmpty() && !plan.searchesView() && Collections.disjoint(open, limitable);
-        open.addAll(effects.queriedByTriggers());
-        open.addAll(isLimited ? effects.insertedByTriggers() : effects.withRowsOfTriggers());
+        boolean isLimited = mayLimit
+                && !limitable.isEmpty()
+                && !plan.searchesView()
+                && Collections.disjoint(queried.keySet(), limitable)
+                && Collections.disjoint(varying.keySet(), limitable)
+                && Collections.disjoint(varying.keySet(), effects.withTriggers());
+        effects.queriedByTriggers().forEach(table -> queried.putIfAbsent(table, position));
+        (isLimited ? effects.insertedByTriggers() : effects.varyingInReplays())
+                .forEach(table -> varying.putIfAbsent(table, position));
         if (!isLimited) {
             return Set.of();
         }
@@ -61,6 +70,8 @@ final class TriggerReach {
     }
 
     void rollBack(int logEnd) {
+        queried.values().removeIf(position -> position >= logEnd);
+        varying.values().removeIf(position -> position >= logEnd);
         while (!writes.isEmpty() && writes.lastKey() >= logEnd) {
             bytes -= bytesOf(writes.pollLastEntry().getValue());
         }

@@ -45,7 +45,6 @@ public final class WriteEffects {
 
     private final Set<String> queriedByTriggers = new HashSet<>();
     private final Set<String> cascadedTo = new HashSet<>();
-    /** The tables and views whose triggers it may set off. */
     private final Set<String> withTriggers = new HashSet<>();
     /** The tables in which it may meet rows that the update hook doesn't name. */
     private final Set<String> withUnnamedRows = new HashSet<>();
@@ -182,15 +181,18 @@ public final class WriteEffects {
         return onlyAppendsTo(table) && !writtenIndirectly.contains(table) && !triggersRead && !othersAffectOwnTable;
     }
 
+    /** Returns the tables and views whose triggers it may set off. */
+    public Set<String> withTriggers() {
+        return withTriggers;
+    }
+
     public Set<String> insertedByTriggers() {
         return insertedByTriggers;
     }
 
-    /** Returns the tables in which its triggers add rows, or look for some. */
-    public Set<String> withRowsOfTriggers() {
-        Set<String> tables = new HashSet<>(insertedByTriggers);
-        tables.addAll(searchedByTriggers);
-        return tables;
+    /** Returns the tables in which a replay without a limit may leave other rows or values. */
+    public Set<String> varyingInReplays() {
+        return triggersAreSteered || !searchedByTriggers.isEmpty() ? writtenByTriggers : insertedByTriggers;
     }
 
     /** Returns the tables that the queries in its triggers name. */
@@ -440,8 +442,8 @@ public final class WriteEffects {
             }
             Set<String> names = tokens.names(on, end);
             mayRollBack |= names.contains("rollback");
-            mayFailPartly |= names.contains("fail");
-            triggersSkipRows |= names.containsAll(List.of("raise", "ignore"));
+            mayFailPartly |= raises(tokens, "FAIL");
+            triggersSkipRows |= raises(tokens, "IGNORE");
             if (change.cause == Cause.STATEMENT) {
                 namedInOwnTriggers.addAll(names);
             }
@@ -477,6 +479,11 @@ public final class WriteEffects {
                 }
                 at = semicolon + 1;
             }
+        }
+
+        private static boolean raises(Tokens trigger, String action) {
+            return IntStream.range(0, trigger.size())
+                    .anyMatch(at -> trigger.areAt(at, "RAISE") && trigger.areAt(at + 2, action));
         }
 
         /** @param owner the table that the write's trigger is on */
