@@ -4,7 +4,9 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -22,6 +24,20 @@ public final class LargeFiles {
     public static void syncIfDue(Path file, long bytesBefore, long bytes) throws IOException {
         if (bytes / BYTES_PER_SYNC > bytesBefore / BYTES_PER_SYNC) {
             Disks.sync(file);
+        }
+    }
+
+    /**
+     * Empties a file piece by piece, if it exists. Deleting gigabytes at once can keep a disk from syncing for seconds.
+     * Nobody else may have the file open.
+     */
+    public static void empty(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            for (long bytes = channel.size(); bytes > 0; bytes = channel.size()) {
+                channel.truncate(Math.max(0, bytes - BYTES_PER_SYNC));
+            }
+        } catch (NoSuchFileException e) {
+            // There is nothing to free.
         }
     }
 

@@ -32,6 +32,18 @@ class LargeFilesTests {
     }
 
     @Test
+    void emptyingLeavesNothingAndCreatesNoFile() throws IOException {
+        Path file = Files.write(directory.resolve("copy"), new byte[(33 << 20) + 1]);
+        Path missing = directory.resolve("missing");
+
+        LargeFiles.empty(file);
+        LargeFiles.empty(missing);
+
+        assertThat(file).isEmptyFile();
+        assertThat(missing).doesNotExist();
+    }
+
+    @Test
     void aFileIsSyncedOnceInSixteenMebibytes() {
         Path missing = directory.resolve("missing");
 

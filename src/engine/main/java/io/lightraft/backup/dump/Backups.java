@@ -1,5 +1,6 @@
 package io.lightraft.backup.dump;
 
+import io.lightraft.common.LargeFiles;
 import io.lightraft.sql.SqlEngine;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadOptions;
@@ -84,8 +85,12 @@ public record Backups(SqlEngine engine, SqliteStateMachine machine, Path directo
 
         @Override
         public void close() throws IOException {
-            DatabaseCopies.delete(file);
-            DatabaseCopies.delete(rewritten);
+            try {
+                LargeFiles.empty(file);
+            } finally {
+                DatabaseCopies.delete(file);
+                DatabaseCopies.delete(rewritten);
+            }
         }
     }
 }
