@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 
 /**
@@ -23,8 +24,8 @@ public final class WriteAheadLog {
     /** Less than this is not worth giving back: the log needs that space again soon. */
     private static final long MIN_DISCARDED_BYTES = 16L << 20;
 
-    /** How much of the file is given back at once. A file system may need half a second for a gigabyte. */
-    static final long PIECE_BYTES = 128L << 20;
+    /** How much of the file is given back at once. A disk may need a second for a gigabyte, and syncs nothing meanwhile. */
+    static final long PIECE_BYTES = 32L << 20;
 
     /** Half of a long log. Each checkpoint stops all writes for two syncs, and copies the busiest pages once more. */
     public static final int FRAMES_PER_CHECKPOINT = 4_000;
@@ -123,6 +124,18 @@ public final class WriteAheadLog {
         File log = new File(writer.file() + "-wal");
         long length = log.length();
         return length < MIN_DISCARDED_BYTES ? 0 : shrink(writer, log, keptBytes(writer, length), MIN_DISCARDED_BYTES);
+    }
+
+    /**
+     * Frees further pieces for a while. A trial's write is usually applied next, and to overwrite the trial's frames the
+     * system would have to read each one that has left its cache.
+     */
+    public static void discardRolledBack(WriteConnection writer, Duration time) throws SQLException {
+        long endNanos = System.nanoTime() + time.toNanos();
+        long freed;
+        do {
+            freed = discardRolledBack(writer);
+        } while (freed > 0 && System.nanoTime() - endNanos < 0);
     }
 
     /** Returns how much of a file of this length stays for now: all but one piece, unless the disk is getting full. */

@@ -33,6 +33,7 @@ import io.lightraft.sql.watchdog.StopReason;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -574,7 +575,8 @@ public final class TransactionConnection {
             endStatements();
             writer.rollback();
             if (mayBeLarge()) {
-                WriteAheadLog.discardRolledBack(writer);
+                // Other writers wait meanwhile, so it takes only a small part of the time that they have waited.
+                WriteAheadLog.discardRolledBack(writer, Duration.ofNanos((System.nanoTime() - writesSinceNanos) / 10));
             }
             writing = false;
         } catch (SQLException e) {
