@@ -7,6 +7,7 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.ClusterLimits;
+import io.lightraft.sql.connection.DatabaseHandle;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
@@ -50,6 +51,7 @@ import org.springframework.jdbc.support.JdbcUtils;
 final class OpenDatabase {
 
     private final Path file;
+    private final DatabaseHandle handle;
     private final List<FileUser> users = new CopyOnWriteArrayList<>();
     /** Keeps the file from being replaced while it is copied. A copy holds the read lock. */
     private final ReadWriteLock replaceLock = new ReentrantReadWriteLock();
@@ -73,6 +75,7 @@ final class OpenDatabase {
 
     private OpenDatabase(WriteConnection first) throws SQLException {
         file = first.file();
+        handle = new DatabaseHandle(file);
         use(first, UnaryOperator.identity());
     }
 
@@ -129,6 +132,10 @@ final class OpenDatabase {
 
     Path file() {
         return file;
+    }
+
+    DatabaseHandle handle() {
+        return handle;
     }
 
     ClusterLimits limits() {
@@ -300,7 +307,7 @@ final class OpenDatabase {
         replaceLock.writeLock().lock();
         try {
             users.forEach(FileUser::suspend);
-            closeConnection();
+            closeFile();
             opening.writeLock().lock();
             try {
                 DatabaseCopies.replace(file, other);
@@ -336,13 +343,21 @@ final class OpenDatabase {
             WriteAheadLog.truncate(writer);
         } catch (SQLException | RuntimeException e) {
             try {
-                closeConnection();
+                closeFile();
             } catch (SQLException closing) {
                 e.addSuppressed(closing);
             }
             throw e;
         }
-        closeConnection();
+        closeFile();
+    }
+
+    private void closeFile() throws SQLException {
+        try {
+            closeConnection();
+        } finally {
+            handle.release();
+        }
     }
 
     private void closeConnection() throws SQLException {

@@ -93,7 +93,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(prebuilds);
         applier = new BatchApplier(database, hashes, prebuilds, gate, running);
         backgroundSync = new BackgroundSync(database.file());
-        backgroundCheckpoint = new BackgroundCheckpoint(database.file());
+        backgroundCheckpoint = new BackgroundCheckpoint(database.handle());
         database.addUser(backgroundCheckpoint);
     }
 

@@ -2,6 +2,9 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.common.DaemonThreads;
 import io.lightraft.sql.command.SqlErrors;
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -10,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +31,12 @@ public final class BackgroundCheckpoint implements FileUser {
     /** Lets the writes that have waited go first, as a checkpoint keeps the disk busy, and lets old snapshots end. */
     private static final long DELAY_MILLIS = 1_000;
 
+    /**
+     * SQLite syncs only at the end of a checkpoint. The system would collect gigabytes until then, and each sync of the
+     * Raft log would wait behind those.
+     */
+    private static final long SYNC_INTERVAL_MILLIS = 50;
+
     /** Who makes the next checkpoint. */
     public enum Turn {
         /** The apply worker, when one is due. */
@@ -38,6 +48,7 @@ public final class BackgroundCheckpoint implements FileUser {
     }
 
     private final Path file;
+    private final DatabaseHandle handle;
 
     /** Gives the next turn. It never fails. */
     private CompletableFuture<Turn> attempt = CompletableFuture.completedFuture(Turn.USUAL);
@@ -48,8 +59,9 @@ public final class BackgroundCheckpoint implements FileUser {
     private long framesAtStart;
     private volatile @Nullable SQLException failure;
 
-    public BackgroundCheckpoint(Path file) {
-        this.file = file;
+    public BackgroundCheckpoint(DatabaseHandle handle) {
+        this.handle = handle;
+        file = handle.file();
     }
 
     /** Starts a checkpoint if the log is long, given its frames since the last one. */
@@ -64,13 +76,46 @@ public final class BackgroundCheckpoint implements FileUser {
             framesAtStart = frames;
             CountDownLatch go = new CountDownLatch(1);
             hurry = go;
-            attempt = CompletableFuture.supplyAsync(
-                    () -> checkpoint(go, frames, limits),
-                    task -> DaemonThreads.create("checkpoint-" + file.getFileName(), task)
-                            .start());
+            attempt = withSyncs(start("checkpoint-", () -> checkpoint(go, frames, limits)));
             return Turn.BACKGROUND;
         }
         return next;
+    }
+
+    private CompletableFuture<Turn> start(String name, Supplier<Turn> work) {
+        return CompletableFuture.supplyAsync(
+                work,
+                task -> DaemonThreads.create(name + file.getFileName(), task).start());
+    }
+
+    /** The result waits for the last sync too, which may report a lost write. */
+    private CompletableFuture<Turn> withSyncs(CompletableFuture<Turn> checkpoint) {
+        try {
+            FileChannel channel = handle.channel();
+            return start("checkpoint-sync-", () -> syncUntil(checkpoint, channel));
+        } catch (IOException e) {
+            log.debug("Only SQLite syncs this checkpoint of {}", file, e);
+            return checkpoint;
+        }
+    }
+
+    private Turn syncUntil(CompletableFuture<Turn> checkpoint, FileChannel channel) {
+        while (true) {
+            Turn next = checkpoint
+                    .copy()
+                    .completeOnTimeout(Turn.BACKGROUND, SYNC_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+            if (next != Turn.BACKGROUND) {
+                return next;
+            }
+            try {
+                channel.force(/* metaData= */ false);
+            } catch (ClosedChannelException e) {
+                // The file has been replaced or closed without waiting for this checkpoint.
+            } catch (IOException e) {
+                failure = new SQLException("can't sync " + file + " to disk: " + e, e);
+            }
+        }
     }
 
     private Turn checkpoint(CountDownLatch go, long frames, ClusterLimits limits) {
