@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
+import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
@@ -90,13 +91,12 @@ public final class ReaderPool implements FileUser, AutoCloseable {
         return size;
     }
 
-    StatementAnalyzer analyzer() {
-        return machine.analyzer();
+    PendingWrites pendingWrites() {
+        return machine.pendingWrites();
     }
 
-    /** Returns a number that changes whenever the schema may have changed. */
-    int generation() {
-        return machine.writeGate().generation();
+    StatementAnalyzer analyzer() {
+        return machine.analyzer();
     }
 
     /** An action that uses a reader. */

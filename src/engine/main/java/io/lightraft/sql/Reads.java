@@ -7,6 +7,7 @@ import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.command.Column;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
@@ -51,7 +52,7 @@ final class Reads {
         this.readers = readers;
         this.commands = commands;
         this.work = work;
-        pending = new PendingWrites(readers);
+        pending = readers.pendingWrites();
     }
 
     RequestContext call(Session session, ReadOptions options) {
@@ -93,13 +94,13 @@ final class Reads {
     boolean readUnlessLagging(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Deadline deadline = call.deadline();
         CompletableFuture<ReadPoint> asked = replicator.readPoint(deadline.remaining());
-        if (isOvertakenByLeader(asked, /* index= */ 0, deadline)) {
+        if (isOvertakenByLeader(asked, deadline)) {
             return false;
         }
         ReadPoint point = await(asked, deadline);
-        if (pending.mayAffect(call, point, step.statements())) {
+        if (mustWait(call, point, step)) {
             CompletableFuture<Long> applied = replicator.awaitReadPoint(point, deadline.remaining());
-            if (isOvertakenByLeader(applied, point.index(), deadline)) {
+            if (isOvertakenByLeader(applied, deadline)) {
                 return false;
             }
             await(applied, deadline);
@@ -108,21 +109,21 @@ final class Reads {
         return true;
     }
 
-    /** Waits for a future, unless the leader is seen to have applied an index first. The caller reports any failure. */
-    private boolean isOvertakenByLeader(CompletableFuture<?> future, long index, Deadline deadline) {
+    /** Waits for a future, unless the leader is seen to be ahead of this node first. The caller reports any failure. */
+    private boolean isOvertakenByLeader(CompletableFuture<?> future, Deadline deadline) {
         while (!deadline.hasPassed()) {
             try {
                 future.get(LEADER_CHECK_MILLIS, TimeUnit.MILLISECONDS);
                 return false;
             } catch (TimeoutException e) {
-                if (replicator.isLeaderAhead(index)) {
+                if (replicator.isLeaderAhead()) {
                     return true;
                 }
             } catch (ExecutionException e) { // a node that has lagged for long refuses to wait
                 return e.getCause() instanceof ReplicaException.NoLeader
                         && !deadline.hasPassed()
                         && replicator.quarantine() == null
-                        && replicator.isLeaderAhead(/* index= */ 0);
+                        && replicator.isLeaderAhead();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return false;
@@ -213,7 +214,7 @@ final class Reads {
         return level == ReadLevel.NONE
                 || (level == ReadLevel.AUTO && replicator.isLearner())
                 || (level != ReadLevel.LINEARIZABLE && replicator.isReadyLeader())
-                || replicator.mayReadAtOnce(point -> pending.isKnownNotToAffect(point, query));
+                || replicator.mayReadAtOnce(point -> pending.isKnownNotToAffect(point, query.text()));
     }
 
     private void awaitLevel(RequestContext call, Step step) throws IOException {
@@ -241,9 +242,17 @@ final class Reads {
     private void awaitReadPoint(RequestContext call, Step step) throws IOException {
         Deadline deadline = call.deadline();
         ReadPoint point = await(replicator.readPoint(deadline.remaining()), deadline);
-        if (pending.mayAffect(call, point, step.statements())) {
+        if (mustWait(call, point, step)) {
             await(replicator.awaitReadPoint(point, deadline.remaining()), deadline);
         }
+    }
+
+    private boolean mustWait(RequestContext call, ReadPoint point, Step step) throws IOException {
+        return !point.pending().isEmpty()
+                && pending.mayAffect(
+                        point,
+                        step.statements().stream().map(ParsedStatement::text).toList(),
+                        work -> readers.read(call, reader -> work.apply(reader.connection)));
     }
 
     private void checkFreshness(@Nullable Duration freshness) {

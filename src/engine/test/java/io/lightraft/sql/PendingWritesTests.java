@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.state.CommittedEntry;
+import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,7 +33,7 @@ class PendingWritesTests {
     @BeforeEach
     void open() {
         node = new SingleNode(directory, 2);
-        pending = new PendingWrites(node.readers);
+        pending = node.machine.pendingWrites();
         apply("CREATE TABLE a(v)", "CREATE TABLE b(v)");
     }
 
@@ -51,10 +53,16 @@ class PendingWritesTests {
                 .map(entry -> new ReadPoint.Pending(entry.index(), entry.term(), entry.command()))
                 .toList();
         ReadPoint point = new ReadPoint(entries.get(entries.size() - 1).index(), entries);
-        List<ParsedStatement> statements = ParsedStatement.parse(Statement.of(query));
+        List<SqlText> statements = ParsedStatement.parse(Statement.of(query)).stream()
+                .map(ParsedStatement::text)
+                .toList();
         boolean wasKnownNotTo = pending.isKnownNotToAffect(point, statements.get(0));
 
-        boolean waits = pending.mayAffect(RequestContext.ofNode(TIMEOUT, TIMEOUT), point, statements);
+        boolean waits = pending.mayAffect(
+                point,
+                statements,
+                work -> node.readers.read(
+                        RequestContext.ofNode(TIMEOUT, TIMEOUT), reader -> work.apply(reader.connection)));
 
         assertThat(wasKnownNotTo && waits).as(query).isFalse();
         assertThat(pending.isKnownNotToAffect(point, statements.get(0)))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,5 +41,55 @@ class LaggingFollowerTests {
             }
             cluster.awaitSameIndex(); // for the next test that gets this cluster
         }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void onTheLeaderItWaitsOnlyForWritesToItsOwnTables() throws Exception {
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % ClusterFiles.NODES;
+            int third = (leader + 2) % ClusterFiles.NODES;
+            cluster.http(leader).run("CREATE TABLE t(name)", "CREATE TABLE migrated(name)");
+            cluster.awaitSameIndex();
+
+            try (NcClient client = cluster.nc(follower);
+                    Connection behind = stopApplying(cluster, follower);
+                    Connection alsoBehind = stopApplying(cluster, third)) {
+                cluster.http(leader).run("INSERT INTO t VALUES('newest')");
+                for (int node : new int[] {follower, third}) { // so that neither can take over
+                    LocalCluster.soon()
+                            .until(() -> cluster.http(node)
+                                    .get("/actuator/raft")
+                                    .text()
+                                    .contains("holds a lock"));
+                }
+                try (Connection busy = stopApplying(cluster, leader)) {
+                    assertThat(cluster.http(leader)
+                                    .execute("1s", "INSERT INTO migrated VALUES('committed')")
+                                    .text())
+                            .contains("outcome unknown");
+
+                    client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+                    assertThat(client.ask("SELECT name FROM t;")).contains("newest");
+                    assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
+
+                    client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+                    assertThat(client.ask("SELECT count(*) + 100 FROM t;")).contains("101");
+                    client.type("SELECT name FROM migrated;");
+                }
+                assertThat(client.answer()).contains("committed");
+            }
+            cluster.awaitSameIndex();
+        }
+    }
+
+    /** The node applies nothing until the connection is closed. */
+    private static Connection stopApplying(LocalCluster cluster, int node) throws SQLException {
+        Connection other = DriverManager.getConnection("jdbc:sqlite:" + cluster.files.database(node));
+        try (Statement lock = other.createStatement()) {
+            lock.execute("BEGIN IMMEDIATE");
+        }
+        return other;
     }
 }

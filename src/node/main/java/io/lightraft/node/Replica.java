@@ -319,8 +319,8 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
     }
 
     @Override
-    public boolean isLeaderAhead(long index) {
-        return core.health.appliedByLeader() >= Math.max(index, appliedIndex + 1);
+    public boolean isLeaderAhead() {
+        return core.health.appliedByLeader() > appliedIndex;
     }
 
     @Override

@@ -72,11 +72,8 @@ public interface Replicator<R> {
         return awaitApplied(point.index(), timeout);
     }
 
-    /**
-     * Whether another node leads, and has reported that it has applied the log up to an index, and further than this
-     * node. Never blocks.
-     */
-    default boolean isLeaderAhead(long index) {
+    /** Whether another node leads, and has reported that it has applied more of the log than this one. Never blocks. */
+    default boolean isLeaderAhead() {
         return false;
     }
 

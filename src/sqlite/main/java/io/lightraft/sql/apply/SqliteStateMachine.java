@@ -77,6 +77,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final BackgroundSync backgroundSync;
     private final BackgroundCheckpoint backgroundCheckpoint;
     private final StatementAnalyzer analyzer;
+    private final PendingWrites pendingWrites;
     private volatile Runnable onApplied = () -> {};
 
     private SqliteStateMachine(OpenDatabase database) {
@@ -85,6 +86,7 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         analyzer = new StatementAnalyzer(database.file(), database::limits);
         analyzer.beginGeneration(gate.generation(), database.schemaVersion());
         gate.onGeneration(generation -> analyzer.beginGeneration(generation, database.schemaVersion()));
+        pendingWrites = new PendingWrites(analyzer, gate::generation);
         database.addUser(gate); // first, so that the others resume in the new file's generation
         database.addUser(analyzer);
         database.addUser(hashes);
@@ -205,6 +207,10 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     /** Returns the node's analyzer. Its generations are those of the {@link #writeGate}. */
     public StatementAnalyzer analyzer() {
         return analyzer;
+    }
+
+    public PendingWrites pendingWrites() {
+        return pendingWrites;
     }
 
     public WriteGate writeGate() {

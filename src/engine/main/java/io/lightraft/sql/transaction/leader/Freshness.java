@@ -2,11 +2,16 @@ package io.lightraft.sql.transaction.leader;
 
 import io.lightraft.node.api.Leadership;
 import io.lightraft.node.api.LeaseMode;
+import io.lightraft.node.api.ReadPoint;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.report.WaitReason;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +48,24 @@ final class Freshness {
             awaitLeader(leader.replicator().readIndex(deadline.remaining()), deadline);
             level = Level.CONFIRMED;
         }
+    }
+
+    /** Waits before one query on the committed state, but not for entries that leave its answer as it is. */
+    void awaitFor(SqlText query, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (level != Level.UNKNOWN) {
+            return;
+        }
+        ReadPoint point = awaitLeader(leader.replicator().readPoint(deadline.remaining()), deadline);
+        if (!point.pending().isEmpty()) {
+            PendingWrites pending = leader.machine().pendingWrites();
+            if (!transaction.onCommittedState(
+                    reader -> pending.mayAffect(point, List.of(query), work -> work.apply(reader.sqlite())))) {
+                return; // the next statement may need them
+            }
+            awaitLeader(leader.replicator().awaitReadPoint(point, deadline.remaining()), deadline);
+        }
+        level = Level.CONFIRMED;
     }
 
     boolean hasWaited() {
@@ -158,8 +181,7 @@ final class Freshness {
         }
     }
 
-    private void awaitLeader(CompletableFuture<Long> applied, RequestDeadline deadline)
-            throws TransactionEndedException {
-        transaction.await(WaitReason.LEADER, applied, deadline.remainingWithGrace());
+    private <T> T awaitLeader(CompletableFuture<T> answer, RequestDeadline deadline) throws TransactionEndedException {
+        return transaction.await(WaitReason.LEADER, answer, deadline.remainingWithGrace());
     }
 }

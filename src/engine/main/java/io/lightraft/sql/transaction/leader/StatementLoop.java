@@ -311,7 +311,11 @@ final class StatementLoop {
             accept(transaction.onCommittedState(
                     reader -> timed(() -> new KeyedLockingRead(record, nextRequest()).run(reader, isCurrent))));
         } else {
-            writer.freshness().await(deadline.get());
+            if (record.isEmpty()) {
+                writer.freshness().awaitFor(statements.nextText(), deadline.get());
+            } else {
+                writer.freshness().await(deadline.get());
+            }
             accept(transaction.onCommittedState(reader -> timed(() -> read.run(reader))));
         }
     }

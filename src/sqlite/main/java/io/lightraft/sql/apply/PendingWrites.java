@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.apply;
 
 import io.lightraft.node.api.PendingCache;
 import io.lightraft.node.api.ReadPoint;
@@ -10,13 +10,16 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.connection.SqliteConnections;
-import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.table.CommandParts;
+import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -26,7 +29,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * Decides whether a read has to wait for entries that this node has not applied yet. If they can't affect its
  * answer, that is the same before and after them, so the read is linearizable without waiting. Thread-safe.
  */
-final class PendingWrites {
+public final class PendingWrites {
 
     /** A write is decoded as a whole, in memory that the apply worker may need. A transaction is read bit by bit. */
     private static final int MAX_PARTS_OF_WRITE = 8;
@@ -34,8 +37,13 @@ final class PendingWrites {
     /** A command begins with its format and its type. */
     private static final int HEAD_BYTES = 2;
 
-    private final ReaderPool readers;
+    /** Lends a connection that reads the file, which has the parts of long commands. */
+    public interface Reader<E extends Exception> {
+        CommandWrites lendTo(Function<Connection, CommandWrites> work) throws E;
+    }
+
     private final StatementAnalyzer analyzer;
+    private final IntSupplier generations;
 
     /** What each entry writes in one generation of the schema. */
     private record Known(int generation, PendingCache<CommandWrites> writesByEntry) {
@@ -47,23 +55,23 @@ final class PendingWrites {
     /** Read without a lock. It is changed under this object's, so that only one reader decodes an entry. */
     private volatile Known known = new Known(0);
 
-    PendingWrites(ReaderPool readers) {
-        this.readers = readers;
-        analyzer = readers.analyzer();
+    PendingWrites(StatementAnalyzer analyzer, IntSupplier generations) {
+        this.analyzer = analyzer;
+        this.generations = generations;
     }
 
-    boolean mayAffect(RequestContext call, ReadPoint point, List<ParsedStatement> statements) throws IOException {
+    public <E extends Exception> boolean mayAffect(ReadPoint point, List<SqlText> statements, Reader<E> reader)
+            throws E {
         if (point.pending().isEmpty()) {
             return false;
         }
-        int generation = readers.generation();
+        int generation = generations.getAsInt();
         Optional<CommandWrites> cached = knownWrites(point.pending(), generation);
         CommandWrites writes = cached.isPresent()
                 ? cached.get()
-                : readers.read(call, reader -> writtenBy(point.pending(), reader, generation));
+                : reader.lendTo(connection -> writtenBy(point.pending(), connection, generation));
         return statements.stream()
                 .filter(PendingWrites::readsTheFile)
-                .map(ParsedStatement::text)
                 .anyMatch(query -> writes.tables().isAll()
                         || writes.mayAffect(
                                 query,
@@ -72,15 +80,15 @@ final class PendingWrites {
     }
 
     /** The opposite of {@link #mayAffect}, as far as earlier calls of that have found out. It takes no lock. */
-    boolean isKnownNotToAffect(ReadPoint point, ParsedStatement query) {
+    public boolean isKnownNotToAffect(ReadPoint point, SqlText query) {
         if (point.pending().isEmpty()) {
             return true;
         }
-        int generation = readers.generation();
-        StatementAnalysis analysis = analyzer.cached(generation, Settings.NONE, query.text());
+        int generation = generations.getAsInt();
+        StatementAnalysis analysis = analyzer.cached(generation, Settings.NONE, query);
         return analysis != null
                 && knownWrites(point.pending(), generation)
-                        .filter(writes -> !writes.mayAffect(query.text(), analysis.reads()))
+                        .filter(writes -> !writes.mayAffect(query, analysis.reads()))
                         .isPresent();
     }
 
@@ -101,15 +109,14 @@ final class PendingWrites {
         return Optional.of(all);
     }
 
-    private static boolean readsTheFile(ParsedStatement statement) {
+    private static boolean readsTheFile(SqlText statement) {
         return switch (statement.kind()) {
             case READ, LOCAL_READ -> true;
             case NOTHING, SETTING, REFUSED, WRITE, TEMPORARY, INDEX_BUILD, CONTROL, CHANGES -> false;
         };
     }
 
-    /** @param reader has the parts of long commands */
-    private synchronized CommandWrites writtenBy(List<Pending> pending, ReadConnection reader, int generation) {
+    private synchronized CommandWrites writtenBy(List<Pending> pending, Connection reader, int generation) {
         if (generation != known.generation) {
             known = new Known(generation);
         }
@@ -125,7 +132,7 @@ final class PendingWrites {
         return all;
     }
 
-    private CommandWrites writes(@Nullable ByteBuffer encoded, ReadConnection reader, int generation) {
+    private CommandWrites writes(@Nullable ByteBuffer encoded, Connection reader, int generation) {
         CommandWrites writes = new CommandWrites(analyzer, generation);
         try {
             decode(encoded, reader).ifPresentOrElse(writes::add, writes::addEverything);
@@ -136,13 +143,13 @@ final class PendingWrites {
     }
 
     /** Returns the command, unless it is not at hand or too large to look at. */
-    private static Optional<Command> decode(@Nullable ByteBuffer encoded, ReadConnection reader) throws IOException {
+    private static Optional<Command> decode(@Nullable ByteBuffer encoded, Connection reader) throws IOException {
         if (encoded == null) {
             return Optional.empty();
         }
         Command command = CommandCodec.decode(encoded.duplicate());
         return command instanceof Command.Assembled whole && !whole.onlyDrops()
-                ? assemble(whole, SqliteConnections.jdbc(reader.connection))
+                ? assemble(whole, SqliteConnections.jdbc(reader))
                 : Optional.of(command);
     }
 
