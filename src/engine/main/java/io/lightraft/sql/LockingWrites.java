@@ -125,7 +125,8 @@ final class LockingWrites {
             } else if (transaction.status() == TransactionStatus.READING) {
                 return withoutEffect(call, write, trial.results());
             }
-            TransactionReply commit = transaction.commit(write.key(), call.deadline(), call.commitTime());
+            TransactionReply commit =
+                    transaction.commit(write.key(), call.deadline(), call.commitTime(), call.visibility());
             checkForRetry(commit, before);
             return HeavyWrites.outcomeOf(commit, write.key(), trial.results());
         } finally {

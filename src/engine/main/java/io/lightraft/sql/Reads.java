@@ -17,15 +17,13 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.transaction.FollowerLag;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,22 +33,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reads {
 
-    /** How often a waiting read checks whether the leader could answer it. A node's ordinary hiccups are shorter. */
-    private static final long LEADER_CHECK_MILLIS = 500;
-
     private final Replicator<List<StatementResult>> replicator;
     private final ReaderPool readers;
     private final ClusterCommands commands;
     private final Duration work;
     private final PendingWrites pending;
+    private final FollowerLag lag;
 
     /**
      * @param work how long a statement may run if its client sets no limit
      */
-    Reads(Replicator<List<StatementResult>> replicator, ReaderPool readers, ClusterCommands commands, Duration work) {
+    Reads(
+            Replicator<List<StatementResult>> replicator,
+            ReaderPool readers,
+            ClusterCommands commands,
+            FollowerLag lag,
+            Duration work) {
         this.replicator = replicator;
         this.readers = readers;
         this.commands = commands;
+        this.lag = lag;
         this.work = work;
         pending = readers.pendingWrites();
     }
@@ -94,42 +96,19 @@ final class Reads {
     boolean readUnlessLagging(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Deadline deadline = call.deadline();
         CompletableFuture<ReadPoint> asked = replicator.readPoint(deadline.remaining());
-        if (isOvertakenByLeader(asked, deadline)) {
+        if (lag.delays(asked, deadline)) {
             return false;
         }
         ReadPoint point = await(asked, deadline);
         if (mustWait(call, point, step)) {
             CompletableFuture<Long> applied = replicator.awaitReadPoint(point, deadline.remaining());
-            if (isOvertakenByLeader(applied, deadline)) {
+            if (lag.delays(applied, deadline)) {
                 return false;
             }
             await(applied, deadline);
         }
         readSnapshot(call, step, answers);
         return true;
-    }
-
-    /** Waits for a future, unless the leader is seen to be ahead of this node first. The caller reports any failure. */
-    private boolean isOvertakenByLeader(CompletableFuture<?> future, Deadline deadline) {
-        while (!deadline.hasPassed()) {
-            try {
-                future.get(LEADER_CHECK_MILLIS, TimeUnit.MILLISECONDS);
-                return false;
-            } catch (TimeoutException e) {
-                if (replicator.isLeaderAhead()) {
-                    return true;
-                }
-            } catch (ExecutionException e) { // a node that has lagged for long refuses to wait
-                return e.getCause() instanceof ReplicaException.NoLeader
-                        && !deadline.hasPassed()
-                        && replicator.quarantine() == null
-                        && replicator.isLeaderAhead();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
-        }
-        return false;
     }
 
     private void readSnapshot(RequestContext call, Step step, AnswerCounter answers) throws IOException {

@@ -11,6 +11,7 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.client.TransactionEnvironment;
+import io.lightraft.sql.transaction.client.Visibility;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
@@ -100,7 +101,7 @@ class SilentLeadersTests {
         }
 
         @Override
-        public void waitUntilApplied(long index, Duration timeout) {
+        public void waitUntilApplied(long index, Duration timeout, Visibility visibility) {
             throw new AssertionError("nothing is committed");
         }
 
