@@ -4,9 +4,8 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -32,12 +31,13 @@ public final class LargeFiles {
      * Nobody else may have the file open.
      */
     public static void empty(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            for (long bytes = channel.size(); bytes > 0; bytes = channel.size()) {
-                channel.truncate(Math.max(0, bytes - BYTES_PER_SYNC));
+        if (!Files.exists(file)) {
+            return;
+        }
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) { // an interrupt would close a channel
+            for (long bytes = open.length(); bytes > 0; bytes = open.length()) {
+                open.setLength(Math.max(0, bytes - BYTES_PER_SYNC));
             }
-        } catch (NoSuchFileException e) {
-            // There is nothing to free.
         }
     }
 
