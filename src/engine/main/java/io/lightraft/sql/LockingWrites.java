@@ -125,8 +125,7 @@ final class LockingWrites {
             } else if (transaction.status() == TransactionStatus.READING) {
                 return withoutEffect(call, write, trial.results());
             }
-            TransactionReply commit =
-                    transaction.commit(write.key(), call.deadline(), call.commitTime(), call.visibility());
+            TransactionReply commit = transaction.commit(write.key(), call.deadline(), call.commitTime());
             checkForRetry(commit, before);
             return HeavyWrites.outcomeOf(commit, write.key(), trial.results());
         } finally {

@@ -91,6 +91,10 @@ public final class ReaderPool implements FileUser, AutoCloseable {
         return size;
     }
 
+    long appliedIndex() {
+        return machine.appliedIndex();
+    }
+
     PendingWrites pendingWrites() {
         return machine.pendingWrites();
     }

@@ -17,7 +17,6 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
-import io.lightraft.sql.transaction.FollowerLag;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,18 +42,13 @@ final class Reads {
     /**
      * @param work how long a statement may run if its client sets no limit
      */
-    Reads(
-            Replicator<List<StatementResult>> replicator,
-            ReaderPool readers,
-            ClusterCommands commands,
-            FollowerLag lag,
-            Duration work) {
+    Reads(Replicator<List<StatementResult>> replicator, ReaderPool readers, ClusterCommands commands, Duration work) {
         this.replicator = replicator;
         this.readers = readers;
         this.commands = commands;
-        this.lag = lag;
         this.work = work;
         pending = readers.pendingWrites();
+        lag = new FollowerLag(replicator, readers::appliedIndex);
     }
 
     RequestContext call(Session session, ReadOptions options) {

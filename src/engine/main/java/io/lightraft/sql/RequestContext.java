@@ -1,9 +1,7 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
-import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.transaction.client.Visibility;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
 import java.time.Duration;
 
@@ -23,11 +21,6 @@ record RequestContext(Session session, ReadOptions options, Deadline deadline, D
 
     TimeoutScope timeoutScope() {
         return options.endsWork() ? TimeoutScope.WAITS_AND_WORK : TimeoutScope.WAITS;
-    }
-
-    /** A client that asks for another level may read this node's file as it is, and expects its own writes there. */
-    Visibility visibility() {
-        return options.level() == ReadLevel.LINEARIZABLE ? Visibility.TO_LINEARIZABLE_READS : Visibility.TO_ALL_READS;
     }
 
     /** How long a COMMIT may take. Applying can be slower than the first run, but a client's own limit holds. */

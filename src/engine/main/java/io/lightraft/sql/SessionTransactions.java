@@ -411,7 +411,7 @@ final class SessionTransactions {
         session.leaveTransaction();
         readOnly.end(open);
         try {
-            answer(open.client.commit(key, call.deadline(), call.commitTime(), call.visibility()), answers);
+            answer(open.client.commit(key, call.deadline(), call.commitTime()), answers);
         } finally {
             open.onEnd.run();
         }

@@ -84,31 +84,6 @@ class LaggingFollowerTests {
         }
     }
 
-    @Test
-    @SuppressWarnings("try")
-    void aCommitDoesNotWaitForItAndIsSeenByTheNextTransaction() throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
-            cluster.http(leader).run("CREATE TABLE t(name)");
-            cluster.awaitSameIndex();
-
-            try (NcClient client = cluster.nc(follower);
-                    Connection behind = stopApplying(cluster, follower)) {
-                for (int row = 1; row <= 3; row++) {
-                    client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
-                    client.ask("INSERT INTO t VALUES('new');");
-                    assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
-
-                    client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
-                    assertThat(client.ask("SELECT count(*) + 100 FROM t;")).contains("10" + row);
-                    client.ask("COMMIT;");
-                }
-            }
-            cluster.awaitSameIndex();
-        }
-    }
-
     /** The node applies nothing until the connection is closed. */
     private static Connection stopApplying(LocalCluster cluster, int node) throws SQLException {
         Connection other = DriverManager.getConnection("jdbc:sqlite:" + cluster.files.database(node));

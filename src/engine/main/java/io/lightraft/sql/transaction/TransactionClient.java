@@ -15,7 +15,6 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.client.TransactionEnvironment;
-import io.lightraft.sql.transaction.client.Visibility;
 import io.lightraft.sql.transaction.protocol.TransactionCodec;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
@@ -61,7 +60,6 @@ public final class TransactionClient implements TransactionEnvironment {
     private final TransactionServer here;
     private final PeerCalls peers;
     private final Executor threads;
-    private final FollowerLag lag;
     private final TransactionCodec codec = new TransactionCodec();
 
     /**
@@ -84,11 +82,6 @@ public final class TransactionClient implements TransactionEnvironment {
         this.peers = peers;
         this.threads = threads;
         this.fates = fates;
-        lag = new FollowerLag(replicator, here::appliedIndex);
-    }
-
-    public FollowerLag lag() {
-        return lag;
     }
 
     /**
@@ -181,18 +174,12 @@ public final class TransactionClient implements TransactionEnvironment {
     }
 
     @Override
-    public void waitUntilApplied(long index, Duration timeout, Visibility visibility) {
+    public void waitUntilApplied(long index, Duration timeout) {
         if (index != 0 && here.appliedIndex() >= index) {
             return;
         }
         // The entry is committed even if this times out.
-        CompletableFuture<Long> applied =
-                index == 0 ? replicator.readIndex(timeout) : replicator.awaitApplied(index, timeout);
-        if (visibility == Visibility.TO_ALL_READS) {
-            succeeds(applied, timeout);
-        } else {
-            lag.delays(applied, Deadline.in(timeout));
-        }
+        succeeds(index == 0 ? replicator.readIndex(timeout) : replicator.awaitApplied(index, timeout), timeout);
     }
 
     private static boolean succeeds(Future<?> wait, Duration timeout) {

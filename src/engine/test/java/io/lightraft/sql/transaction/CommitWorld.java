@@ -20,7 +20,6 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.transaction.client.TransactionEnvironment;
-import io.lightraft.sql.transaction.client.Visibility;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
@@ -279,7 +278,7 @@ final class CommitWorld
     }
 
     @Override
-    public void waitUntilApplied(long index, Duration timeout, Visibility visibility) {
+    public void waitUntilApplied(long index, Duration timeout) {
         deliver();
         nanos += cutOff ? timeout.toNanos() : 0;
     }

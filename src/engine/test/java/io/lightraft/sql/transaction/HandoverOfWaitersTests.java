@@ -9,7 +9,6 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.client.TransactionEnvironment;
-import io.lightraft.sql.transaction.client.Visibility;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
@@ -172,7 +171,7 @@ class HandoverOfWaitersTests {
         }
 
         @Override
-        public void waitUntilApplied(long index, Duration timeout, Visibility visibility) {
+        public void waitUntilApplied(long index, Duration timeout) {
             throw new AssertionError("nothing is committed");
         }
 

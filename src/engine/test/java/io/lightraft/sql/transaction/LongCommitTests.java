@@ -9,7 +9,6 @@ import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.client.TransactionEnvironment;
-import io.lightraft.sql.transaction.client.Visibility;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
@@ -93,7 +92,7 @@ class LongCommitTests {
         public void send(NodeId host, TransactionRequest request) {}
 
         @Override
-        public void waitUntilApplied(long index, Duration timeout, Visibility visibility) {}
+        public void waitUntilApplied(long index, Duration timeout) {}
 
         @Override
         public boolean catchUp(Duration timeout) {

@@ -11,7 +11,6 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.client.TransactionEnvironment;
-import io.lightraft.sql.transaction.client.Visibility;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
@@ -101,7 +100,7 @@ class SilentLeadersTests {
         }
 
         @Override
-        public void waitUntilApplied(long index, Duration timeout, Visibility visibility) {
+        public void waitUntilApplied(long index, Duration timeout) {
             throw new AssertionError("nothing is committed");
         }
 

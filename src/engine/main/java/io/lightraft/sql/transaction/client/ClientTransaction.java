@@ -248,12 +248,6 @@ public final class ClientTransaction {
      * @return COMMITTED, ENDED (refused, with the reason), GONE, or UNKNOWN if the outcome is not known in time
      */
     public TransactionReply commit(@Nullable IdempotencyKey given, Deadline deadline, Duration work) {
-        return commit(given, deadline, work, Visibility.TO_ALL_READS);
-    }
-
-    /** Only a transaction with row locks gets a lower visibility, as only those can read without a lagging node. */
-    public TransactionReply commit(
-            @Nullable IdempotencyKey given, Deadline deadline, Duration work, Visibility needed) {
         NodeId where = host;
         if (term == 0 || where == null) {
             close();
@@ -267,9 +261,8 @@ public final class ClientTransaction {
                 new Command.Write(List.of(), Mode.EACH, session, key),
                 deadline.remaining(),
                 work);
-        Visibility visibility = locksRows() ? needed : Visibility.TO_ALL_READS;
         // If the COMMIT never arrives, the transaction must be closed, or it would hold others up.
-        return new PendingCommit(environment, where, term, request, deadline, visibility).await(this::close);
+        return new PendingCommit(environment, where, term, request, deadline).await(this::close);
     }
 
     /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */

@@ -38,7 +38,6 @@ final class PendingCommit {
     private final long term;
     private final TransactionRequest request;
     private final IdempotencyKey key;
-    private final Visibility visibility;
 
     /** The log's clock before the COMMIT was first sent. */
     private final long sinceMillis;
@@ -61,18 +60,12 @@ final class PendingCommit {
 
     /** @param term the term of the transaction's first write */
     PendingCommit(
-            TransactionEnvironment environment,
-            NodeId host,
-            long term,
-            TransactionRequest request,
-            Deadline deadline,
-            Visibility visibility) {
+            TransactionEnvironment environment, NodeId host, long term, TransactionRequest request, Deadline deadline) {
         this.environment = environment;
         this.host = host;
         this.term = term;
         this.request = request;
         this.deadline = deadline;
-        this.visibility = visibility;
         key = Objects.requireNonNull(request.command().key());
         sinceMillis = environment.fates().clockMillis();
         workDeadline = environment.deadlineIn(
@@ -153,10 +146,10 @@ final class PendingCommit {
         }
     }
 
-    /** Waits until this node has applied the transaction, so that its next read sees it. */
+    /** Waits until this node has applied the transaction, so that its next read sees it, whatever its level. */
     private void waitUntilVisible(TransactionReply committed) {
         if (committed.index() > 0 || localFate() instanceof CommitFate.Undecided) {
-            environment.waitUntilApplied(committed.index(), remaining(), visibility);
+            environment.waitUntilApplied(committed.index(), remaining());
         }
     }
 

@@ -54,7 +54,7 @@ public interface TransactionEnvironment {
      *
      * @param index at or after that entry; 0 if it is not known
      */
-    void waitUntilApplied(long index, Duration timeout, Visibility visibility);
+    void waitUntilApplied(long index, Duration timeout);
 
     /** Waits until this node has applied everything now in the leader's log. Returns false on a timeout. */
     boolean catchUp(Duration timeout);

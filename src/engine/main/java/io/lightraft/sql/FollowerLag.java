@@ -1,4 +1,4 @@
-package io.lightraft.sql.transaction;
+package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
-/** Notices that this node applies the log later than the leader, so that transactions need not wait for it. Thread-safe. */
-public final class FollowerLag {
+/** Notices that this node applies the log later than the leader, so that queries need not wait for it. Thread-safe. */
+final class FollowerLag {
 
     /** How often a wait checks whether the leader is ahead. A node's ordinary hiccups are shorter. */
     private static final long CHECK_MILLIS = 500;
@@ -27,7 +27,7 @@ public final class FollowerLag {
     }
 
     /** Waits for a future, unless the leader is seen to be ahead of this node first. The caller reports any failure. */
-    public boolean delays(CompletableFuture<?> future, Deadline deadline) {
+    boolean delays(CompletableFuture<?> future, Deadline deadline) {
         if (!future.isDone() && stuckAt == appliedIndex.getAsLong() && replicator.isLeaderAhead()) {
             return true;
         }

@@ -1,4 +1,4 @@
-package io.lightraft.sql.transaction;
+package io.lightraft.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
