@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CyclicBarrier;
@@ -34,6 +35,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,6 +149,42 @@ class JdbcHeartbeatTests {
         for (Future<Long> write : writes) {
             assertThat(write.get()).isOne();
         }
+    }
+
+    /** On a busy machine each new thread would hold the other heartbeats up, and their clients would leave. */
+    @Test
+    void theHeartbeatsOfManyWaitersNeedNoThreadEach(@TempDir Path directory) throws Exception {
+        Set<Thread> before = heartbeatThreads();
+        OneNode node = open(new OneNode(directory, "", ""));
+        Connection holder = open(node.connect());
+        run(holder, "CREATE TABLE t(x)");
+        run(holder, "BEGIN IMMEDIATE");
+        CyclicBarrier together = new CyclicBarrier(200);
+        List<Future<Long>> writes = new ArrayList<>();
+        for (int i = 0; i < together.getParties(); i++) {
+            Connection waiter = open(node.connect());
+            writes.add(threads.submit(() -> {
+                together.await();
+                return run(waiter, "INSERT INTO t VALUES(1)");
+            }));
+        }
+
+        soon().during(Duration.ofSeconds(5))
+                .until(() -> run(holder, "SELECT 1") == 1 && writes.stream().noneMatch(Future::isDone));
+
+        assertThat(heartbeatThreads())
+                .filteredOn(thread -> !before.contains(thread))
+                .hasSizeLessThan(5);
+        run(holder, "COMMIT");
+        for (Future<Long> write : writes) {
+            assertThat(write.get()).isOne();
+        }
+    }
+
+    private static Set<Thread> heartbeatThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("n0-heartbeat"))
+                .collect(Collectors.toSet());
     }
 
     @Test

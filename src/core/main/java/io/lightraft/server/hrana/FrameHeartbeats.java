@@ -7,11 +7,14 @@ import io.lightraft.node.api.ReplicaStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +22,20 @@ import org.jspecify.annotations.Nullable;
 final class FrameHeartbeats implements AutoCloseable {
 
     private static final long SWEEP_MILLIS = 250;
-    private static final int SWEEPS_PER_BEAT = 4;
+
+    /** Less than a second, as a heartbeat also waits for the next sweep. */
+    private static final long BEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_000 - SWEEP_MILLIS / 2);
 
     private final Supplier<ReplicaStatus> status;
     private final Map<FrameSession, Pulse> sessions = new ConcurrentHashMap<>();
     private final ScheduledExecutorService timer;
 
-    /** A write blocks if its client doesn't read, which must not delay the heartbeats of others. */
+    private final Queue<Runnable> unsent = new ConcurrentLinkedQueue<>();
+
+    /**
+     * A write blocks if its client doesn't read, so each sweep has a thread that takes over from the one before. One for
+     * each write would be too slow: on a busy machine, starting a thread takes tens of milliseconds.
+     */
     private final ExecutorService writers;
 
     FrameHeartbeats(NodeId node, Supplier<ReplicaStatus> status, CachedReadiness readiness) {
@@ -46,39 +56,54 @@ final class FrameHeartbeats implements AutoCloseable {
     }
 
     private void sweep() {
+        long nowNanos = System.nanoTime();
         List<Pulse> due = new ArrayList<>();
         for (Pulse pulse : sessions.values()) {
-            if (pulse.countSweep()) {
+            if (pulse.beatsAt(nowNanos)) {
                 due.add(pulse);
             }
         }
-        if (due.isEmpty()) {
-            return;
+        if (!due.isEmpty()) {
+            ReplicaStatus now = status.get();
+            due.forEach(pulse -> unsent.add(() -> pulse.session.sendHeartbeat(now)));
         }
-        ReplicaStatus now = status.get();
         try {
-            due.forEach(pulse -> writers.execute(() -> pulse.session.sendHeartbeat(now)));
+            if (!unsent.isEmpty()) {
+                writers.execute(this::sendAll);
+            }
         } catch (RejectedExecutionException e) {
             // The node has stopped meanwhile.
         }
     }
 
-    /** How long a session's request has run, in sweeps. Confined to the timer's thread. */
+    private void sendAll() {
+        for (Runnable heartbeat = unsent.poll(); heartbeat != null; heartbeat = unsent.poll()) {
+            heartbeat.run();
+        }
+    }
+
+    /** When a session's request is due for a heartbeat. Confined to the timer's thread. */
     private static final class Pulse {
         private final FrameSession session;
         private @Nullable RunningRequest seen;
-        private int sweeps;
+        private long lastNanos;
 
         Pulse(FrameSession session) {
             this.session = session;
         }
 
-        /** Returns whether a heartbeat is due. */
-        boolean countSweep() {
+        boolean beatsAt(long nowNanos) {
             RunningRequest running = session.running();
-            sweeps = running == seen ? sweeps + 1 : 1;
-            seen = running;
-            return running != null && sweeps % SWEEPS_PER_BEAT == 0;
+            if (running == null) {
+                seen = null;
+                return false;
+            } else if (running != seen) {
+                seen = running;
+                lastNanos = running.beganNanos();
+            }
+            boolean isDue = nowNanos - lastNanos >= BEAT_NANOS;
+            lastNanos = isDue ? nowNanos : lastNanos;
+            return isDue;
         }
     }
 

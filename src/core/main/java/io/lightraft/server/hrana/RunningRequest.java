@@ -10,7 +10,12 @@ final class RunningRequest {
     /** Null until the request has been read. */
     private volatile @Nullable ClientStream stream;
 
-    private volatile long heardNanos = System.nanoTime();
+    private final long beganNanos = System.nanoTime();
+    private volatile long heardNanos = beganNanos;
+
+    long beganNanos() {
+        return beganNanos;
+    }
 
     /** Notes that the request has arrived completely. */
     void runsOn(ClientStream itsStream) {
