@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import io.lightraft.node.health.Healing;
 import io.lightraft.node.health.NodeHealth;
+import io.lightraft.node.health.Starvation;
 import io.lightraft.node.membership.ClusterBootstrap;
 import io.lightraft.node.membership.PeerStreams;
 import io.lightraft.node.membership.RemovedNodes;
@@ -17,6 +18,7 @@ public interface Effects
         extends ClusterBootstrap.Effects,
                 Healing.Effects,
                 NodeHealth.Effects,
+                Starvation.Effects,
                 FollowerCatchUp.Effects,
                 RemovedNodes.Effects,
                 PeerStreams.Effects,

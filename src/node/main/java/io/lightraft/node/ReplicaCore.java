@@ -18,6 +18,7 @@ import io.lightraft.node.health.Healing;
 import io.lightraft.node.health.NodeHealth;
 import io.lightraft.node.health.PeerContacts;
 import io.lightraft.node.health.Quarantine;
+import io.lightraft.node.health.Starvation;
 import io.lightraft.node.lease.ClockReading;
 import io.lightraft.node.lease.ReadLeases;
 import io.lightraft.node.membership.BlankNodeAdmission;
@@ -86,6 +87,7 @@ public final class ReplicaCore<R> {
     final BlankNodeAdmission blankNodes;
     final DivergenceDetector divergence;
     final NodeHealth health;
+    private final Starvation starvation;
     final PoisonEntry poison;
     final RunawayEntry runaway;
     final Healing healing;
@@ -145,6 +147,7 @@ public final class ReplicaCore<R> {
         this.removed = new RemovedNodes(raft, bootstrap::leastIndexToVote, effects);
         this.clocks = new ClockSkewDetector(raft, contacts, effects);
         this.health = new NodeHealth(raft, config, quarantine::reason, contacts, clocks, effects);
+        this.starvation = new Starvation(config, effects);
         this.view = new StatusView(config, raft, members, removed, contacts, bootstrap::situation, health::standstill);
         this.leases = new ReadLeases(
                 raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), this::sendIfKnown);
@@ -434,6 +437,7 @@ public final class ReplicaCore<R> {
         bootstrap.tick();
         blankNodes.tick();
         catchUp.tick();
+        allowForStarvation();
         raft.tick();
         reads.tick();
         membership.tick(nowMillis, tickCount % RESEND_TICKS == 0);
@@ -462,6 +466,16 @@ public final class ReplicaCore<R> {
         comparisons.tick(
                 nowMillis, raft.role() == Role.LEADER, isReady() && divergence.wantsComparison(contacts::isConnected));
         failover.tick();
+    }
+
+    /** While a node waits beyond its election timeout, the others may elect a leader, just as during a pause. */
+    private void allowForStarvation() {
+        int silentTicks = raft.silentTicks();
+        int graceTicks = starvation.graceTicks(silentTicks);
+        raft.setGraceTicks(graceTicks);
+        if (graceTicks > 0 && readiness.doubtedSinceMillis() == null) {
+            readiness.passed((long) silentTicks * config.tickMillis(), nowMillis);
+        }
     }
 
     private boolean isEvery(int millis) {

@@ -1,9 +1,11 @@
 package io.lightraft.node;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.state.ApplyActivity;
 import io.lightraft.node.api.state.StateFile;
 import io.lightraft.node.api.state.WriteBlocker;
+import io.lightraft.node.health.CpuProbe;
 import io.lightraft.node.snapshot.Snapshots;
 import io.lightraft.node.transport.Transport;
 import io.lightraft.node.transport.frame.Frame;
@@ -12,6 +14,7 @@ import io.lightraft.raft.api.SnapshotMetadata;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +33,7 @@ final class ReplicaEffects implements Effects {
     private final Transport transport;
     private final Snapshots snapshots;
     private final StateFile receiving;
+    private final CpuProbe probe;
     private @Nullable Workers workers;
     private volatile long keptLogIndex = Long.MAX_VALUE;
 
@@ -40,6 +44,7 @@ final class ReplicaEffects implements Effects {
         this.transport = transport;
         this.snapshots = snapshots;
         this.receiving = receiving;
+        this.probe = new CpuProbe(new DaemonThreads(config.nodeId(), "cpu-probe"));
     }
 
     /**
@@ -92,6 +97,11 @@ final class ReplicaEffects implements Effects {
     @Override
     public boolean isReceivingFrom(long peer) {
         return transport.isReceivingFrom(peer);
+    }
+
+    @Override
+    public CompletableFuture<Double> measureSlowdown() {
+        return probe.measureSlowdown();
     }
 
     @Override

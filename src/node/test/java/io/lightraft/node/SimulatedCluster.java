@@ -179,6 +179,9 @@ public final class SimulatedCluster {
         /** Whether the process is stopped, as by SIGSTOP. Frames sent to it wait. */
         public boolean paused;
 
+        /** The answer when the node measures how short of CPU it is. */
+        CompletableFuture<Double> slowdown = CompletableFuture.completedFuture(1.0);
+
         /** Why the node is in quarantine from its next start on, or null if it is not. */
         public @Nullable String quarantine;
 
@@ -244,6 +247,11 @@ public final class SimulatedCluster {
                 core.contacts.opened(
                         other.member.raftId(), leases.equals(LeaseSettings.NEVER) ? 1 : ReadLeases.KNOWN_SINCE);
             });
+        }
+
+        @Override
+        public CompletableFuture<Double> measureSlowdown() {
+            return slowdown;
         }
 
         public void crash() {

@@ -197,6 +197,19 @@ public final class Raft {
         state.elections.holdBack(heldBack);
     }
 
+    /** Returns how long a follower has not heard from its leader, or a leader from a majority. 0 without a leader. */
+    public int silentTicks() {
+        return state.behaviour().silentTicks();
+    }
+
+    /**
+     * Sets how much longer than its timeout a follower waits for a silent leader, and a leader for a silent majority. The
+     * node still votes for others as soon as before.
+     */
+    public void setGraceTicks(int ticks) {
+        state.timer.setGraceTicks(ticks);
+    }
+
     /** Pauses or resumes handing out committed entries to be applied. Entries already handed out are not recalled. */
     public void pauseApplying(boolean paused) {
         state.log.pauseApplying(paused);

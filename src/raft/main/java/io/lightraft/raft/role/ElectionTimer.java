@@ -13,6 +13,8 @@ public final class ElectionTimer {
     private final SplittableRandom random;
     private int elapsedTicks;
     private int randomizedTimeoutTicks;
+    private int graceTicks;
+    private boolean isGraceWaived;
 
     public ElectionTimer(int timeoutTicks, long seed) {
         this.timeoutTicks = timeoutTicks;
@@ -26,6 +28,29 @@ public final class ElectionTimer {
 
     public void restart() {
         elapsedTicks = 0;
+        isGraceWaived = false;
+    }
+
+    public void setGraceTicks(int ticks) {
+        graceTicks = ticks;
+    }
+
+    int elapsedTicks() {
+        return elapsedTicks;
+    }
+
+    int graceTicks() {
+        return graceTicks;
+    }
+
+    /** Ends the grace until the next {@link #restart}. */
+    void waiveGrace() {
+        isGraceWaived = true;
+    }
+
+    /** Whether a leader that has been silent since the restart gets more time, even if the timer has expired. */
+    boolean isInGrace() {
+        return !isGraceWaived && elapsedTicks < randomizedTimeoutTicks + graceTicks;
     }
 
     public void randomize() {

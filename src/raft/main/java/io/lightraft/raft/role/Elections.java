@@ -35,7 +35,7 @@ public final class Elections {
      */
     void tick() {
         state.timer.tick();
-        if (!state.timer.isExpired()) {
+        if (!state.timer.isExpired() || (state.leaderId() != 0 && state.timer.isInGrace())) {
             return;
         }
         if (state.isPromotable()) {
@@ -158,6 +158,7 @@ public final class Elections {
     /** Grants or rejects a pre-vote. A grant carries the requested term, or the candidate would drop it as stale. */
     public void onRequestPreVote(RequestPreVote request) {
         lost.heard(request);
+        state.timer.waiveGrace(); // the candidate may be unable to win, as with a shorter log
         boolean free = state.vote() == 0 && state.leaderId() == 0;
         boolean grant = (free || state.vote() == request.from() || request.term() > state.term())
                 && isUpToDate(request.lastLogIndex(), request.lastLogTerm());

@@ -26,6 +26,11 @@ final class Follower extends RoleBehaviour {
     }
 
     @Override
+    public int silentTicks() {
+        return state.leaderId() == 0 ? 0 : state.timer.elapsedTicks();
+    }
+
+    @Override
     public ProposeResult propose(long from, List<Entry> entries) {
         if (state.leaderId() == 0) {
             return ProposeResult.of(Outcome.DROPPED_NO_LEADER);

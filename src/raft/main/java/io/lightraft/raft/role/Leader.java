@@ -28,6 +28,7 @@ final class Leader extends RoleBehaviour {
     private long commitLimit = Long.MAX_VALUE;
     private long transferee;
     private int heartbeatElapsedTicks;
+    private int ticksWithoutQuorum;
 
     Leader(ServerState state) {
         this.state = state;
@@ -84,13 +85,23 @@ final class Leader extends RoleBehaviour {
         }
     }
 
+    @Override
+    public int silentTicks() {
+        return state.tracker.isQuorumActive() ? 0 : ticksWithoutQuorum + state.timer.elapsedTicks();
+    }
+
     private boolean checkQuorum() {
-        if (!state.tracker.isQuorumActive()) {
-            state.becomeFollower(state.term(), 0, "no-quorum");
-            return false;
+        if (state.tracker.isQuorumActive()) {
+            ticksWithoutQuorum = 0;
+            state.tracker.progress().forEach((id, peer) -> peer.recentActive(id == state.id()));
+            return true;
         }
-        state.tracker.progress().forEach((id, peer) -> peer.recentActive(id == state.id()));
-        return true;
+        ticksWithoutQuorum += state.config.electionTimeoutTicks();
+        if (ticksWithoutQuorum <= state.timer.graceTicks()) {
+            return true;
+        }
+        state.becomeFollower(state.term(), 0, "no-quorum");
+        return false;
     }
 
     @Override

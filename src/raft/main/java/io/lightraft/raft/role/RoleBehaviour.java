@@ -15,6 +15,11 @@ public abstract sealed class RoleBehaviour permits Follower, Candidate, Leader {
 
     public abstract void tick();
 
+    /** See {@link io.lightraft.raft.Raft#silentTicks}. */
+    public int silentTicks() {
+        return 0;
+    }
+
     public ProposeResult propose(long from, List<Entry> entries) {
         return ProposeResult.of(Outcome.DROPPED_NO_LEADER);
     }
