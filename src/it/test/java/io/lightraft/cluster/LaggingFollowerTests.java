@@ -34,8 +34,7 @@ class LaggingFollowerTests {
                 assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
 
                 // After some seconds the follower refuses to wait for entries.
-                LocalCluster.soon()
-                        .until(() -> client.ask("SELECT name FROM t;").contains("still catching up"));
+                LocalCluster.soon().until(() -> client.ask("SELECT name FROM t;").contains("still catching up"));
                 client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
                 assertThat(client.ask("SELECT name FROM t;")).contains("newest");
             }
@@ -81,6 +80,29 @@ class LaggingFollowerTests {
                 assertThat(client.answer()).contains("committed");
             }
             cluster.awaitSameIndex();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void itsBackupLacksNoAcknowledgedWriteAndItIsNotInSync() throws Exception {
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            int leader = cluster.awaitLeader();
+            HttpSql follower = cluster.http((leader + 1) % ClusterFiles.NODES);
+            cluster.http(leader).run("CREATE TABLE t(name)");
+            cluster.awaitSameIndex();
+
+            try (Connection behind = stopApplying(cluster, (leader + 1) % ClusterFiles.NODES)) {
+                cluster.http(leader).run("INSERT INTO t VALUES('acknowledged')");
+
+                assertThat(follower.get("/readyz?sync&timeout=200ms").status()).isEqualTo(503);
+                assertThat(follower.get("/db/backup?fmt=sql&timeout=200ms").status())
+                        .isEqualTo(503);
+                assertThat(follower.get("/db/backup?fmt=sql&noleader").text()).contains("CREATE TABLE t");
+            }
+
+            cluster.awaitSameIndex();
+            assertThat(follower.get("/db/backup?fmt=sql").text()).contains("acknowledged");
         }
     }
 

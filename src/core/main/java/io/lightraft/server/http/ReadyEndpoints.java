@@ -3,8 +3,8 @@ package io.lightraft.server.http;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.server.DriverFeatures;
+import io.lightraft.sql.CatchUp;
 import io.lightraft.sql.SqlEngine;
-import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
@@ -54,10 +54,9 @@ record ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
     }
 
     private void synced(QueryString query, HttpServletResponse response) throws IOException {
-        // A linearizable read waits for exactly what is asked here.
         ReadOptions options = new ReadOptions(ReadLevel.LINEARIZABLE, null, query.timeout());
-        try (SqlSession session = new SqlSession(engine, options)) {
-            session.rows("SELECT 1");
+        try {
+            CatchUp.await(engine, options);
         } catch (ReplicaException | SqlFailure e) {
             notReady(response, "[+]node ok\n[+]leader ok\n[+]store ok\n[+]sync " + Replies.message(e));
             return;

@@ -1,8 +1,8 @@
 package io.lightraft.backup.dump;
 
 import io.lightraft.common.LargeFiles;
+import io.lightraft.sql.CatchUp;
 import io.lightraft.sql.SqlEngine;
-import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.DatabaseCopies;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -31,9 +31,7 @@ public record Backups(SqlEngine engine, SqliteStateMachine machine, Path directo
      * @throws IOException if, for example, there is no disk space for the copy
      */
     public Backup take(ReadOptions options, boolean small) throws IOException {
-        try (SqlSession session = new SqlSession(engine, options)) {
-            session.rows("SELECT 1");
-        }
+        CatchUp.await(engine, options);
         Backup backup = new Backup(directory.resolve("backup-" + UUID.randomUUID()));
         try {
             machine.exportTo(backup.file);

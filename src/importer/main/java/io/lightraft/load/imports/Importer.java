@@ -3,6 +3,7 @@ package io.lightraft.load.imports;
 import io.lightraft.load.FileFormat;
 import io.lightraft.load.Loads;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.CatchUp;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
@@ -78,7 +79,7 @@ public final class Importer {
     public ImportResult run(Path upload) throws IOException {
         Path packed = node.directory().resolve("import-" + UUID.randomUUID());
         try (SqlSession sql = new SqlSession(node.database(), reading)) {
-            Rules rules = rulesForImport(sql);
+            Rules rules = rulesForImport();
             ClusterLimits limits = node.machine().limits();
             long bytes = pack(upload, packed, sql, limits);
             plan.notes().addAll(node.diskSpace().check(node.directory(), COPIES_ON_DISK * bytes, Files.size(packed)));
@@ -95,8 +96,8 @@ public final class Importer {
     }
 
     /** Returns the cluster's rules, unless they are too old for an import. */
-    private Rules rulesForImport(SqlSession sql) {
-        sql.rows("SELECT 1"); // this node now knows the cluster's rules and limits
+    private Rules rulesForImport() {
+        CatchUp.await(node.database(), reading); // this node now knows the cluster's rules and limits
         Rules rules = new Rules(node.machine().rules().inForce().getAsInt());
         if (!rules.allowsImports()) {
             throw new ImportException("a node of the cluster runs an older release that does not support imports."
