@@ -82,7 +82,7 @@ public final class Database implements SqlEngine {
         TableDrops drops = new TableDrops(clusterSettings);
         checks = new SchemaChecks(readers);
         commands = new ClusterCommands(replicator, readers, cluster.rulesVersion(), work);
-        reads = new Reads(replicator, readers, commands, work);
+        reads = new Reads(replicator, readers, commands, new LeaderQueries(client, commands), work);
         transactions = new SessionTransactions(
                 client,
                 commands,

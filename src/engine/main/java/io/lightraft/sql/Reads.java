@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs reads on this node's own file, once it is as fresh as their level requires. On the leader, {@link
  * ReadLevel#WEAK} and {@link ReadLevel#AUTO} are answered at once. A follower can't read the leader's file, so it
- * treats them as linearizable: a read is never weaker than requested. Thread-safe.
+ * treats them as linearizable: a read is never weaker than requested. A follower that lags behind leaves a single query
+ * to the leader. Thread-safe.
  */
 final class Reads {
 
@@ -38,14 +39,21 @@ final class Reads {
     private final Duration work;
     private final PendingWrites pending;
     private final FollowerLag lag;
+    private final LeaderQueries onLeader;
 
     /**
      * @param work how long a statement may run if its client sets no limit
      */
-    Reads(Replicator<List<StatementResult>> replicator, ReaderPool readers, ClusterCommands commands, Duration work) {
+    Reads(
+            Replicator<List<StatementResult>> replicator,
+            ReaderPool readers,
+            ClusterCommands commands,
+            LeaderQueries onLeader,
+            Duration work) {
         this.replicator = replicator;
         this.readers = readers;
         this.commands = commands;
+        this.onLeader = onLeader;
         this.work = work;
         pending = readers.pendingWrites();
         lag = new FollowerLag(replicator, readers::appliedIndex);
@@ -72,14 +80,28 @@ final class Reads {
 
     /** Runs statements that only read, all in one snapshot. */
     void read(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        awaitLevel(call, step);
+        ReadOptions options = call.options();
+        ReadLevel level = options.level();
+        if (level == ReadLevel.STRONG) {
+            commands.propose(Command.Write.EMPTY, call.deadline());
+        } else if (level == ReadLevel.NONE || (level == ReadLevel.AUTO && replicator.isLearner())) {
+            checkFreshness(options.freshness());
+        } else if (level == ReadLevel.LINEARIZABLE || !replicator.isReadyLeader()) {
+            readLinearizably(call, step, answers);
+            return;
+        }
         readSnapshot(call, step, answers);
     }
 
     /** Like {@link #read}, whatever level the request has. Levels don't apply within transactions. */
     void readLinearizably(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        awaitReadPoint(call, step);
-        readSnapshot(call, step, answers);
+        boolean isAnswered = onLeader.canRun(step)
+                && (readUnlessLagging(call, step, answers)
+                        || onLeader.tryRun(call, step.statements().get(0), settings(call.session()), answers));
+        if (!isAnswered) {
+            awaitReadPoint(call, step);
+            readSnapshot(call, step, answers);
+        }
     }
 
     /**
@@ -188,28 +210,6 @@ final class Reads {
                 || (level == ReadLevel.AUTO && replicator.isLearner())
                 || (level != ReadLevel.LINEARIZABLE && replicator.isReadyLeader())
                 || replicator.mayReadAtOnce(point -> pending.isKnownNotToAffect(point, query.text()));
-    }
-
-    private void awaitLevel(RequestContext call, Step step) throws IOException {
-        ReadOptions options = call.options();
-        Deadline deadline = call.deadline();
-        ReadLevel level = options.level();
-        if (level == ReadLevel.STRONG) {
-            commands.propose(Command.Write.EMPTY, deadline);
-            return;
-        }
-        if (level == ReadLevel.NONE) {
-            checkFreshness(options.freshness());
-            return;
-        }
-        if (level == ReadLevel.AUTO && replicator.isLearner()) {
-            checkFreshness(options.freshness());
-            return;
-        }
-        if (level != ReadLevel.LINEARIZABLE && replicator.isReadyLeader()) {
-            return;
-        }
-        awaitReadPoint(call, step);
     }
 
     private void awaitReadPoint(RequestContext call, Step step) throws IOException {

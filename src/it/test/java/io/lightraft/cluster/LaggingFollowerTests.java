@@ -2,10 +2,13 @@ package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +37,8 @@ class LaggingFollowerTests {
                 assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
 
                 // After some seconds the follower refuses to wait for entries.
-                LocalCluster.soon().until(() -> client.ask("SELECT name FROM t;").contains("still catching up"));
+                LocalCluster.soon().until(() -> client.ask("PRAGMA page_count;").contains("still catching up"));
+                assertThat(client.ask("SELECT name FROM t;")).contains("newest");
                 client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
                 assertThat(client.ask("SELECT name FROM t;")).contains("newest");
             }
@@ -103,6 +107,49 @@ class LaggingFollowerTests {
 
             cluster.awaitSameIndex();
             assertThat(follower.get("/db/backup?fmt=sql").text()).contains("acknowledged");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void aQueryOutsideOfTransactionsGetsTheSameAnswerAsOnTheLeader() throws Exception {
+        List<String> queries = List.of(
+                "SELECT * FROM t",
+                "SELECT name AS n, typeof(v), v FROM t WHERE name LIKE 'NEW%' ORDER BY 1",
+                "SELECT * FROM recent",
+                "SELECT * FROM t WHERE 0",
+                "SELECT * FROM t FOR UPDATE",
+                "SELECT missing FROM t",
+                "SELECT json(name) FROM t",
+                "SELECT length(zeroblob(2000000000)) FROM t",
+                "SELECT sql FROM sqlite_schema WHERE name = 'recent'",
+                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 3000) SELECT i, printf('%.4000c', name) FROM t, n");
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % ClusterFiles.NODES;
+            cluster.http(leader).run("CREATE TABLE t(name TEXT, v)");
+            cluster.awaitSameIndex();
+
+            try (Connection behind = stopApplying(cluster, follower)) {
+                cluster.http(leader)
+                        .run(
+                                "INSERT INTO t VALUES('newest', 1.5), ('newer', x'00ff'), ('old', NULL)",
+                                "CREATE VIEW recent AS SELECT name FROM t WHERE v NOTNULL");
+
+                for (String query : queries) {
+                    String path = "/db/query?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
+                    assertThat(cluster.http(follower).get(path).json())
+                            .as(query)
+                            .isEqualTo(cluster.http(leader).get(path).json());
+                }
+                LocalCluster.soon()
+                        .until(() -> cluster.http(leader)
+                                .get("/admin/transactions")
+                                .json()
+                                .get("open")
+                                .isEmpty());
+            }
+            cluster.awaitSameIndex();
         }
     }
 
