@@ -2,13 +2,20 @@ package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.jdbc.Driver;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -150,6 +157,49 @@ class LaggingFollowerTests {
                                 .isEmpty());
             }
             cluster.awaitSameIndex();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void theDriverConnectsToItOnlyIfItFindsNoOtherNode() throws Exception {
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % ClusterFiles.NODES;
+            int third = (leader + 2) % ClusterFiles.NODES;
+            String lagging = "jdbc:lightraft://127.0.0.1:" + cluster.files.http(follower);
+            String both = lagging + ",127.0.0.1:" + cluster.files.http(third);
+            cluster.http(leader).run("CREATE TABLE t(name)");
+            cluster.awaitSameIndex();
+
+            try (Connection behind = stopApplying(cluster, follower)) {
+                cluster.http(leader).run("INSERT INTO t VALUES('newest')");
+                LocalCluster.soon().until(() -> saysItLags(cluster, follower) && !saysItLags(cluster, third));
+                cluster.http(third).rows("SELECT * FROM t");
+
+                assertThat(List.of(countOnOwnNode(both), countOnOwnNode(both))).containsOnly(1);
+                try {
+                    assertThat(countOnOwnNode(lagging)).isZero();
+                } catch (SQLTransientConnectionException e) { // it is ready for only three seconds more
+                    assertThat(e.getMessage()).contains("is not ready");
+                }
+            }
+            cluster.awaitSameIndex();
+        }
+    }
+
+    private static boolean saysItLags(LocalCluster cluster, int node) throws IOException {
+        URLConnection ready = URI.create("http://127.0.0.1:" + cluster.files.http(node) + "/readyz")
+                .toURL()
+                .openConnection();
+        ready.setRequestProperty("Lightraft-Client", "test");
+        return ready.getHeaderField("Lightraft-Lagging") != null;
+    }
+
+    private static int countOnOwnNode(String url) throws SQLException {
+        try (Connection connection = new Driver().connect(url + "/?level=none", new Properties());
+                ResultSet count = connection.createStatement().executeQuery("SELECT count(*) FROM t")) {
+            return count.next() ? count.getInt(1) : -1;
         }
     }
 

@@ -35,8 +35,8 @@ record ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
      */
     void ready(HttpServletRequest request, QueryString query, HttpServletResponse response) throws IOException {
         ReplicaStatus now = status.get();
-        if (now.nodeId().equals(now.leaderId()) && request.getHeader("Lightraft-Client") != null) {
-            response.setHeader("Lightraft-Leader", "true"); // this is how the driver finds the leader
+        if (request.getHeader("Lightraft-Client") != null) {
+            helpDriverChoose(now, response);
         }
         response.setHeader(DriverFeatures.HEADER, DriverFeatures.ALL);
         if (now.failure() != null || query.has("noleader")) {
@@ -50,6 +50,14 @@ record ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
             synced(query, response);
         } else {
             ready(response, "[+]node ok\n[+]leader ok\n[+]store ok\n[+]db ok");
+        }
+    }
+
+    private static void helpDriverChoose(ReplicaStatus now, HttpServletResponse response) {
+        if (now.nodeId().equals(now.leaderId())) {
+            response.setHeader("Lightraft-Leader", "true");
+        } else if (now.condition().lags()) {
+            response.setHeader("Lightraft-Lagging", "true");
         }
     }
 

@@ -76,6 +76,11 @@ public final class NodeResponse implements Closeable {
         return "true".equals(header("Lightraft-Leader"));
     }
 
+    /** Whether the node has yet to apply writes that the leader has. A COMMIT there would wait for them. */
+    boolean fromLaggingNode() {
+        return "true".equals(header("Lightraft-Lagging"));
+    }
+
     /** Returns the length of the body, or -1 if it is not known in advance. */
     public long length() {
         return length;

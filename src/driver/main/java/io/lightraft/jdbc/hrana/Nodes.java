@@ -28,6 +28,9 @@ final class Nodes {
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);
     private static final long NO_UPGRADE_MILLIS = 60_000;
 
+    /** How long to look for a better node than one that would do. */
+    private static final long BRIEF_MILLIS = 1_000;
+
     private static final Map<List<Host>, Nodes> CLUSTERS = new ConcurrentHashMap<>();
 
     private final List<Host> hosts;
@@ -50,7 +53,7 @@ final class Nodes {
     }
 
     /**
-     * Connects to a node that is ready. Waits while some node is reachable but none is ready, as during an election.
+     * Connects to a node that is ready, and if possible doesn't lag. Waits while some node is reachable but none is ready, as during an election.
      *
      * @throws NodeException if no node is ready. Nothing was sent then.
      */
@@ -61,7 +64,8 @@ final class Nodes {
             IOException lastFailure = null;
             for (InetSocketAddress node : inOrder()) {
                 try {
-                    return connectIfReady(node, cluster, call);
+                    Ready ready = connectIfReady(node, cluster, call);
+                    return ready.lags ? takeFor(call, orBetter(ready.socket, cluster, call)) : ready.socket;
                 } catch (NodeNotReadyException e) {
                     anyIsReachable = true;
                     lastFailure = e;
@@ -84,7 +88,42 @@ final class Nodes {
         return new NodeException(Reason.NOT_SENT, "cannot reach any node in " + cluster + ": " + why, lastFailure);
     }
 
-    private NodeSocket connectIfReady(InetSocketAddress node, ClusterAddress cluster, Call call) throws IOException {
+    private record Ready(NodeSocket socket, boolean lags) {}
+
+    /** Returns a socket to another node that is ready and doesn't lag, or else the given one. */
+    private NodeSocket orBetter(NodeSocket lagging, ClusterAddress cluster, Call call) {
+        // Half of the time is left for the statement itself.
+        Deadline deadline =
+                Deadline.in(Math.min(BRIEF_MILLIS, 1 + call.deadline().remainingMillis() / 2));
+        for (InetSocketAddress node : inOrder()) {
+            if (node.equals(lagging.node) || failedLately(node) || deadline.hasPassed()) {
+                continue;
+            }
+            try {
+                Ready other = connectIfReady(node, cluster, new Call(deadline));
+                if (!other.lags) {
+                    lagging.close();
+                    return other.socket;
+                }
+                other.socket.close();
+            } catch (IOException e) {
+                failed(node);
+            }
+        }
+        return lagging;
+    }
+
+    private static NodeSocket takeFor(Call call, NodeSocket socket) throws NodeException {
+        try {
+            call.runsOn(socket);
+            return socket;
+        } catch (NodeException cancelled) {
+            socket.close();
+            throw cancelled;
+        }
+    }
+
+    private Ready connectIfReady(InetSocketAddress node, ClusterAddress cluster, Call call) throws IOException {
         NodeSocket socket = NodeSocket.connect(node, cluster, call.deadline());
         try {
             call.runsOn(socket);
@@ -95,7 +134,7 @@ final class Nodes {
             if (answer.fromLeader()) {
                 leader.found(node);
             }
-            return socket;
+            return new Ready(socket, answer.fromLaggingNode());
         } catch (IOException e) {
             socket.close();
             if (call.isCancelled()) {

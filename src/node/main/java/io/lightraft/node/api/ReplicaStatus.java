@@ -74,10 +74,11 @@ public record ReplicaStatus(
      *
      * @param peerFaults the faults that other members report of themselves
      * @param clockOffsetMillis how far this node's clock is ahead of the median of the voters' clocks
+     * @param lags see {@link Replicator#isLeaderAhead}
      */
-    public record Condition(Fault fault, Map<NodeId, Fault> peerFaults, long clockOffsetMillis) {
+    public record Condition(Fault fault, Map<NodeId, Fault> peerFaults, long clockOffsetMillis, boolean lags) {
 
-        public static final Condition GOOD = new Condition(Fault.NONE, Map.of(), 0);
+        public static final Condition GOOD = new Condition(Fault.NONE, Map.of(), 0, false);
     }
 
     /**

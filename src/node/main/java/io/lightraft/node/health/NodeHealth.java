@@ -372,7 +372,8 @@ public final class NodeHealth {
     }
 
     public ReplicaStatus.Condition condition() {
-        return new ReplicaStatus.Condition(verdict.fault(), peers.faults(), clocks.offsetMillis());
+        return new ReplicaStatus.Condition(
+                verdict.fault(), peers.faults(), clocks.offsetMillis(), appliedByLeader > raft.appliedIndex());
     }
 
     /** Describes what keeps this node from doing all of its work, or returns null if nothing does. */
