@@ -46,6 +46,10 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     private final ConnectionUrl url;
     private final DriverSession session;
+
+    /** Always in auto-commit mode. Null until the first {@code nextval}. */
+    private volatile @Nullable DriverSession secondSession;
+
     private final DateTimes dateTimes;
     final SequenceTables sequences;
     final ColumnOrigins origins;
@@ -85,6 +89,16 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
 
     DriverSession session() {
         return session;
+    }
+
+    /** Returns a session for writes that must not be part of this connection's transaction. */
+    synchronized DriverSession secondSession() {
+        DriverSession second = secondSession;
+        if (second == null) {
+            second = new DriverSession(url);
+            secondSession = second;
+        }
+        return second;
     }
 
     DateTimes dateTimes() {
@@ -271,6 +285,10 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public void close() {
         session.close();
+        DriverSession second = secondSession;
+        if (second != null) {
+            second.close();
+        }
     }
 
     @Override
@@ -298,7 +316,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
             throw new SQLException("The executor cannot be null.", SqlStates.INVALID_ARGUMENT);
         }
         session.abort();
-        executor.execute(session::close);
+        executor.execute(this::close);
     }
 
     @Override

@@ -2,13 +2,17 @@ package io.lightraft.jdbc;
 
 import io.lightraft.jdbc.GeneratedKeys.Executed;
 import io.lightraft.jdbc.hrana.Call;
+import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,9 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     }
 
     private static final Outcome NOTHING = new Outcome(null, 0, null);
+
+    /** How long a write outside the transaction may wait. The transaction itself may hold its row. */
+    private static final long OUTSIDE_MILLIS = 5_000;
 
     private final LightraftConnection connection;
     private final Compatibility compatibility;
@@ -45,11 +52,18 @@ final class PostgresExecution implements Runner, Compatibility.Session {
             return new Executed(sql, false, NOTHING);
         }
         return switch (compatibility.handling(sql, this)) {
-            case SENT -> sqlite.runOne(rewritten(statement), rows);
-            case USES_SEQUENCES -> drawAndSend(statement);
+            case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
+            case USES_SEQUENCES -> noted(drawAndSend(statement));
             case INTERPRETED -> interpret(sql);
             case IGNORED -> new Executed(sql, false, NOTHING);
         };
+    }
+
+    private Executed noted(Executed executed) {
+        if (executed.outcome().changedRows() > 0) {
+            compatibility.changedRows(executed.sql(), executed.outcome().insertedRowid());
+        }
+        return executed;
     }
 
     /** A statement with parameters was rewritten when they were bound. */
@@ -98,14 +112,21 @@ final class PostgresExecution implements Runner, Compatibility.Session {
         List<BoundStatement> waiting = new ArrayList<>();
         for (BoundStatement statement : statements) {
             if (Compatibility.mayStandAlone(statement.parsed())) {
-                executed.addAll(waiting.isEmpty() ? List.of() : together.run(List.copyOf(waiting)));
-                waiting.clear();
+                runWaiting(waiting, together, executed);
                 executed.add(runOne(statement, Rows.ALL));
             } else {
                 waiting.add(rewritten(statement));
             }
         }
-        executed.addAll(waiting.isEmpty() ? List.of() : together.run(waiting));
+        runWaiting(waiting, together, executed);
+    }
+
+    private void runWaiting(List<BoundStatement> waiting, Together together, List<Executed> executed)
+            throws SQLException {
+        if (!waiting.isEmpty()) {
+            together.run(List.copyOf(waiting)).forEach(one -> executed.add(noted(one)));
+            waiting.clear();
+        }
     }
 
     private Executed drawAndSend(BoundStatement statement) throws SQLException {
@@ -139,6 +160,26 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     @Override
     public boolean isAutoCommitting() {
         return AllOrNothing.needsTransaction(session);
+    }
+
+    @Override
+    public long transactionNumber() {
+        return session.transaction.number();
+    }
+
+    @Override
+    public Optional<TableKeys.Query> outsideTransaction() {
+        if (!session.isReadCommitted()
+                || session.isReadOnly()
+                || session.transaction.holdsLock()
+                || session.tableKeys.hasUncommittedSchema()) {
+            return Optional.empty();
+        }
+        DriverSession second = connection.secondSession();
+        Call brief = new Call(
+                Deadline.in(Math.min(OUTSIDE_MILLIS, 1 + call.deadline().remainingMillis() / 2)));
+        return Optional.of((sql, values) -> second.query(new BoundStatement(sql, Arrays.asList(values)), brief)
+                .drain());
     }
 
     @Override

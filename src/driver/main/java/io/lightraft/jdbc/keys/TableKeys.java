@@ -240,7 +240,7 @@ public final class TableKeys {
         }
     }
 
-    private boolean hasUncommittedSchema() {
+    public boolean hasUncommittedSchema() {
         return entries != SHARED;
     }
 }

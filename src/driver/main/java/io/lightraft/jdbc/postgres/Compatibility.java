@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DateTimes;
@@ -10,7 +11,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Decides for one connection what each statement needs to have PostgreSQL's effect. */
 public final class Compatibility {
@@ -24,6 +27,12 @@ public final class Compatibility {
 
         /** Whether each statement commits by itself. */
         boolean isAutoCommitting();
+
+        /** Returns a number that changes when a transaction ends. */
+        long transactionNumber();
+
+        /** Returns a way to commit a write at once, unless the transaction is of a kind that would be in its way. */
+        Optional<TableKeys.Query> outsideTransaction();
     }
 
     /** What a statement needs. */
@@ -73,6 +82,7 @@ public final class Compatibility {
     private final TableKeys cache;
     private final DateTimes dateTimes;
     private final boolean likeRespectsCase;
+    private final SequenceUse sequenceUse = new SequenceUse();
 
     public Compatibility(TableKeys cache, DateTimes dateTimes, boolean likeRespectsCase) {
         this.cache = cache;
@@ -115,12 +125,27 @@ public final class Compatibility {
 
     /** Runs a statement's calls of sequences, and returns it in SQLite's SQL, with their results in their places. */
     public String drawValues(ParsedSql sql, Session session) throws SQLException {
-        Sequences sequences = new Sequences(new Schema(session));
         return rewriting(sql.text())
                 .with(
                         cache.catalog(session),
                         (function, sequence, arguments) ->
-                                "CAST(" + sequences.call(function, sequence, arguments) + " AS BIGINT)");
+                                "CAST(" + sequenceUse.call(function, sequence, arguments, session) + " AS BIGINT)");
+    }
+
+    /**
+     * Notes that a statement has changed rows, as an INSERT may have drawn from a sequence.
+     *
+     * @param rowid that of the last row which the connection has inserted, if the node has reported it
+     */
+    public void changedRows(ParsedSql sql, @Nullable Long rowid) {
+        Insert insert = sql.insert();
+        if (insert == null) {
+            return;
+        } else if (rowid == null || insert.mayUpdate()) {
+            sequenceUse.forget(insert.table());
+        } else {
+            sequenceUse.inserted(insert.table(), rowid);
+        }
     }
 
     /** Whether it is a CREATE INDEX, which stands for one statement, and needs no transaction. */
@@ -138,6 +163,7 @@ public final class Compatibility {
      * caller holds the write lock. It rolls back if this fails.
      */
     public void interpret(ParsedSql sql, Session session) throws SQLException {
+        sequenceUse.schemaChanged();
         Statements.Queries queries =
                 query -> rewriting(query).with(cache.catalog(session), (function, sequence, arguments) -> {
                     throw new Refusal(sequence, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");

@@ -32,7 +32,7 @@ final class Sequences {
             "max_value BIGINT CONSTRAINT \"the sequence's MAXVALUE\" CHECK (next_val - increment_by <= max_value)",
             "is_owned BOOLEAN DEFAULT FALSE");
 
-    private record Use(String table, String column, boolean isAutoincrement) {}
+    record Use(String table, String column, boolean isAutoincrement) {}
 
     private final Schema schema;
 
@@ -159,7 +159,7 @@ final class Sequences {
         set(name, "next_val = next_val");
     }
 
-    /** Runs {@code nextval}, {@code currval} or {@code setval}, and returns the result. */
+    /** Runs {@code nextval}, {@code currval} or {@code setval} in the transaction, which then holds the sequence's lock. */
     long call(String function, String name, List<String> arguments) throws SQLException {
         require(name);
         catchUp(name);
@@ -199,7 +199,7 @@ final class Sequences {
                 && uses(name).stream().noneMatch(use -> use.isAutoincrement && !SqlNames.same(use.table, table));
     }
 
-    private List<Use> uses(String name) throws SQLException {
+    List<Use> uses(String name) throws SQLException {
         List<Use> uses = new ArrayList<>();
         for (String table : schema.tablesWith(asDefault(name))) {
             CreateTable definition = schema.table(table);

@@ -44,6 +44,7 @@ public final class Transaction {
 
     private boolean isSavepoint;
     private String loss = "";
+    private long number;
 
     private final Runnable whenEnded;
 
@@ -53,6 +54,11 @@ public final class Transaction {
 
     public State state() {
         return state;
+    }
+
+    /** Returns how many of the connection's transactions have ended. */
+    public long number() {
+        return number;
     }
 
     public boolean isOpen() {
@@ -233,6 +239,7 @@ public final class Transaction {
         state = State.NONE;
         onNode = TransactionState.NONE;
         isSavepoint = false;
+        number++;
         whenEnded.run();
     }
 

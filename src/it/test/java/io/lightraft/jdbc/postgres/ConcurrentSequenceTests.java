@@ -1,0 +1,193 @@
+package io.lightraft.jdbc.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.jdbc.OneNode;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** Two connections use one sequence. They share a thread, so one that waited for the other would time out. */
+class ConcurrentSequenceTests {
+
+    private static final String OPTIONS = "?compatibility=postgresql&socketTimeout=10s";
+
+    private OneNode node;
+    private Connection first;
+    private Connection second;
+
+    @BeforeEach
+    void connect() throws SQLException {
+        node = OneNode.shared();
+        first = node.connect(OPTIONS);
+        second = node.connect(OPTIONS);
+        on(first).execute("""
+                CREATE SEQUENCE a; CREATE SEQUENCE b START 100 INCREMENT 50;
+                CREATE TABLE parent(id serial PRIMARY KEY, name text);
+                CREATE TABLE child(id serial PRIMARY KEY, parent int REFERENCES parent);
+                CREATE TABLE ticket(name text PRIMARY KEY, number serial)""");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        first.close();
+        second.close();
+        node.close();
+    }
+
+    private static JdbcTemplate on(Connection connection) {
+        return new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+    }
+
+    private static long value(Connection connection, String expression) {
+        return on(connection).queryForObject("SELECT " + expression, Long.class);
+    }
+
+    private void beginBoth() throws SQLException {
+        first.setAutoCommit(false);
+        second.setAutoCommit(false);
+    }
+
+    @Test
+    void transactionsDrawInAnyOrderWithoutWaiting() throws SQLException {
+        beginBoth();
+
+        List<Long> drawn = List.of(
+                value(first, "nextval('a')"),
+                value(second, "nextval('b')"),
+                value(first, "nextval('b')"),
+                value(second, "nextval('a')"));
+        first.commit();
+        second.commit();
+
+        assertThat(drawn).containsExactly(1L, 100L, 150L, 2L);
+    }
+
+    @Test
+    void aRollbackGivesNoValueBack() throws SQLException {
+        first.setAutoCommit(false);
+        value(first, "nextval('a')");
+
+        first.rollback();
+
+        assertThat(value(first, "nextval('a')")).isEqualTo(2);
+    }
+
+    @Test
+    void theKeysOfATableAreDrawnPastThoseOfItsTransactionsOwnRows() throws SQLException {
+        beginBoth();
+
+        on(first).update("INSERT INTO parent(name) VALUES('default')");
+        on(first).update("INSERT INTO parent VALUES(nextval('parent_id_seq'), ?)", "drawn");
+        on(second).update("INSERT INTO parent VALUES(nextval('parent_id_seq'), ?)", "other");
+        on(first).update("INSERT INTO parent(name) VALUES('default again')");
+        second.commit();
+        first.commit();
+
+        assertThat(on(first).queryForList("SELECT id || name FROM parent ORDER BY id", String.class))
+                .containsExactly("1default", "2drawn", "3other", "4default again");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT setval('a', 41)",
+                "ALTER SEQUENCE a RESTART WITH 42",
+                "DROP SEQUENCE a; CREATE SEQUENCE a START 42"
+            })
+    void aTransactionDrawsFromTheSequenceAsItHasChangedIt(String change) throws SQLException {
+        first.setAutoCommit(false);
+        on(first).execute(change);
+
+        assertThat(value(first, "nextval('a')")).isEqualTo(42);
+        first.commit();
+
+        assertThat(value(first, "nextval('a')")).isEqualTo(43);
+        assertThat(value(second, "nextval('a')")).isEqualTo(44);
+    }
+
+    @Test
+    @Tag("thorough")
+    void soItDoesAfterAnUpdateOfTheSequencesTable() throws SQLException {
+        first.setAutoCommit(false);
+        on(first).update("UPDATE a SET next_val = 42");
+
+        assertThat(List.of(value(first, "nextval('a')"), value(first, "nextval('a')")))
+                .containsExactly(42L, 43L);
+    }
+
+    @Test
+    void aReadOnlyTransactionDrawsNothing() throws SQLException {
+        first.setReadOnly(true);
+        first.setAutoCommit(false);
+
+        assertThatThrownBy(() -> value(first, "nextval('a')")).isInstanceOf(DataAccessException.class);
+
+        assertThat(value(second, "nextval('a')")).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void currvalIsWhatTheOwnConnectionHasDrawn(boolean autoCommit) throws SQLException {
+        first.setAutoCommit(autoCommit);
+        value(first, "nextval('a')");
+        value(second, "nextval('a')");
+
+        assertThat(value(first, "currval('a')")).isEqualTo(1);
+        assertThat(value(second, "currval('a')")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO parent(name) VALUES('own')",
+                "INSERT INTO Parent VALUES(DEFAULT, 'earlier'), (DEFAULT, 'own')",
+                "INSERT INTO parent(name) VALUES('own') RETURNING id",
+                "INSERT INTO parent(name) SELECT 'own'; INSERT INTO parent VALUES(-1, 'given')",
+                "INSERT INTO parent(name) VALUES('own') ON CONFLICT DO NOTHING",
+                "INSERT INTO parent VALUES(nextval('parent_id_seq'), 'own')"
+            })
+    void currvalIsTheKeyOfTheOwnRow(String insert) throws SQLException {
+        for (boolean autoCommit : new boolean[] {true, false}) {
+            first.setAutoCommit(autoCommit);
+            on(first).execute(insert);
+            on(second).update("INSERT INTO parent(name) VALUES('other')");
+
+            on(first).update("INSERT INTO child(parent) VALUES(currval('parent_id_seq'))");
+            on(first).update("INSERT INTO child(parent) VALUES(currval('parent_id_seq'))");
+
+            assertThat(on(first).queryForList("SELECT name FROM child JOIN parent p ON p.id = parent", String.class))
+                    .containsExactly("own", "own");
+            on(first).execute("DELETE FROM child; DELETE FROM parent");
+        }
+    }
+
+    @Test
+    void currvalIsTheSerialValueOfTheOwnRow() {
+        on(first).batchUpdate("INSERT INTO ticket(name) VALUES(?)", List.of(new Object[] {"a"}, new Object[] {"b"}));
+        on(second).update("INSERT INTO ticket(name) VALUES('other')");
+
+        assertThat(value(first, "currval('ticket_number_seq')")).isEqualTo(2);
+    }
+
+    @Test
+    void currvalFollowsASequenceThatWasSetBack() {
+        on(first).update("INSERT INTO parent(name) VALUES('x'), ('y'), ('z')");
+        on(first).execute("DELETE FROM parent; SELECT setval('parent_id_seq', 1)");
+        assertThat(value(first, "currval('parent_id_seq')")).isEqualTo(1);
+
+        on(first).update("INSERT INTO parent(name) VALUES('x'), ('y'), ('z')");
+        on(first).execute("TRUNCATE parent, child RESTART IDENTITY; INSERT INTO parent(name) VALUES('x')");
+        assertThat(value(first, "currval('parent_id_seq')")).isEqualTo(1);
+    }
+}
