@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs READ COMMITTED transactions on their session's own node, until they write or lock, or the node lags behind. Such
+ * Runs READ COMMITTED transactions on their session's own node, until they write or lock. Such
  * a transaction holds nothing: its queries are ordinary linearizable reads, and its savepoints and settings are only
  * noted, to be sent to the leader with its first statement there. Thread-safe.
  */
@@ -58,12 +58,8 @@ final class LocalTransactions {
         return !StepPlanner.isFull(names.size(), length);
     }
 
-    /**
-     * Runs a step for which {@link #canRun} holds. Only queries share a step.
-     *
-     * @return false if it is left to the leader, because this node lags behind
-     */
-    boolean tryRun(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
+    /** Runs a step for which {@link #canRun} holds. Only queries share a step. */
+    void run(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
         ParsedStatement first = step.statements().get(0);
         Setting setting = first.text().setting();
         try {
@@ -76,23 +72,12 @@ final class LocalTransactions {
                 answers.nothing();
             } else {
                 open.readsAskLeader |= !followersGetLeases.getAsBoolean();
-                if (!query(call, step, answers)) {
-                    return false;
-                }
+                reads.readEachLinearizably(call, step, answers);
                 open.client.markReadLocally();
             }
-            return true;
         } finally {
             open.markUsed(System.nanoTime());
         }
-    }
-
-    private boolean query(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        if (call.session().isReadOnly()) { // on the leader, its savepoints could take the write lock
-            reads.readLinearizably(call, step, answers);
-            return true;
-        }
-        return reads.readUnlessLagging(call, step, answers);
     }
 
     private void savepoint(RequestContext call, OpenTransaction open, ParsedStatement statement, AnswerCounter answers)

@@ -104,12 +104,15 @@ final class Reads {
         }
     }
 
-    /**
-     * Like {@link #readLinearizably}, but gives up if this node lags behind and the leader doesn't.
-     *
-     * @return false if it has answered nothing
-     */
-    boolean readUnlessLagging(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+    /** Like {@link #readLinearizably}, for queries that need no common snapshot. */
+    void readEachLinearizably(RequestContext call, Step step, AnswerCounter answers) throws IOException {
+        if (!readUnlessLagging(call, step, answers)) {
+            forEachStatement(step, answers, query -> readLinearizably(call, Step.of(query), answers));
+        }
+    }
+
+    /** Returns false if it has answered nothing, because this node lags behind and the leader doesn't. */
+    private boolean readUnlessLagging(RequestContext call, Step step, AnswerCounter answers) throws IOException {
         Deadline deadline = call.deadline();
         CompletableFuture<ReadPoint> asked = replicator.readPoint(deadline.remaining());
         if (lag.delays(asked, deadline)) {
@@ -128,15 +131,24 @@ final class Reads {
     }
 
     private void readSnapshot(RequestContext call, Step step, AnswerCounter answers) throws IOException {
-        int begin = answers.next();
         readers.read(call, reader -> {
-            int next = 0;
-            do {
-                read(call.session(), reader, step.statements().get(next), answers);
-                next = answers.next() - begin;
-            } while (next < step.statements().size() && (step.mode() == Mode.EACH || !answers.lastFailed()));
+            forEachStatement(step, answers, statement -> read(call.session(), reader, statement, answers));
             return true;
         });
+    }
+
+    private interface Answering {
+        void answer(ParsedStatement statement) throws IOException;
+    }
+
+    /** Leaves out the statements that an earlier failure has settled. */
+    private static void forEachStatement(Step step, AnswerCounter answers, Answering each) throws IOException {
+        int begin = answers.next();
+        int next = 0;
+        do {
+            each.answer(step.statements().get(next));
+            next = answers.next() - begin;
+        } while (next < step.statements().size() && (step.mode() == Mode.EACH || !answers.lastFailed()));
     }
 
     /** Runs a query on a reader, and tells the session's meter how long it took. */

@@ -181,7 +181,7 @@ final class SessionTransactions {
         boolean needsLeaderNow = control.kind() == Kind.BEGIN_IMMEDIATE || control.kind() == Kind.SAVEPOINT;
         if (control.kind() == Kind.SAVEPOINT && LocalTransactions.canRun(open, step)) {
             try {
-                local.tryRun(call, open, step, answers); // a savepoint is never left to the leader
+                local.run(call, open, step, answers);
             } finally {
                 if (open.savepoints.isEmpty()) {
                     close(session); // the opening statement has failed, so nothing has begun
@@ -211,9 +211,7 @@ final class SessionTransactions {
         } else if (open.failure == null && exceededLimit.isPresent()) {
             fail(open, exceededLimit.get(), answers);
         } else if (open.failure == null && LocalTransactions.canRun(open, step)) {
-            if (!answerLocally(call, open, step, answers)) {
-                send(call, open, step, /* begins= */ false, answers);
-            }
+            answerLocally(call, open, step, answers);
         } else if (open.failure == null && open.isLocal() && call.session().isReadOnly()) {
             answers.failed(SqlErrors.TOO_BIG, TOO_MANY_SAVEPOINTS); // on the leader they could take the write lock
         } else if (open.failure == null && readOnly.tryRunLocally(open)) {
@@ -233,14 +231,12 @@ final class SessionTransactions {
         }
     }
 
-    /** Returns false if the step is left to the leader. */
-    private boolean answerLocally(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers)
+    private void answerLocally(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers)
             throws IOException {
         try {
-            return local.tryRun(call, open, step, answers);
+            local.run(call, open, step, answers);
         } catch (ReplicaException.Stopped e) { // its retry finds another node
             fail(open, "its node is stopping, or can't read its database file", answers);
-            return true;
         }
     }
 

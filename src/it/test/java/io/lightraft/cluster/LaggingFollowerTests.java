@@ -3,6 +3,8 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.jdbc.Driver;
+import io.lightraft.sql.Database;
+import io.lightraft.sql.api.Registrar;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLConnection;
@@ -18,13 +20,15 @@ import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower that has the log but applies none of it, as during a vacuum or a large write. */
 @Tag("thorough")
 class LaggingFollowerTests {
 
     @Test
-    void aReadCommittedTransactionContinuesOnTheLeaderWithItsSavepoints() throws Exception {
+    void theQueriesOfAReadCommittedTransactionRunOnTheLeader() throws Exception {
         try (LocalCluster cluster = LocalCluster.shared()) {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % ClusterFiles.NODES;
@@ -40,6 +44,10 @@ class LaggingFollowerTests {
                 cluster.http(leader).run("INSERT INTO t VALUES('newest')");
 
                 assertThat(client.ask("SELECT name FROM t;")).contains("newest");
+                client.ask("PRAGMA case_sensitive_like = on;");
+                assertThat(client.ask(
+                                "SELECT count(*) + 100 FROM t WHERE name LIKE 'NEW%'; SELECT count(*) + 200 FROM t"))
+                        .containsSubsequence("| 100", "| 201");
                 assertThat(client.ask("RELEASE s;")).doesNotContainIgnoringCase("error");
                 assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
 
@@ -129,19 +137,20 @@ class LaggingFollowerTests {
                 "SELECT missing FROM t",
                 "SELECT json(name) FROM t",
                 "SELECT length(zeroblob(2000000000)) FROM t",
-                "SELECT sql FROM sqlite_schema WHERE name = 'recent'",
+                "SELECT sql FROM sqlite_schema WHERE name = 't'",
                 "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 3000) SELECT i, printf('%.4000c', name) FROM t, n");
         try (LocalCluster cluster = LocalCluster.shared()) {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % ClusterFiles.NODES;
-            cluster.http(leader).run("CREATE TABLE t(name TEXT, v)");
+            cluster.http(leader)
+                    .run("CREATE TABLE t(name TEXT, v)", "CREATE VIEW recent AS SELECT name FROM t WHERE v NOTNULL");
             cluster.awaitSameIndex();
 
             try (Connection behind = stopApplying(cluster, follower)) {
                 cluster.http(leader)
                         .run(
                                 "INSERT INTO t VALUES('newest', 1.5), ('newer', x'00ff'), ('old', NULL)",
-                                "CREATE VIEW recent AS SELECT name FROM t WHERE v NOTNULL");
+                                "ALTER TABLE t ADD COLUMN added DEFAULT 7");
 
                 for (String query : queries) {
                     String path = "/db/query?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
@@ -155,6 +164,39 @@ class LaggingFollowerTests {
                                 .json()
                                 .get("open")
                                 .isEmpty());
+            }
+            cluster.awaitSameIndex();
+        }
+    }
+
+    /** The follower has checked the login and the query's size against what it had. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @SuppressWarnings("try")
+    void itLeavesNoQueryToALeaderWithOtherLoginsOrViews(boolean changesLogin) throws Exception {
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % ClusterFiles.NODES;
+            Registrar registry = ((Database) cluster.engine(leader)).commands()::register;
+            registry.register(
+                    "token/revoked", "{\"user\":\"ann\",\"hash\":\"\",\"expiresAtMillis\":0}", LocalCluster.TIMEOUT);
+            cluster.http(leader).run("CREATE TABLE t(name)");
+            cluster.awaitSameIndex();
+
+            try (NcClient client = cluster.nc(follower);
+                    Connection behind = stopApplying(cluster, follower)) {
+                if (changesLogin) {
+                    registry.register("token/revoked", null, LocalCluster.TIMEOUT);
+                } else {
+                    cluster.http(leader).run("CREATE VIEW v AS SELECT * FROM t");
+                }
+                cluster.http(leader).run("INSERT INTO t VALUES('secret')");
+
+                assertThat(client.ask("SELECT name FROM t;")).contains("still catching up");
+                client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+                assertThat(client.ask("SELECT name FROM t;")).contains("still catching up");
+            } finally {
+                registry.register("token/revoked", null, LocalCluster.TIMEOUT);
             }
             cluster.awaitSameIndex();
         }

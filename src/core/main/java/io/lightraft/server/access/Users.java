@@ -3,6 +3,7 @@ package io.lightraft.server.access;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.Registrar;
 import io.lightraft.sql.api.UserLimits;
+import io.lightraft.sql.command.Command;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -31,8 +32,8 @@ public final class Users {
     /** The name of the user that is defined in lightraft.toml. */
     public static final String FIRST = "admin";
 
-    private static final String USER = "user/";
-    private static final String TOKEN = "token/";
+    private static final String USER = Command.Register.USER_PREFIX;
+    private static final String TOKEN = Command.Register.TOKEN_PREFIX;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
     private static final int MIN_PASSWORD = 8;
     static final int BCRYPT_COST = 10;

@@ -93,6 +93,11 @@ public final class TransactionClient implements TransactionEnvironment {
         return new ClientTransaction(this, session, client);
     }
 
+    /** Returns a digest of this node's logins and views, for {@link ClientTransaction#beginOnlyIfAdmittedBy}. */
+    public String admissionDigest() {
+        return here.admissionDigest();
+    }
+
     @Override
     public TransactionTime time() {
         return TransactionTime.SYSTEM;

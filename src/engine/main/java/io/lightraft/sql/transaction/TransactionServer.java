@@ -126,6 +126,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final BackgroundRequests background;
     private final Watchdog watchdog;
     private final OverdueTransactions overdue;
+    private final AdmissionDigest admission;
     private final AtomicInteger replacedFiles = new AtomicInteger();
     private volatile boolean isReplacingFile;
 
@@ -161,6 +162,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         this.replicator = replicator;
         this.machine = machine;
         machine.addUser(this);
+        admission = new AdmissionDigest(machine);
         clock = new ScheduledThreadPoolExecutor(1, task -> thread(task, "transactions-"));
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
         this.watchdog = watchdog;
@@ -287,6 +289,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         }
         if (!replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
+        }
+        String admittedBy = request.options().admittedBy();
+        if (!admittedBy.isEmpty() && !admittedBy.equals(admission.current())) {
+            return TransactionReply.of(Status.GONE, "its node lacks a change of the users or views");
         }
         int replacedBefore = replacedFiles.get();
         TransactionReply reply = openAndAnswer(origin, request);
@@ -433,6 +439,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private static UUID newShownId() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         return new UUID(random.nextLong(), random.nextLong());
+    }
+
+    String admissionDigest() {
+        return admission.current();
     }
 
     long appliedIndex() {

@@ -155,6 +155,13 @@ public sealed interface Command {
         /** Begins the name of a node that holds or awaits the starter's schema lock. All releases must share it. */
         public static final String SCHEMA_LOCK_PREFIX = "turn/";
 
+        public static final String USER_PREFIX = "user/";
+        public static final String TOKEN_PREFIX = "token/";
+
+        public static boolean isOfLogin(String name) {
+            return name.startsWith(USER_PREFIX) || name.startsWith(TOKEN_PREFIX);
+        }
+
         public boolean isOfSchemaLock() {
             return name.startsWith(SCHEMA_LOCK_PREFIX);
         }

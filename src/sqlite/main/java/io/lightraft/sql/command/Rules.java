@@ -234,6 +234,11 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
+    /** Whether every node, as the leader, makes sure that a lagging node's logins and views are current. */
+    public boolean runsQueriesOfLaggingNodes() {
+        return areAtLeast(8);
+    }
+
     /** Whether a statement fails that the driver has rewritten for other definitions of its tables. */
     public boolean checksAssumedSchema() {
         return areAtLeast(8);

@@ -78,6 +78,7 @@ public final class ClientTransaction {
     private RowLocking rowLocking = RowLocking.OFF;
     private Nesting nesting = Nesting.NONE;
     private Confirmation confirmation = Confirmation.NONE;
+    private String admittedBy = "";
     /** The term of the transaction's first write; 0 while it only reads. */
     private long term;
 
@@ -133,6 +134,11 @@ public final class ClientTransaction {
     /** Tells the leader that the transaction has already had a read point, so that it needs no heartbeats for another. */
     public void markReadLocally() {
         confirmation = Confirmation.BY_LOCAL_READ;
+    }
+
+    /** See {@link Options#admittedBy}. */
+    public void beginOnlyIfAdmittedBy(String digest) {
+        admittedBy = digest;
     }
 
     public boolean isLeased() {
@@ -332,7 +338,8 @@ public final class ClientTransaction {
                 TransactionRequest.Delivery.WHOLE,
                 rowLocking,
                 nesting,
-                confirmation);
+                confirmation,
+                admittedBy);
     }
 
     /** Sends a later request, which only the node that has the transaction can run. */

@@ -99,6 +99,7 @@ public record TransactionRequest(
      *
      * @param client who uses the session, for operators; empty after the first request
      * @param nesting whether another transaction of its client may be waiting for it
+     * @param admittedBy unless it is empty, the transaction begins only if the leader has the same logins and views
      */
     public record Options(
             boolean concurrent,
@@ -109,7 +110,8 @@ public record TransactionRequest(
             Delivery delivery,
             RowLocking rowLocking,
             Nesting nesting,
-            Confirmation confirmation) {
+            Confirmation confirmation,
+            String admittedBy) {
         static final Options NONE = new Options(
                 false,
                 Locking.AS_NEEDED,
@@ -119,7 +121,8 @@ public record TransactionRequest(
                 Delivery.WHOLE,
                 RowLocking.OFF,
                 Nesting.NONE,
-                Confirmation.NONE);
+                Confirmation.NONE,
+                "");
 
         public Options {
             purpose = Objects.requireNonNullElse(purpose, Purpose.INTERACTIVE); // an older release sends none
@@ -128,6 +131,7 @@ public record TransactionRequest(
             rowLocking = Objects.requireNonNullElse(rowLocking, RowLocking.OFF);
             nesting = Objects.requireNonNullElse(nesting, Nesting.NONE);
             confirmation = Objects.requireNonNullElse(confirmation, Confirmation.NONE);
+            admittedBy = Objects.requireNonNullElse(admittedBy, "");
         }
 
         public Options inPages() {
@@ -140,7 +144,8 @@ public record TransactionRequest(
                     Delivery.PAGES,
                     rowLocking,
                     nesting,
-                    confirmation);
+                    confirmation,
+                    admittedBy);
         }
     }
 
