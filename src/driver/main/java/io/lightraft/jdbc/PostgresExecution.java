@@ -61,7 +61,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
 
     private Executed noted(Executed executed) {
         if (executed.outcome().changedRows() > 0) {
-            compatibility.changedRows(executed.sql(), executed.outcome().insertedRowid());
+            compatibility.changedRows(executed.sql(), executed.outcome().insertedRowid(), this);
         }
         return executed;
     }

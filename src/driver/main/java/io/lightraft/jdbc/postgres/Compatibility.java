@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -133,18 +134,18 @@ public final class Compatibility {
     }
 
     /**
-     * Notes that a statement has changed rows, as an INSERT may have drawn from a sequence.
+     * Notes that a statement has changed rows, as an INSERT may have drawn from a sequence, and an UPDATE locked one.
      *
      * @param rowid that of the last row which the connection has inserted, if the node has reported it
      */
-    public void changedRows(ParsedSql sql, @Nullable Long rowid) {
+    public void changedRows(ParsedSql sql, @Nullable Long rowid, Session session) {
         Insert insert = sql.insert();
-        if (insert == null) {
-            return;
-        } else if (rowid == null || insert.mayUpdate()) {
-            sequenceUse.forget(insert.table());
-        } else {
-            sequenceUse.inserted(insert.table(), rowid);
+        if (insert != null) {
+            sequenceUse.inserted(
+                    insert.table(),
+                    rowid == null || insert.mayUpdate() ? OptionalLong.empty() : OptionalLong.of(rowid));
+        } else if (sql.firstWord().equals("UPDATE") && !session.isAutoCommitting()) {
+            sql.tables().forEach(table -> sequenceUse.updated(table, session));
         }
     }
 

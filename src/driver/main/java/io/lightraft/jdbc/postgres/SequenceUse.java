@@ -6,11 +6,12 @@ import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Sequences.Use;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,28 +23,32 @@ final class SequenceUse {
     /** An update changes nothing if it first has to catch up with AUTOINCREMENT. */
     private static final int ATTEMPTS = 3;
 
-    /** The keys of these maps are in upper case. This one has the result of each sequence's last call. */
-    private final Map<String, Long> lastValues = new HashMap<>();
-
-    /** By table, the highest rowid that the connection has inserted. */
-    private final Map<String, Long> insertedRowids = new HashMap<>();
-
-    /** By sequence, the number of the last transaction that has locked it. */
-    private final Map<String, Long> lockers = new HashMap<>();
-
-    synchronized void inserted(String table, long rowid) {
-        insertedRowids.merge(SqlNames.upper(table), rowid, Math::max);
+    /** @param number a sequence's value or a rowid; empty if it is not known */
+    private record Event(long order, OptionalLong number) {
+        static final Event NONE = new Event(0, OptionalLong.empty());
     }
 
-    /** Notes an INSERT whose rowid is not known. */
-    synchronized void forget(String table) {
-        insertedRowids.remove(SqlNames.upper(table));
+    // The keys are names in upper case.
+    private final Map<String, Event> lastCalls = new ConcurrentHashMap<>();
+    private final Map<String, Event> lastInserts = new ConcurrentHashMap<>();
+
+    /** By table or sequence, the number of the last transaction that is known to have updated it. */
+    private final Map<String, Long> updaters = new ConcurrentHashMap<>();
+
+    private final AtomicLong events = new AtomicLong();
+
+    void inserted(String table, OptionalLong rowid) {
+        lastInserts.put(SqlNames.upper(table), new Event(events.incrementAndGet(), rowid));
+    }
+
+    void updated(String table, Compatibility.Session session) {
+        updaters.put(SqlNames.upper(table), session.transactionNumber());
     }
 
     /** Any sequence may have been restarted or replaced. */
-    synchronized void schemaChanged() {
-        lastValues.clear();
-        insertedRowids.clear();
+    void schemaChanged() {
+        lastCalls.clear();
+        lastInserts.clear();
     }
 
     /** Runs one of the three functions, and returns its result. */
@@ -61,60 +66,45 @@ final class SequenceUse {
             value = withoutLock.getAsLong();
         } else {
             value = sequences.call(function, name, arguments);
-            noteLock(name, session);
+            updated(name, session);
         }
         if (!function.equals("CURRVAL")) {
-            noteValue(name, value, uses);
+            lastCalls.put(SqlNames.upper(name), new Event(events.incrementAndGet(), OptionalLong.of(value)));
         }
         return value;
     }
 
-    private synchronized void noteLock(String name, Compatibility.Session session) {
-        lockers.put(SqlNames.upper(name), session.transactionNumber());
-    }
-
-    private synchronized boolean hasLocked(String name, Compatibility.Session session) {
-        return valueOf(lockers, name).equals(OptionalLong.of(session.transactionNumber()));
-    }
-
-    private synchronized void noteValue(String name, long value, List<Use> uses) {
-        lastValues.put(SqlNames.upper(name), value);
-        uses.forEach(use -> forget(use.table()));
-    }
-
-    private synchronized OptionalLong valueOf(Map<String, Long> values, String name) {
-        Long value = values.get(SqlNames.upper(name));
-        return value == null ? OptionalLong.empty() : OptionalLong.of(value);
-    }
-
-    /** A sequence counts up, so the connection's highest value is its latest. */
+    /** Returns what the connection's latest call or INSERT has drawn, if that is known. */
     private OptionalLong ownValue(String name, List<Use> uses, Schema schema) throws SQLException {
-        OptionalLong highest = valueOf(lastValues, name);
+        Event latest = lastCalls.getOrDefault(SqlNames.upper(name), Event.NONE);
+        Optional<Use> filled = Optional.empty();
         for (Use use : uses) {
-            OptionalLong inserted = valueOf(insertedRowids, use.table());
-            if (inserted.isPresent() && !use.isAutoincrement()) {
-                // The program may have given the column a value of its own.
-                String query = "SELECT %s FROM %s WHERE rowid = ? AND %1$s < (SELECT next_val FROM %s)"
-                        .formatted(quote(use.column()), quote(use.table()), quote(name));
-                inserted = number(schema.rows(query, inserted.getAsLong()));
-            }
-            if (inserted.isPresent() && inserted.getAsLong() >= highest.orElse(Long.MIN_VALUE)) {
-                highest = inserted;
+            Event insert = lastInserts.getOrDefault(SqlNames.upper(use.table()), Event.NONE);
+            if (insert.order > latest.order) {
+                latest = insert;
+                filled = Optional.of(use).filter(column -> !column.isAutoincrement());
             }
         }
-        return highest;
+        if (filled.isEmpty() || latest.number.isEmpty()) {
+            return latest.number;
+        }
+        // The program may have given the column a value of its own.
+        String query = "SELECT %s FROM %s WHERE rowid = ? AND %1$s < (SELECT next_val FROM %s)"
+                .formatted(quote(filled.get().column()), quote(filled.get().table()), quote(name));
+        return number(schema.rows(query, latest.number.getAsLong()));
     }
 
     /** Empty if the value must be drawn within the transaction, which then also reports any error. */
     private OptionalLong drawOutside(String name, List<Use> uses, Compatibility.Session session) throws SQLException {
-        boolean mayHoldLock = hasLocked(name, session) || !uses.stream().allMatch(Use::isAutoincrement);
+        boolean mayHoldLock = updaters.getOrDefault(SqlNames.upper(name), -1L) == session.transactionNumber()
+                || !uses.stream().allMatch(Use::isAutoincrement);
         Optional<TableKeys.Query> outside = mayHoldLock ? Optional.empty() : session.outsideTransaction();
         if (outside.isEmpty()) {
             return OptionalLong.empty();
         }
         long ownRowid = Long.MIN_VALUE;
         for (Use use : uses) { // the sequence can't see the transaction's own rows
-            ownRowid = number(session.run("SELECT max(rowid) FROM " + quote(use.table())))
+            ownRowid = number(session.run("SELECT seq FROM sqlite_sequence WHERE name = ?", use.table()))
                     .orElse(ownRowid);
         }
         String draw = "UPDATE %s SET next_val = max(next_val, ? + 1) + increment_by RETURNING next_val - increment_by"

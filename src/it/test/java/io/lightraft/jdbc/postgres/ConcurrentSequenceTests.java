@@ -102,6 +102,7 @@ class ConcurrentSequenceTests {
     @ValueSource(
             strings = {
                 "SELECT setval('a', 41)",
+                "UPDATE a SET next_val = 42",
                 "ALTER SEQUENCE a RESTART WITH 42",
                 "DROP SEQUENCE a; CREATE SEQUENCE a START 42"
             })
@@ -118,12 +119,27 @@ class ConcurrentSequenceTests {
 
     @Test
     @Tag("thorough")
-    void soItDoesAfterAnUpdateOfTheSequencesTable() throws SQLException {
+    void soItDoesAfterAWaitIfItHasLockedTheSequencesTable() throws SQLException {
         first.setAutoCommit(false);
-        on(first).update("UPDATE a SET next_val = 42");
+        on(first).execute("SELECT * FROM a FOR UPDATE");
 
         assertThat(List.of(value(first, "nextval('a')"), value(first, "nextval('a')")))
-                .containsExactly(42L, 43L);
+                .containsExactly(1L, 2L);
+    }
+
+    @Test
+    void theKeyOfAnOwnRowIsNotDrawnAgainAfterItsDeletion() throws SQLException {
+        first.setAutoCommit(false);
+        on(first).execute("INSERT INTO parent(name) VALUES('x'); DELETE FROM parent");
+
+        assertThat(value(first, "nextval('parent_id_seq')")).isEqualTo(2);
+    }
+
+    @Test
+    void aSequenceCanBeSetBelowAKeyOfItsTable() {
+        on(first).execute("INSERT INTO parent VALUES(1000, 'far away'); SELECT setval('parent_id_seq', 4)");
+
+        assertThat(value(second, "nextval('parent_id_seq')")).isEqualTo(5);
     }
 
     @Test
@@ -153,7 +169,7 @@ class ConcurrentSequenceTests {
                 "INSERT INTO parent(name) VALUES('own')",
                 "INSERT INTO Parent VALUES(DEFAULT, 'earlier'), (DEFAULT, 'own')",
                 "INSERT INTO parent(name) VALUES('own') RETURNING id",
-                "INSERT INTO parent(name) SELECT 'own'; INSERT INTO parent VALUES(-1, 'given')",
+                "INSERT INTO parent(name) SELECT 'own'",
                 "INSERT INTO parent(name) VALUES('own') ON CONFLICT DO NOTHING",
                 "INSERT INTO parent VALUES(nextval('parent_id_seq'), 'own')"
             })
@@ -176,8 +192,36 @@ class ConcurrentSequenceTests {
     void currvalIsTheSerialValueOfTheOwnRow() {
         on(first).batchUpdate("INSERT INTO ticket(name) VALUES(?)", List.of(new Object[] {"a"}, new Object[] {"b"}));
         on(second).update("INSERT INTO ticket(name) VALUES('other')");
-
         assertThat(value(first, "currval('ticket_number_seq')")).isEqualTo(2);
+
+        on(first).execute("DELETE FROM ticket; INSERT INTO ticket(name) VALUES('c')");
+        on(second).update("INSERT INTO ticket(name) VALUES('other')");
+        assertThat(value(first, "currval('ticket_number_seq')")).isEqualTo(4);
+    }
+
+    @Test
+    void currvalIsTheLatestValueAndNotTheHighest() throws SQLException {
+        String insert = "INSERT INTO parent(name) VALUES('own') RETURNING id";
+        first.setAutoCommit(false);
+        on(first).update("INSERT INTO parent(name) VALUES('x'), ('y'), ('z')");
+        first.rollback();
+
+        long afterRollback = on(first).queryForObject(insert, Long.class);
+        assertThat(value(first, "currval('parent_id_seq')")).isEqualTo(afterRollback);
+
+        value(first, "nextval('parent_id_seq')");
+        first.commit();
+        on(second).execute("TRUNCATE parent, child RESTART IDENTITY");
+        on(first).execute(insert);
+        assertThat(value(first, "currval('parent_id_seq')")).isOne();
+    }
+
+    @Test
+    void currvalIsNoOlderThanAnUpsert() {
+        value(first, "nextval('parent_id_seq')");
+        on(first).update("INSERT INTO parent(name) VALUES('x') ON CONFLICT(id) DO UPDATE SET name = 'y'");
+
+        assertThat(value(first, "currval('parent_id_seq')")).isEqualTo(2);
     }
 
     @Test
