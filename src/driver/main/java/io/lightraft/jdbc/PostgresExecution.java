@@ -176,8 +176,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
             return Optional.empty();
         }
         DriverSession second = connection.secondSession();
-        Call brief = new Call(
-                Deadline.in(Math.min(OUTSIDE_MILLIS, 1 + call.deadline().remainingMillis() / 2)));
+        Call brief = new Call(Deadline.in(call.deadline().millisForPreparation(OUTSIDE_MILLIS)));
         return Optional.of((sql, values) -> second.query(new BoundStatement(sql, Arrays.asList(values)), brief)
                 .drain());
     }

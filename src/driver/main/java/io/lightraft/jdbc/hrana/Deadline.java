@@ -40,4 +40,9 @@ public record Deadline(long startNanos, long lengthNanos) {
     public Deadline or(Deadline other) {
         return other.remainingMillis() < remainingMillis() ? other : this;
     }
+
+    /** Returns how long a step before a statement may take. Half of the time is left for the statement itself. */
+    public long millisForPreparation(long maxMillis) {
+        return Math.min(maxMillis, 1 + remainingMillis() / 2);
+    }
 }

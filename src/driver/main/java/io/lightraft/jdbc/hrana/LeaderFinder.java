@@ -71,8 +71,7 @@ final class LeaderFinder {
     NodeSocket connect(InetSocketAddress node, ClusterAddress cluster, Deadline deadline) {
         NodeSocket socket = null;
         try {
-            // Half of the time is left for the statement itself.
-            socket = connectIfLeader(node, cluster, Math.min(ANSWER_MILLIS, 1 + deadline.remainingMillis() / 2));
+            socket = connectIfLeader(node, cluster, deadline.millisForPreparation(ANSWER_MILLIS));
         } catch (IOException e) {
             // The connection stays where it is.
         }

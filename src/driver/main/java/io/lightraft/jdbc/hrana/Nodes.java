@@ -53,7 +53,8 @@ final class Nodes {
     }
 
     /**
-     * Connects to a node that is ready, and if possible doesn't lag. Waits while some node is reachable but none is ready, as during an election.
+     * Connects to a node that is ready, and if possible doesn't lag. Waits while some node is reachable but none is
+     * ready, as during an election.
      *
      * @throws NodeException if no node is ready. Nothing was sent then.
      */
@@ -92,9 +93,7 @@ final class Nodes {
 
     /** Returns a socket to another node that is ready and doesn't lag, or else the given one. */
     private NodeSocket orBetter(NodeSocket lagging, ClusterAddress cluster, Call call) {
-        // Half of the time is left for the statement itself.
-        Deadline deadline =
-                Deadline.in(Math.min(BRIEF_MILLIS, 1 + call.deadline().remainingMillis() / 2));
+        Deadline deadline = Deadline.in(call.deadline().millisForPreparation(BRIEF_MILLIS));
         for (InetSocketAddress node : inOrder()) {
             if (node.equals(lagging.node) || failedLately(node) || deadline.hasPassed()) {
                 continue;

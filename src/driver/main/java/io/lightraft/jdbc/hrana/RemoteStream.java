@@ -95,9 +95,8 @@ final class RemoteStream extends NetworkStream {
             return false;
         }
         try {
-            // Any answer will do. Half of the time is left for the statement itself.
-            now.encoding.isNodeReady(new Call(
-                    Deadline.in(Math.min(BRIEF_MILLIS, 1 + call.deadline().remainingMillis() / 2))));
+            // Any answer will do.
+            now.encoding.isNodeReady(new Call(Deadline.in(call.deadline().millisForPreparation(BRIEF_MILLIS))));
             return now.socket.isUsable();
         } catch (IOException e) {
             return false;
@@ -129,9 +128,7 @@ final class RemoteStream extends NetworkStream {
         if (!cluster.upgrades() || nodes.stallsUpgrades(socket.node)) {
             return withJson(socket);
         }
-        // Half of the time is left for the statement itself.
-        Deadline deadline = Deadline.in(
-                Math.min(cluster.connectMillis(), 1 + call.deadline().remainingMillis() / 2));
+        Deadline deadline = Deadline.in(call.deadline().millisForPreparation(cluster.connectMillis()));
         try {
             call.runsOn(socket);
             if (socket.upgrade(deadline)) {
