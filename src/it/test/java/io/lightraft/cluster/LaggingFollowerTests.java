@@ -2,6 +2,7 @@ package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.jdbc.Driver;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.api.Registrar;
@@ -12,12 +13,17 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +172,84 @@ class LaggingFollowerTests {
                                 .isEmpty());
             }
             cluster.awaitSameIndex();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void generatedQueriesGetTheSameAnswersAsOnTheLeaderAndFromPlainSqlite() throws Exception {
+        long seed = Seeds.fresh();
+        Random random = new Random(seed);
+        try (LocalCluster cluster = LocalCluster.shared();
+                Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:")) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % ClusterFiles.NODES;
+            String create = "CREATE TABLE t(id INTEGER PRIMARY KEY, a, b TEXT, c REAL)";
+            cluster.http(leader).run(create);
+            answer(plain, create, List.of());
+            cluster.awaitSameIndex();
+
+            try (Connection onLeader = connect(cluster, leader);
+                    Connection onFollower = connect(cluster, follower);
+                    Connection behind = stopApplying(cluster, follower)) {
+                for (int row = 0; row < 20; row++) {
+                    List<Object> values = values(random, 3);
+                    answer(plain, "INSERT INTO t(a, b, c) VALUES(?, ?, ?)", values);
+                    answer(onLeader, "INSERT INTO t(a, b, c) VALUES(?, ?, ?)", values);
+                }
+                for (int step = 0; step < 100; step++) {
+                    String query = "SELECT %s AS x, %s FROM t WHERE %s ORDER BY id"
+                            .formatted(expression(random, 2), expression(random, 1), expression(random, 2));
+                    List<Object> values = values(random, query.split("\\?", -1).length - 1);
+
+                    assertThat(answer(onFollower, query, values))
+                            .as("seed %d: %s with %s", seed, query, values)
+                            .isEqualTo(answer(onLeader, query, values))
+                            .isEqualTo(answer(plain, query, values));
+                }
+            }
+            cluster.awaitSameIndex();
+        }
+    }
+
+    private static Connection connect(LocalCluster cluster, int node) throws SQLException {
+        return new Driver().connect("jdbc:lightraft://127.0.0.1:" + cluster.files.http(node) + "/", new Properties());
+    }
+
+    private static String expression(Random random, int depth) {
+        List<String> forms = depth == 0
+                ? List.of("id", "a", "b", "c", "?")
+                : List.of("%s", "(%s < %s)", "(%s + %s)", "nullif(%s, %s)", "typeof(%s)", "hex(%s)", "abs(%s)");
+        String form = forms.get(random.nextInt(forms.size()));
+        return depth == 0 ? form : form.formatted(expression(random, depth - 1), expression(random, depth - 1));
+    }
+
+    private static List<Object> values(Random random, int count) {
+        List<Object> choices = Arrays.asList(
+                null, 0, Long.MIN_VALUE, random.nextLong(), random.nextDouble(), 1e300, "", "ü\0\"😀", new byte[] {0, 65
+                });
+        return Stream.generate(() -> choices.get(random.nextInt(choices.size())))
+                .limit(count)
+                .toList();
+    }
+
+    /** Returns a column's label and then the rows, or the kind of failure. */
+    private static List<String> answer(Connection connection, String sql, List<Object> values) {
+        List<String> answer = new ArrayList<>();
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < values.size(); i++) {
+                statement.setObject(i + 1, values.get(i));
+            }
+            if (statement.execute()) {
+                ResultSet rows = statement.getResultSet();
+                answer.add(rows.getMetaData().getColumnLabel(2));
+                while (rows.next()) {
+                    answer.add(Arrays.deepToString(new Object[] {rows.getObject("x"), rows.getObject(2)}));
+                }
+            }
+            return answer;
+        } catch (SQLException e) {
+            return List.of("failed with " + e.getErrorCode());
         }
     }
 

@@ -3,15 +3,18 @@ package io.lightraft.jdbc.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.Seeds;
 import io.lightraft.jdbc.OneNode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -233,5 +236,41 @@ class ConcurrentSequenceTests {
         on(first).update("INSERT INTO parent(name) VALUES('x'), ('y'), ('z')");
         on(first).execute("TRUNCATE parent, child RESTART IDENTITY; INSERT INTO parent(name) VALUES('x')");
         assertThat(value(first, "currval('parent_id_seq')")).isEqualTo(1);
+    }
+
+    static long[] seeds() {
+        return Seeds.upTo(10);
+    }
+
+    /** Under READ COMMITTED most values are drawn outside the transaction, and in a serializable one none is. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void bothWaysOfDrawingCountAlike(long seed) throws SQLException {
+        beginBoth();
+        second.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+        Random random = new Random(seed);
+        long last = 0;
+        for (int transaction = 0; transaction < 20; transaction++) {
+            Connection connection = random.nextBoolean() ? first : second;
+            for (int step = random.nextInt(6); step >= 0; step--) {
+                String sql = drawing(random, last);
+                on(connection).execute(sql);
+                last += sql.contains("setval") ? 7 : 1;
+
+                assertThat(value(connection, "currval('parent_id_seq')"))
+                        .as("seed %d, transaction %d: %s", seed, transaction, sql)
+                        .isEqualTo(last);
+            }
+            connection.commit();
+        }
+    }
+
+    private static String drawing(Random random, long last) {
+        List<String> choices = List.of(
+                "SELECT nextval('parent_id_seq')",
+                "INSERT INTO parent VALUES(nextval('parent_id_seq'), 'drawn')",
+                "INSERT INTO parent(name) VALUES('default')",
+                "SELECT setval('parent_id_seq', " + (last + 7) + ")");
+        return choices.get(random.nextInt(choices.size()));
     }
 }
