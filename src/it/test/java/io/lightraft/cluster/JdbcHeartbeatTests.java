@@ -245,10 +245,37 @@ class JdbcHeartbeatTests {
     @Test
     void aClientThatIsSilentDuringAStatementKeepsItsTransactionIfNobodyWaits() throws Exception {
         OneNode node = nodeWithTable();
-        URI address = URI.create(node.url.substring("jdbc:".length()));
         Connection holder = open(node.connect());
         run(holder, "BEGIN IMMEDIATE");
-        // It names its request as the driver does, but never sends a heartbeat.
+        Future<HttpResponse<String>> answer = beginWithoutHeartbeats(node);
+        soon().during(Duration.ofSeconds(5)).until(() -> run(holder, "SELECT 1") == 1 && !answer.isDone());
+
+        run(holder, "ROLLBACK");
+
+        assertThat(answer.get().body()).contains("\"baton\":\"", "\"type\":\"ok\"");
+    }
+
+    /** The driver reports a broken connection as 40001, and an HTTP 500 as an error that invites no retry. */
+    @Test
+    void ifSomebodyWaitsItsConnectionBreaks() throws Exception {
+        OneNode node = nodeWithTable();
+        Connection holder = open(node.connect());
+        Connection next = open(node.connect());
+        run(holder, "BEGIN IMMEDIATE");
+        Future<HttpResponse<String>> answer = beginWithoutHeartbeats(node);
+        soon().during(Duration.ofSeconds(3)).until(() -> run(holder, "SELECT 1") == 1 && !answer.isDone());
+        Future<Long> waiting = threads.submit(() -> run(next, "INSERT INTO t VALUES(1)"));
+        soon().during(Duration.ofSeconds(2)).until(() -> run(holder, "SELECT 1") == 1 && !waiting.isDone());
+
+        run(holder, "ROLLBACK");
+
+        assertThatThrownBy(answer::get).hasCauseInstanceOf(IOException.class);
+        assertThat(waiting.get()).isOne();
+    }
+
+    /** Names its request as the driver does, but never sends a heartbeat. */
+    private static Future<HttpResponse<String>> beginWithoutHeartbeats(OneNode node) {
+        URI address = URI.create(node.url.substring("jdbc:".length()));
         String begin = "{\"requests\":[{\"type\":\"execute\",\"stmt\":{\"sql\":\"BEGIN IMMEDIATE\"}}]}";
         HttpRequest silent = HttpRequest.newBuilder(URI.create("http://" + address.getAuthority() + "/v3/pipeline"))
                 .header("Lightraft-Request", "paused")
@@ -256,12 +283,7 @@ class JdbcHeartbeatTests {
                 .build();
         HttpClient http =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        Future<HttpResponse<String>> answer = http.sendAsync(silent, HttpResponse.BodyHandlers.ofString());
-        soon().during(Duration.ofSeconds(5)).until(() -> run(holder, "SELECT 1") == 1 && !answer.isDone());
-
-        run(holder, "ROLLBACK");
-
-        assertThat(answer.get().body()).contains("\"baton\":\"", "\"type\":\"ok\"");
+        return http.sendAsync(silent, HttpResponse.BodyHandlers.ofString());
     }
 
     @Test

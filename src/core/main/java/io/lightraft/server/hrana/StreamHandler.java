@@ -177,6 +177,7 @@ final class StreamHandler implements HttpRequestHandler {
             stopWatching.run(); // before another request can use the stream
             if (stream.session.isInTransaction()
                     && (running.blocksOthersForSilentClient() || hasClientLeft(request, startNanos))) {
+                response.flushBuffer(); // so that Tomcat breaks the connection, rather than answering 500
                 throw new IOException("the client disconnected, and its open transaction would block other writers");
             }
             boolean transactionGoesOn = body.closesStatement() && stream.isInTransaction();
