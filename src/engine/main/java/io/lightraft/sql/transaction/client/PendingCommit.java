@@ -108,7 +108,7 @@ final class PendingCommit {
             environment.time().pause(ClientTransaction.RETRY_NANOS);
             if (environment.remainingNanos(isUnderWay ? workDeadline : deadline) == 0) {
                 onTimeout.run();
-                return TransactionReply.of(Status.UNKNOWN, reply.message());
+                return TransactionReply.of(Status.UNKNOWN, reply.committing() ? "the time ran out" : reply.message());
             }
         }
     }
