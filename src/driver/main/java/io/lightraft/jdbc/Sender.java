@@ -225,7 +225,7 @@ final class Sender {
                     : Deadline.in(KEYED_RETRY_TIMEOUT_MILLIS).or(call.deadline());
             for (int attempt = 1; ; attempt++) {
                 Result result = attempt();
-                boolean timeLeft = !deadline.hasPassed() && !call.isCancelled();
+                boolean timeLeft = !deadline.hasPassed() && !call.isCancelled() && !hasWaitedForHungDisk(result);
                 Decision decision = ResendPolicy.decide(risk, result, attempt, inDoubt, timeLeft);
                 inDoubt = decision.inDoubt();
                 switch (decision.action()) {
@@ -246,6 +246,11 @@ final class Sender {
                     pause();
                 }
             }
+        }
+
+        /** The node has used up the COMMIT's time. The driver's extra time is for nodes that are restarting. */
+        private boolean hasWaitedForHungDisk(Result result) {
+            return risk == Risk.KEYED_COMMIT && result == Result.UNCERTAIN && stream.isStoppedByHungDisk();
         }
 
         private Result attempt() {

@@ -43,10 +43,14 @@ final class FakeNode implements AutoCloseable {
             this.end = end;
         }
 
-        private String secondStepFailing(String code) {
-            return this == HTTP
-                    ? "{\"type\":\"step_error\",\"step\":1,\"error\":{\"message\":\"no\",\"code\":\"" + code + "\"}}\n"
-                    : "F\2\4no" + (char) (2 * code.length()) + code + "\0";
+        /** Returns the steps of an answer whose last one fails. */
+        private String failingAt(int step, String code) {
+            String head = this == HTTP ? firstStep.substring(0, firstStep.indexOf('\n') + 1) : "";
+            String failure = this == HTTP
+                    ? "{\"type\":\"step_error\",\"step\":%d,\"error\":{\"message\":\"no\",\"code\":\"%s\"}}\n"
+                            .formatted(step, code)
+                    : "F" + (char) (2 * step) + "\4no" + (char) (2 * code.length()) + code + "\0";
+            return (step == 0 ? head : firstStep) + failure;
         }
     }
 
@@ -64,8 +68,10 @@ final class FakeNode implements AutoCloseable {
     /** How many of the next requests get only half an answer. */
     final AtomicInteger halfAnswers = new AtomicInteger();
 
-    /** For each of the next complete answers, the error code of its second step. */
+    /** For each of the next complete answers, the error code of its {@link #failingStep}. */
     final Queue<String> errors = new ConcurrentLinkedQueue<>();
+
+    volatile int failingStep = 1;
 
     /** Whether half an answer is only its first byte. Otherwise it ends in the beginning of its second step. */
     volatile boolean cutsAtOnce;
@@ -73,11 +79,18 @@ final class FakeNode implements AutoCloseable {
     /** Whether the node stops reading statements, like a hung machine whose receive buffer is full. */
     volatile boolean deaf;
 
+    /** Whether the node is not ready, and says that a disk hangs. */
+    volatile boolean diskHangs;
+
     private final CountDownLatch closed = new CountDownLatch(1);
 
     FakeNode(Protocol protocol) throws IOException {
         this.protocol = protocol;
-        Thread thread = new Thread(this::accept, "fake-node");
+        inBackground(this::accept);
+    }
+
+    private static void inBackground(Runnable task) {
+        Thread thread = new Thread(task, "fake-node");
         thread.setDaemon(true);
         thread.start();
     }
@@ -88,17 +101,26 @@ final class FakeNode implements AutoCloseable {
 
     private void accept() {
         while (!server.isClosed()) {
-            try (Socket socket = server.accept()) {
-                while (answerHttp(socket.getInputStream(), socket.getOutputStream())) {
-                    // answer the next request
-                }
+            try {
+                Socket socket = server.accept();
+                inBackground(() -> serve(socket));
             } catch (IOException e) {
-                // the client hung up, or the test is over
+                // the test is over
             }
         }
     }
 
-    /** Answers one request. The node serves one connection at a time, since the driver has only one. */
+    private void serve(Socket socket) {
+        try (socket) {
+            while (answerHttp(socket.getInputStream(), socket.getOutputStream())) {
+                // answer the next request
+            }
+        } catch (IOException e) {
+            // the client hung up, or the test is over
+        }
+    }
+
+    /** Answers one request, and returns whether the connection stays open. */
     private boolean answerHttp(InputStream in, OutputStream out) throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
@@ -115,7 +137,8 @@ final class FakeNode implements AutoCloseable {
         }
         Matcher length = LENGTH.matcher(head);
         if (!length.find()) {
-            write(out, "HTTP/1.1 200\r\nContent-Length: 2\r\n\r\nok");
+            String status = diskHangs ? "503\r\nLightraft-Disk-Hung: true" : "200";
+            write(out, "HTTP/1.1 " + status + "\r\nContent-Length: 2\r\n\r\nok");
             return true;
         }
         String body = readBody(in, Integer.parseInt(length.group(1)));
@@ -153,8 +176,10 @@ final class FakeNode implements AutoCloseable {
     private boolean answer(String body, OutputStream out) throws IOException {
         requests.add(body);
         boolean cut = halfAnswers.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
-        String second = cut || errors.isEmpty() ? protocol.secondStep : protocol.secondStepFailing(errors.remove());
-        String answer = protocol.firstStep + second + protocol.end;
+        String steps = cut || errors.isEmpty()
+                ? protocol.firstStep + protocol.secondStep
+                : protocol.failingAt(failingStep, errors.remove());
+        String answer = steps + protocol.end;
         String head =
                 protocol == Protocol.HTTP ? "HTTP/1.1 200\r\nContent-Length: " + answer.length() + "\r\n\r\n" : "";
         int half = cutsAtOnce ? 1 : protocol.firstStep.length() + 2;

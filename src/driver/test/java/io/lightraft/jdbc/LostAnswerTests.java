@@ -152,4 +152,27 @@ class LostAnswerTests {
         assertThat(node.requests.subList(1, 3)).allMatch(request -> request.contains("COMMIT"));
         assertThat(node.onNewStream).containsExactly(true, false, true);
     }
+
+    @Test
+    void soIsOneWhoseOutcomeTheNodeDoesNotKnow() throws Exception {
+        connection.setAutoCommit(false);
+        statement.execute("INSERT INTO t VALUES(1)");
+        node.failingStep = 0;
+        node.errors.add("OUTCOME_UNKNOWN");
+        connection.commit();
+        assertThat(node.requests).hasSize(3);
+    }
+
+    @Test
+    void unlessAHungDiskHasStoppedTheCluster() throws Exception {
+        connection.setAutoCommit(false);
+        statement.execute("INSERT INTO t VALUES(1)");
+        node.failingStep = 0;
+        node.errors.add("OUTCOME_UNKNOWN");
+        node.diskHangs = true;
+        assertThatThrownBy(connection::commit)
+                .satisfies(e -> hasState(e, "08007"))
+                .hasNoCause(); // the node's own answer, not a later failure to connect
+        assertThat(node.requests).hasSize(2);
+    }
 }

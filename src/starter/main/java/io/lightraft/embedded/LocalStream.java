@@ -159,6 +159,11 @@ final class LocalStream implements HranaStream {
     }
 
     @Override
+    public boolean isStoppedByHungDisk() {
+        return node.readiness().isStoppedByHungDisk();
+    }
+
+    @Override
     public void failOver() {
         close();
         failedOver = true;

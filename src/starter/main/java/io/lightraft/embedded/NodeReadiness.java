@@ -63,6 +63,12 @@ final class NodeReadiness {
         }
     }
 
+    /** Whether the cluster has no leader, and a disk hangs. */
+    boolean isStoppedByHungDisk() {
+        ReplicaStatus now = status.get();
+        return now != null && now.leaderId() == null && now.condition().hasHungDisk();
+    }
+
     /** Explains why the node is not ready, and names the nodes that it can't reach. */
     static String impediment(@Nullable ReplicaStatus status) {
         if (status == null) {

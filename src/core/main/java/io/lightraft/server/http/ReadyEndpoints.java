@@ -59,6 +59,9 @@ record ReadyEndpoints(Supplier<ReplicaStatus> status, SqlEngine engine) {
         } else if (now.condition().lags()) {
             response.setHeader("Lightraft-Lagging", "true");
         }
+        if (now.condition().hasHungDisk()) {
+            response.setHeader("Lightraft-Disk-Hung", "true");
+        }
     }
 
     private void synced(QueryString query, HttpServletResponse response) throws IOException {

@@ -78,6 +78,11 @@ public interface HranaStream extends Closeable {
     /** Ends the stream on its node, which rolls back an open transaction. */
     void end(Call call) throws IOException;
 
+    /** Whether no node can serve, because a disk hangs. */
+    default boolean isStoppedByHungDisk() {
+        return false;
+    }
+
     /** Gives up on this node, which can't serve at the moment. The next request goes to another node. */
     void failOver();
 

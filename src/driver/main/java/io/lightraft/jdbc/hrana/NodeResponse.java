@@ -81,6 +81,11 @@ public final class NodeResponse implements Closeable {
         return "true".equals(header("Lightraft-Lagging"));
     }
 
+    /** Whether the log's disk hangs on the node, or on one of its peers. */
+    boolean reportsHungDisk() {
+        return "true".equals(header("Lightraft-Disk-Hung"));
+    }
+
     /** Returns the length of the body, or -1 if it is not known in advance. */
     public long length() {
         return length;

@@ -39,7 +39,7 @@ final class Nodes {
 
     private final Map<InetSocketAddress, Deadline> withoutUpgrades = new ConcurrentHashMap<>();
     final LeaderFinder leader = new LeaderFinder(this);
-    private final ReadyNodes ready = new ReadyNodes(this::addresses);
+    final ReadyNodes ready = new ReadyNodes(this::addresses);
 
     /** When a request last went unanswered on a socket that looked open. */
     private volatile long unansweredNanos = System.nanoTime();
@@ -65,8 +65,8 @@ final class Nodes {
             IOException lastFailure = null;
             for (InetSocketAddress node : inOrder()) {
                 try {
-                    Ready ready = connectIfReady(node, cluster, call);
-                    return ready.lags ? takeFor(call, orBetter(ready.socket, cluster, call)) : ready.socket;
+                    Ready found = connectIfReady(node, cluster, call);
+                    return found.lags ? takeFor(call, orBetter(found.socket, cluster, call)) : found.socket;
                 } catch (NodeNotReadyException e) {
                     anyIsReachable = true;
                     lastFailure = e;

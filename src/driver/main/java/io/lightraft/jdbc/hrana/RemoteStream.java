@@ -396,6 +396,11 @@ final class RemoteStream extends NetworkStream {
     }
 
     @Override
+    public boolean isStoppedByHungDisk() {
+        return nodes.ready.areStoppedByHungDisk(cluster);
+    }
+
+    @Override
     public void failOver() {
         Link now = link;
         if (now != null) {

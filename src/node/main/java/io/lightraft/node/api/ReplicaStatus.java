@@ -79,6 +79,11 @@ public record ReplicaStatus(
     public record Condition(Fault fault, Map<NodeId, Fault> peerFaults, long clockOffsetMillis, boolean lags) {
 
         public static final Condition GOOD = new Condition(Fault.NONE, Map.of(), 0, false);
+
+        /** Whether the log's disk hangs on this node, or on another one that still reports. */
+        public boolean hasHungDisk() {
+            return fault == Fault.LOG_STALLED || peerFaults.containsValue(Fault.LOG_STALLED);
+        }
     }
 
     /**
