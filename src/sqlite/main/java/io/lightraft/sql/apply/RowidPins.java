@@ -18,7 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -57,9 +57,10 @@ final class RowidPins {
         for (PinnedRowids pin : pins) {
             before(pin).ifPresent(befores::add);
         }
-        writer.hideRowsOf(befores.stream().map(before -> before.pin.table()).collect(Collectors.toSet()));
+        writer.hideRowsAbove(hidden(befores, Before::highest));
         try {
             StatementResult result = write.run();
+            writer.hideRowsAbove(hidden(befores, before -> Long.MIN_VALUE)); // a row may move down
             for (Before before : befores) {
                 for (long rowid : move(before)) {
                     writer.reportInserted(before.pin.table(), rowid);
@@ -67,8 +68,12 @@ final class RowidPins {
             }
             return result;
         } finally {
-            writer.hideRowsOf(Set.of());
+            writer.hideRowsAbove(Map.of());
         }
+    }
+
+    private static Map<String, Long> hidden(List<Before> befores, Function<Before, Long> above) {
+        return befores.stream().collect(Collectors.toMap(before -> before.pin.table(), above, Math::min));
     }
 
     /** Empty if the rows must stay. The change feed would show a move as further changes. */

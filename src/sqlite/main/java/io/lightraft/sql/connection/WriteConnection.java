@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
@@ -32,7 +32,7 @@ public final class WriteConnection implements AutoCloseable {
     private ClusterLimits limits;
     private BooleanSupplier isSchemaUnchanged = () -> false;
     private Predicate<String> needsRows = table -> false;
-    private Set<String> hiddenTables = Set.of();
+    private Map<String, Long> hiddenAbove = Map.of();
     private boolean writing;
     private boolean markedForReopen;
     private long rollbacks;
@@ -102,18 +102,20 @@ public final class WriteConnection implements AutoCloseable {
         tellListeners(SQLiteUpdateListener.Type.DELETE, "main", table, rowid);
     }
 
-    /** Keeps the listeners from hearing of rows in these tables, until it is called again. */
-    public void hideRowsOf(Set<String> tables) {
-        hiddenTables = tables;
+    /** Keeps the listeners from hearing of rows above these rowids, by table, until it is called again. */
+    public void hideRowsAbove(Map<String, Long> rowids) {
+        hiddenAbove = rowids;
     }
 
-    /** Tells the listeners of a row that was inserted while its table was hidden. */
+    /** Tells the listeners of a row that was inserted while it was hidden. */
     public void reportInserted(String table, long rowid) {
         tellListeners(SQLiteUpdateListener.Type.INSERT, "main", table, rowid);
     }
 
     private void tellUnlessHidden(SQLiteUpdateListener.Type type, String schema, String table, long rowid) {
-        if (hiddenTables.isEmpty() || !schema.equals("main") || !hiddenTables.contains(table)) {
+        if (hiddenAbove.isEmpty()
+                || !schema.equals("main")
+                || rowid <= hiddenAbove.getOrDefault(table, Long.MAX_VALUE)) {
             tellListeners(type, schema, table, rowid);
         }
     }

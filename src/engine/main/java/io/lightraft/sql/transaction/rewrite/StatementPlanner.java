@@ -215,9 +215,11 @@ public final class StatementPlanner {
         return known;
     }
 
-    /** A full-text index may read its content from the table. */
+    /** A full-text index may read its content from the table. A trigger matters only to the writes that set it off. */
     private boolean mayKeepRowidsOf(String table, SchemaObject object) {
-        return (!object.isInternal() && AsciiCase.contains(object.sql(), "last_insert_rowid"))
+        return (!object.isInternal()
+                        && object.type() != SchemaObject.Type.TRIGGER
+                        && AsciiCase.contains(object.sql(), "last_insert_rowid"))
                 || (object.isVirtualTable() && tablesNamedIn(object.sql()).contains(table));
     }
 

@@ -16,12 +16,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a write may do, with its triggers and foreign key actions, judged by their texts. It errs towards too much. Tables
  * are named in lower case. Immutable once it is returned.
  */
 public final class WriteEffects {
+
+    private static final String SEQUENCES = "sqlite_sequence";
 
     private final Set<String> unobserved = new TreeSet<>();
     private final Set<String> emptied = new TreeSet<>();
@@ -32,8 +35,10 @@ public final class WriteEffects {
     private final Set<String> withChangedKeys = new HashSet<>();
     private final Set<String> writtenByTriggers = new HashSet<>();
     private final Set<String> numberedByTriggers = new HashSet<>();
-    /** The tables in which it may do more than append rows, or notice their rowids. */
-    private final Set<String> notOnlyAppendedTo = new HashSet<>();
+    /** The tables in which it may notice the rowids of new rows, or make SQLite choose others than the next. */
+    private final Set<String> withNoticedRowids = new HashSet<>();
+    /** The tables in which it may update a row, or skip one because of another. */
+    private final Set<String> withMetRows = new HashSet<>();
     /** The tables that are written by triggers on other tables than its own. */
     private final Set<String> writtenIndirectly = new HashSet<>();
     /** The virtual tables in which what its triggers write depends on the rows that are there. */
@@ -60,6 +65,7 @@ public final class WriteEffects {
     private boolean mayFailPartly;
     private boolean triggersAffectRowids;
     private boolean othersAffectOwnTable;
+    private boolean triggersReadLastRowid;
     /** Whether a query, a count or a random number may affect the condition of a trigger, or its UPDATE or DELETE. */
     private boolean triggersAreSteered;
 
@@ -68,8 +74,8 @@ public final class WriteEffects {
     static WriteEffects of(WriteText write, StatementPlanner schema) throws SQLException {
         WriteEffects effects = search(write, schema);
         for (String table : effects.numberedByTriggers) {
-            if (effects.onlyAppendsTo(table) && !schema.canMoveNewRowsIn(table)) {
-                effects.notOnlyAppendedTo.add(table);
+            if (effects.ignoresRowidsIn(table) && !schema.canMoveNewRowsIn(table)) {
+                effects.withNoticedRowids.add(table);
             }
         }
         boolean changesOnlyValues =
@@ -95,7 +101,7 @@ public final class WriteEffects {
     static WriteEffects ofOutline(WriteText outline, String sql, StatementPlanner schema) throws SQLException {
         WriteEffects effects = of(outline, schema);
         if (!effects.numberedByTriggers.isEmpty()) {
-            effects.notOnlyAppendedTo.addAll(schema.tablesNamedIn(sql));
+            effects.withNoticedRowids.addAll(schema.tablesNamedIn(sql));
         }
         return effects;
     }
@@ -163,22 +169,27 @@ public final class WriteEffects {
      * Whether a table is {@link #numberedByTriggers}, and nothing in the write depends on those rowids. So they can be
      * changed right after it.
      */
-    public boolean onlyAppendsTo(String table) {
+    public boolean ignoresRowidsIn(String table) {
         return numberedByTriggers.contains(table)
-                && !notOnlyAppendedTo.contains(table)
-                && !notOnlyAppendedTo.contains("sqlite_sequence");
+                && !triggersReadLastRowid
+                && !withNoticedRowids.contains(table)
+                && !withNoticedRowids.contains(SEQUENCES);
     }
 
     /** Returns the tables on whose rowids its triggers, or the write itself, may depend. */
     public Set<String> dependsOnRowidsIn() {
-        Set<String> tables = new HashSet<>(notOnlyAppendedTo);
-        numberedByTriggers.stream().filter(table -> !onlyAppendsTo(table)).forEach(tables::add);
+        Set<String> tables = new HashSet<>(withNoticedRowids);
+        numberedByTriggers.stream().filter(table -> !ignoresRowidsIn(table)).forEach(tables::add);
         return tables;
     }
 
-    /** Whether it {@link #onlyAppendsTo} a table, and those rows follow from its own alone, as in an audit table. */
+    /** Whether it {@link #ignoresRowidsIn} a table, and only adds rows there that follow from its own alone, as in an audit table. */
     public boolean onlyAuditsIn(String table) {
-        return onlyAppendsTo(table) && !writtenIndirectly.contains(table) && !triggersRead && !othersAffectOwnTable;
+        return ignoresRowidsIn(table)
+                && !withMetRows.contains(table)
+                && !writtenIndirectly.contains(table)
+                && !triggersRead
+                && !othersAffectOwnTable;
     }
 
     /** Returns the tables and views whose triggers it may set off. */
@@ -298,13 +309,7 @@ public final class WriteEffects {
             } else if (ofTrigger != null && write.mayGenerateRowids(ofTrigger)) {
                 numberedByTriggers.add(write.table);
             }
-            if (ofTrigger == null || !appends(write, resolution, ofTrigger)) {
-                notOnlyAppendedTo.add(write.table);
-            }
-            notOnlyAppendedTo.addAll(schema.tablesNamedIn(write.queries()));
-            if (write.verb != Verb.INSERT) { // of a view, it reads the rows
-                notOnlyAppendedTo.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
-            }
+            noteRowids(write, resolution, ofTrigger);
             boolean truncates = write.verb == Verb.DELETE && write.where() == write.returning;
             if (truncates
                     && cause == Cause.TRIGGER
@@ -317,12 +322,47 @@ public final class WriteEffects {
             }
         }
 
-        /** Whether a row is skipped may depend on a unique key of another, which nobody locks. */
-        private boolean appends(WriteText write, String resolution, TableShape table) {
-            boolean mayMeetRows =
-                    resolution.equals("ignore") || write.upsert() < write.returning || table.hidesConflicts();
-            return write.generatesAllRowids(table)
-                    && !(mayMeetRows && !table.definition().uniqueIndexes().isEmpty());
+        /** @param ofTrigger the table that it writes, if a trigger does so and it is no view */
+        private void noteRowids(WriteText write, String resolution, @Nullable TableShape ofTrigger)
+                throws SQLException {
+            noteRowidsReadBy(write.queries(), write.queries());
+            if (ofTrigger == null || (write.verb == Verb.INSERT && !write.generatesAllRowids(ofTrigger))) {
+                withNoticedRowids.add(write.table);
+                if (write.verb != Verb.INSERT) { // of a view, it reads the rows
+                    withNoticedRowids.addAll(schema.tablesNamedIn(Token.quoted(write.table)));
+                }
+                return;
+            }
+            noteRowidsReadBy(
+                    Token.quoted(write.table),
+                    write.source
+                            .cut(write.verb == Verb.INSERT ? write.upsert() : write.afterTarget, write.tokens.size())
+                            .sql());
+            boolean maySkipRows =
+                    resolution.equals("ignore") || write.upsert() < write.returning || ofTrigger.hidesConflicts();
+            if (maySkipRows && !ofTrigger.definition().uniqueIndexes().isEmpty()) {
+                withMetRows.add(write.table);
+            }
+        }
+
+        /** Notes those of the tables that are named in one text, whose rowids another text may read. */
+        private void noteRowidsReadBy(String namingTables, String reader) throws SQLException {
+            Set<String> tables = schema.tablesNamedIn(namingTables);
+            if (tables.isEmpty()) {
+                return;
+            }
+            boolean usesView = schema.objectsNamedIn(namingTables).stream()
+                    .anyMatch(object -> object.type() == SchemaObject.Type.VIEW);
+            Optional<Set<String>> columns =
+                    usesView ? Optional.empty() : new SourceText(reader).columnsBesidesTriggerRow();
+            for (String name : tables) {
+                TableShape table = schema.table(name).orElse(null);
+                if (table == null
+                        || name.equals(SEQUENCES)
+                        || columns.map(table::mayShowRowid).orElse(true)) {
+                    withNoticedRowids.add(name);
+                }
+            }
         }
 
         private void add(Change change) throws SQLException {
@@ -334,8 +374,10 @@ public final class WriteEffects {
                 writtenByTriggers.add(change.table);
                 triggersAffectRowids |= change.verb == Verb.INSERT && change.table.equals(target);
             }
-            if (change.verb != Verb.INSERT) {
-                notOnlyAppendedTo.add(change.table);
+            if (change.verb == Verb.UPDATE && change.cause == Cause.TRIGGER) {
+                withMetRows.add(change.table);
+            } else if (change.verb != Verb.INSERT) {
+                withNoticedRowids.add(change.table);
             }
             passesOn |= object.runsCode();
             mayRollBack |= change.resolution.equals("rollback") || object.resolvesConflictsBy("ROLLBACK");
@@ -368,6 +410,7 @@ public final class WriteEffects {
             boolean movesRows = table.isKeyAmong(change.assigned);
             if (movesRows) {
                 withMovedRows.add(change.table);
+                withNoticedRowids.add(change.table);
             }
             // A virtual table that triggers keep up to date follows rows that are locked.
             if (change.cause != Cause.STATEMENT && !table.isVirtual() && (movesRows || !table.reportsRows())) {
@@ -433,7 +476,7 @@ public final class WriteEffects {
                 return;
             }
             passesOn = true;
-            notOnlyAppendedTo.add(change.table);
+            withNoticedRowids.add(change.table);
             withTriggers.add(change.table);
             if (tokens.hasSubquery(on, end) || tokens.find(on, end, "FROM") < end) {
                 triggersRead = true;
@@ -442,6 +485,7 @@ public final class WriteEffects {
             }
             Set<String> names = tokens.names(on, end);
             mayRollBack |= names.contains("rollback");
+            triggersReadLastRowid |= names.contains("last_insert_rowid");
             mayFailPartly |= raises(tokens, "FAIL");
             triggersSkipRows |= raises(tokens, "IGNORE");
             if (change.cause == Cause.STATEMENT) {
@@ -510,11 +554,11 @@ public final class WriteEffects {
                     || StatementPlanner.mayDrawRandomNumbers(text.cut(from, to).sql());
         }
 
-        private void noteQuery(SourceText trigger, int from, int to) {
+        private void noteQuery(SourceText trigger, int from, int to) throws SQLException {
             if (trigger.tokens.hasSubquery(from, to)) {
-                Set<String> tables = schema.tablesNamedIn(trigger.cut(from, to).sql());
-                notOnlyAppendedTo.addAll(tables);
-                queriedByTriggers.addAll(tables);
+                String query = trigger.cut(from, to).sql();
+                noteRowidsReadBy(query, query);
+                queriedByTriggers.addAll(schema.tablesNamedIn(query));
             }
         }
     }

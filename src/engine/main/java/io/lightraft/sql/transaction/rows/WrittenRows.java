@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public final class WrittenRows {
      * What one run has left. The hashes are sums, as the order of the rows doesn't matter.
      *
      * @param values of all tables, without the keys that triggers have left to SQLite
-     * @param appended the pins that would repeat its rowids, in the tables that it only appends to
+     * @param appended the pins that would repeat its rowids, in the tables whose rowids it ignores
      */
     public record Hashes(long values, Map<String, Long> byTable, List<PinnedRowids> appended) {
         /** The table is spelled as in the schema. */
@@ -112,8 +113,12 @@ public final class WrittenRows {
             TableShape table =
                     planner.table(rows.getKey()).filter(TableShape::reportsRows).orElse(null);
             LongSet rowids = rows.getValue().rowids;
-            if (table != null && rowids.size() > 0 && plan.effects().onlyAppendsTo(table.name())) {
-                appended.add(new PinnedRowids(rows.getKey(), rowids.get(0), rowids.get(rowids.size() - 1)));
+            if (table != null && plan.effects().ignoresRowidsIn(table.name())) {
+                LongSummaryStatistics inserted = new LongSummaryStatistics();
+                touched.forEachInserted(table, inserted);
+                if (inserted.getCount() > 0) {
+                    appended.add(new PinnedRowids(rows.getKey(), inserted.getMin(), inserted.getMax()));
+                }
             }
             for (int i = 0; table != null && i < rowids.size(); i++) {
                 List<@Nullable Object> row = written.row(table.rowQuery(), List.of(rowids.get(i)));

@@ -543,7 +543,7 @@ final class RowWrite {
     }
 
     private boolean canPin(String table, WritePlan plan) throws SQLException, TransactionEndedException {
-        return plan.effects().onlyAppendsTo(table) && attempt.triggerRowids.canPin(table);
+        return plan.effects().ignoresRowidsIn(table) && attempt.triggerRowids.canPin(table);
     }
 
     private boolean canPinAny(Collection<String> tables, WritePlan plan)
@@ -725,7 +725,7 @@ final class RowWrite {
                     new UnstableWrites.Table(
                             guards,
                             isReported || isNamed,
-                            effects.onlyAppendsTo(name),
+                            effects.ignoresRowidsIn(name),
                             hasStableRows && effects.onlyAuditsIn(name)));
         }
         return tables;

@@ -48,7 +48,7 @@ final class TriggerRowids {
 
     /** Whether a write's rows in a table get pinned rowids. */
     boolean arePinned(WritePlan plan, TableShape table, TransactionConnection connection) {
-        return plan.effects().onlyAppendsTo(table.name())
+        return plan.effects().ignoresRowidsIn(table.name())
                 && record.rowids().pins(table.definition().name())
                 && record.canPinRowids(connection);
     }
