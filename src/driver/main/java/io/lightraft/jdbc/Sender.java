@@ -16,6 +16,7 @@ import io.lightraft.jdbc.resend.Result;
 import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Searches;
+import io.lightraft.jdbc.transaction.ThreadTransactions;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
 import java.io.IOException;
@@ -160,12 +161,22 @@ final class Sender {
      * @return the reply, positioned at the first statement
      */
     ReplyReader send(List<Step> given, Risk risk, Call call) throws SQLException {
+        boolean isNested =
+                risk == Risk.ATOMIC_WRITE && isolation == Isolation.READ_COMMITTED && ThreadTransactions.isAnyOpen();
         List<Step> steps = new ArrayList<>(given.size());
         for (Step step : given) {
-            steps.add(step.isEncodable() ? step : withoutHalfPairs(step));
+            Step encodable = step.isEncodable() ? step : withoutHalfPairs(step);
+            steps.add(isNested ? markedAsNested(encodable) : encodable);
         }
         boolean once = risk == Risk.ATOMIC_WRITE && url.isOn(Property.ONCE);
         return new Request(steps, once ? Risk.KEYED_WRITE : risk, call).send();
+    }
+
+    private static Step markedAsNested(Step step) {
+        ParsedSql sql = ParsedSql.of(step.sql());
+        return sql.isDataStatement()
+                ? new Step(step.when(), sql.withComment(ThreadTransactions.NESTED), step.values())
+                : step;
     }
 
     private static Step withoutHalfPairs(Step step) throws SQLException {

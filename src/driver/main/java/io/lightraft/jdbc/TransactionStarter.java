@@ -29,9 +29,6 @@ final class TransactionStarter {
 
     private static final long ROLLBACK_TIMEOUT_MILLIS = 1_000;
 
-    /** A leader that is handing over holds new transactions back, except those that an open one may be waiting for. */
-    private static final String NESTED = " /* nested */";
-
     /** The mode that {@link Property#BEGIN} prescribes, or null if {@link AutoBeginPolicy} chooses it. */
     private final @Nullable BeginMode fixed;
 
@@ -80,7 +77,8 @@ final class TransactionStarter {
     private ReplyReader begin(BeginMode mode, @Nullable Choice choice, List<Step> steps, ParsedSql firstSql, Call call)
             throws SQLException {
         List<Step> all = new ArrayList<>(steps.size() + 1);
-        all.add(new Step(When.ALWAYS, ThreadTransactions.isAnyOpen() ? mode.sql + NESTED : mode.sql));
+        all.add(new Step(
+                When.ALWAYS, ThreadTransactions.isAnyOpen() ? mode.sql + " " + ThreadTransactions.NESTED : mode.sql));
         all.addAll(steps);
         if (mode == BeginMode.IMMEDIATE) {
             deadlocks.mayWait();

@@ -110,6 +110,9 @@ final class LockingWrites {
         Leadership before = client.leadership();
         ClientTransaction transaction = client.open(write.session(), session::user);
         transaction.applyTimeoutTo(call.timeoutScope());
+        if (write.statements().stream().anyMatch(statement -> statement.sql().contains(SessionTransactions.NESTED))) {
+            transaction.markNested();
+        }
         session.setCanceller(transaction::close);
         try {
             TransactionReply trial = transaction.runAutoCommit(write, locking, call.deadline(), call.work());

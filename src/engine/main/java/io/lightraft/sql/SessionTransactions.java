@@ -38,8 +38,8 @@ final class SessionTransactions {
     private static final String AGAIN = ". Retry it from BEGIN.";
     private static final String ROLLBACK_NOTE = " (the transaction was rolled back)";
 
-    /** The comment by which a client marks the BEGIN of a nested transaction. Older releases ignore it. */
-    private static final String NESTED = "/* nested */";
+    /** The comment by which a client marks a nested BEGIN or write. Older releases ignore it. */
+    static final String NESTED = "/* nested */";
 
     private static final String TOO_MANY_SAVEPOINTS =
             "too many savepoints for a user who may only read. RELEASE those that you no longer need";

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.dao.QueryTimeoutException;
@@ -127,6 +128,26 @@ class IsolationPropertyTests {
 
         holder.commit();
         assertThat(number(connection, "SELECT sum(n) FROM t")).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FRAMES, false", "HTTP, true", "EMBEDDED, false"})
+    @Tag("thorough")
+    void aNestedAutoCommitWritePassesATableLockOfItsOuterTransaction(Way way, boolean asBatch) throws Exception {
+        Connection outer = transaction(way);
+        number(outer, "SELECT sum(n) FROM t WHERE id = 1 FOR UPDATE");
+        on(outer).update("UPDATE t SET n = 1 WHERE id = 1");
+        JdbcTemplate nested = on(autoCommit(way));
+        String update = "UPDATE t SET n = 10 WHERE id = ?; -- another row";
+
+        if (asBatch) {
+            nested.batchUpdate(update, List.of(new Object[] {2}, new Object[] {9}));
+        } else {
+            nested.update(update, 2);
+        }
+        outer.commit();
+
+        assertThat(number(outer, "SELECT sum(n) FROM t")).isEqualTo(11);
     }
 
     @ParameterizedTest

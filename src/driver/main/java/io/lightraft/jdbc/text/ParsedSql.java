@@ -135,6 +135,17 @@ public final class ParsedSql {
         };
     }
 
+    /** Returns the text with a comment after its first word. A node drops those before a statement. */
+    public String withComment(String comment) {
+        SqlScanner scanner = new SqlScanner(text);
+        while (scanner.next()) {
+            if (scanner.first() != ';') {
+                return text.substring(0, scanner.end()) + " " + comment + text.substring(scanner.end());
+            }
+        }
+        return text;
+    }
+
     /** Whether it creates a view, a trigger, a partial index, or a table from a query. */
     public boolean definesQuery() {
         if (!firstWord.equals("CREATE")) {

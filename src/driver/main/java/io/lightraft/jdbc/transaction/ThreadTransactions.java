@@ -6,6 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Counts the open transactions that each thread has begun. Thread-safe, as another thread may end them. */
 public final class ThreadTransactions {
 
+    /** Tells the leader that an open transaction may be waiting for this one, so that it isn't held back behind that. */
+    public static final String NESTED = "/* nested */";
+
     private static final Map<Long, Integer> BY_THREAD_ID = new ConcurrentHashMap<>();
 
     private ThreadTransactions() {}
