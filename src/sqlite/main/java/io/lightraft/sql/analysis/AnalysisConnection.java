@@ -8,6 +8,7 @@ import io.lightraft.sql.connection.StatementCache;
 import io.lightraft.sql.schema.SchemaCatalog;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Set;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -20,6 +21,7 @@ final class AnalysisConnection implements AutoCloseable {
     private final ClusterLimits limits;
     private final ConnectionSettings settings;
     private final StatementCache statements;
+    private Set<String> tableFunctions = Set.of();
 
     AnalysisConnection(Path file, ClusterLimits limits) throws SQLException {
         this.limits = limits;
@@ -34,7 +36,9 @@ final class AnalysisConnection implements AutoCloseable {
 
     /** Reads the current schema. That also makes SQLite notice another connection's DDL, which EXPLAIN doesn't. */
     SchemaCatalog readCatalog() throws SQLException {
-        return SchemaCatalog.read(connection);
+        SchemaCatalog catalog = SchemaCatalog.read(connection);
+        tableFunctions = ProgramTables.tableFunctions(connection, catalog);
+        return catalog;
     }
 
     /** Returns the version of the file's current schema, which only ever rises. */
@@ -44,7 +48,7 @@ final class AnalysisConnection implements AutoCloseable {
 
     ProgramTables compile(SchemaCatalog catalog, Settings wanted, String sql) throws SQLException {
         settings.use(wanted);
-        return ProgramTables.of(connection, catalog, sql);
+        return ProgramTables.of(connection, catalog, tableFunctions, sql);
     }
 
     @Override

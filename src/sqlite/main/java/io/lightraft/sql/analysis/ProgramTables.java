@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,23 +31,45 @@ final class ProgramTables {
     private static final Set<String> READ_ANYTHING =
             Set.of("changes(0)", "total_changes(0)", "last_insert_rowid(0)", "rtreecheck(-1)");
 
+    /** The virtual tables that read only their arguments. */
+    private static final List<String> TABLE_FUNCTIONS = List.of("json_each", "json_tree", "jsonb_each", "jsonb_tree");
+
     private final SchemaCatalog catalog;
+    private final Set<String> tableFunctions;
     private final Set<String> read = new HashSet<>();
     private final Set<String> written = new HashSet<>();
     private boolean readsAll;
     private boolean writesAll;
 
-    private ProgramTables(SchemaCatalog catalog) {
+    private ProgramTables(SchemaCatalog catalog, Set<String> tableFunctions) {
         this.catalog = catalog;
+        this.tableFunctions = tableFunctions;
+    }
+
+    /** Returns how programs name the {@link #TABLE_FUNCTIONS}: by addresses that last as long as the connection. */
+    static Set<String> tableFunctions(Connection connection, SchemaCatalog catalog) throws SQLException {
+        Set<String> addresses = new HashSet<>();
+        for (String name : TABLE_FUNCTIONS) {
+            if (catalog.find(name) == null) {
+                Queries.forEach(connection, "EXPLAIN SELECT * FROM " + name + "(1)", instruction -> {
+                    if (instruction.getString(OPCODE).equals("VOpen")) {
+                        addresses.add(instruction.getString(P4));
+                    }
+                });
+            }
+        }
+        return addresses;
     }
 
     /**
      * Compiles a statement. One that SQLite rejects uses every table, as a change of the schema may make it valid.
      *
      * @param catalog the schema that the connection has loaded
+     * @param tableFunctions the connection's {@link #tableFunctions}
      */
-    static ProgramTables of(Connection connection, SchemaCatalog catalog, String sql) throws SQLException {
-        ProgramTables tables = new ProgramTables(catalog);
+    static ProgramTables of(Connection connection, SchemaCatalog catalog, Set<String> tableFunctions, String sql)
+            throws SQLException {
+        ProgramTables tables = new ProgramTables(catalog, tableFunctions);
         try {
             Queries.forEach(connection, "EXPLAIN " + sql, tables::addInstruction);
         } catch (SQLException e) {
@@ -71,7 +94,7 @@ final class ProgramTables {
             case "OpenRead", "ReopenIdx" -> addRead(instruction.getInt(P3), instruction.getInt(P2));
             case "OpenWrite" -> addWrite(instruction.getInt(P3), instruction.getInt(P2));
             case "Clear" -> addWrite(instruction.getInt(P2), instruction.getInt(P1));
-            case "VOpen" -> readsAll = true;
+            case "VOpen" -> readsAll |= !tableFunctions.contains(instruction.getString(P4));
             case "VUpdate" -> writesAll = true;
             case "Function", "PureFunc" -> readsAll |= READ_ANYTHING.contains(instruction.getString(P4));
             default -> {}

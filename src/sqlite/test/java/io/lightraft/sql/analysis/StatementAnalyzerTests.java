@@ -73,6 +73,10 @@ class StatementAnalyzerTests {
             SELECT 1 IN other FROM 'child'            | [child, other]
             SELECT * FROM sqlite_sequence             | [sqlite_sequence]
             SELECT * FROM search_data                 | [search_data]
+            SELECT * FROM other, json_each(a)         | [other]
+            SELECT * FROM jsonb_tree(?)               | []
+            SELECT * FROM json_each(?), search        | ALL
+            SELECT * FROM dbstat                      | ALL
             SELECT changes()                          | ALL
             SELECT total_changes()                    | ALL
             SELECT * FROM latest                      | ALL
@@ -115,6 +119,15 @@ class StatementAnalyzerTests {
             """)
     void findsTheTablesOfAWrite(String sql, String writes) {
         assertThat(analyze(KEYS, sql).writes()).hasToString(writes);
+    }
+
+    @Test
+    void aVirtualTableThatIsNamedLikeAJsonFunctionIsNone() throws SQLException {
+        analyze(Settings.NONE, "SELECT * FROM json_each(?)");
+        write("CREATE VIRTUAL TABLE json_each USING fts5(a)");
+        analyzer.beginGeneration(GENERATION, writer.number("PRAGMA schema_version"));
+
+        assertThat(analyze(Settings.NONE, "SELECT * FROM json_each").reads()).isEqualTo(TableSet.ALL);
     }
 
     @Test
