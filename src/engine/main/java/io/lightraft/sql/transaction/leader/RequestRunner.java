@@ -243,7 +243,12 @@ public final class RequestRunner {
             return rollBackAfter(lost.failure, EndReason.ROLLED_BACK_BY_STATEMENT.ending(), results);
         } catch (TransactionEndedException e) {
             return rollBack(e.ending(), results);
-        } catch (ReplicaException.NoLeader | ReplicaException.Stopped e) {
+        } catch (ReplicaException.NoLeader e) {
+            boolean isBehind = leader.replicator().leadership().isLeader()
+                    && leader.replicator().status().commitIndex()
+                            > leader.machine().appliedIndex();
+            return rollBack((isBehind ? EndReason.LEADER_BEHIND : EndReason.LEADER_CHANGED).ending(), results);
+        } catch (ReplicaException.Stopped e) {
             return rollBack(EndReason.LEADER_CHANGED.ending(), results);
         } catch (ReplicaException e) {
             return reply(Status.NOT_DONE, String.valueOf(e.getMessage()), results);

@@ -35,10 +35,11 @@ public enum EndReason {
 
     LEADER_CHANGED("the leader changed"),
     LEADER_UNCONFIRMED("the leader changed, or can't reach a majority"),
+    LEADER_BEHIND("the leader was still applying earlier writes at the deadline"),
     LEADER_STOPPING("the leader is shutting down"),
     FILE_REPLACED("the leader's database file was replaced"),
     ENTRY_WAITING("another log entry, such as a membership change, had to be applied first"),
-    DISK_FULL("it would have filled the leader's disk"),
+    DISK_FULL("it would have filled the leader's disk (write or delete fewer rows at a time, or free some space)"),
     TOO_MANY_FILES("the leader has reached its limit on open files (ulimit -n)"),
     TOO_MANY_STUCK("too many full-text or json_patch statements are stuck on the leader and can't be interrupted"),
     REPLY_LOST("a response was lost, and the leader did not have enough memory to keep a copy"),
