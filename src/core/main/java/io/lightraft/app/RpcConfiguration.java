@@ -12,6 +12,7 @@ import io.lightraft.sql.feed.read.ChangeFeed;
 import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.transaction.Contention;
 import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -42,6 +43,12 @@ class RpcConfiguration {
     @Bean
     Question contentionQuestion(Contention contention) {
         return new Question(Contention.PATH, contention::handle);
+    }
+
+    @Bean
+    Question shownQuestion(TransactionServer server) {
+        return new Question(
+                UnseenWrites.PATH, (from, question) -> server.unseenWrites().answer());
     }
 
     @Bean

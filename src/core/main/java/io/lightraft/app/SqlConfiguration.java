@@ -21,6 +21,7 @@ import io.lightraft.sql.feed.read.Claims;
 import io.lightraft.sql.transaction.Contention;
 import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionServer;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,10 +53,12 @@ class SqlConfiguration {
             ClusterConfig cluster,
             Replica<List<StatementResult>> replica,
             SqliteStateMachine stateMachine,
+            HttpTransport transport,
             Watchdog watchdog) {
         return new TransactionServer(
                 replica,
                 stateMachine,
+                (peer, json, timeout) -> transport.call(peer, UnseenWrites.PATH, json, timeout),
                 watchdog,
                 cluster.limits().transactions(),
                 cluster.driver().minFreeBytes());

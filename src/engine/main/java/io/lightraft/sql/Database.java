@@ -87,7 +87,7 @@ public final class Database implements SqlEngine {
                 client,
                 commands,
                 drops,
-                new ReadOnlyTransactions(replicator, readers, Duration.ofMillis(limits.idleMillis())),
+                new ReadOnlyTransactions(reads, client.unseenWrites(), readers, Duration.ofMillis(limits.idleMillis())),
                 new LocalTransactions(reads, limits, () -> readers.limits().readLeases() == LeaseMode.ALL),
                 clusterSettings,
                 unfinished);

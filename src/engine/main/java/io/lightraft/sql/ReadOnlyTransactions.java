@@ -1,14 +1,12 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.Settings;
-import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -18,7 +16,8 @@ import java.util.concurrent.Semaphore;
  */
 final class ReadOnlyTransactions {
 
-    private final Replicator<List<StatementResult>> replicator;
+    private final Reads reads;
+    private final UnseenWrites unseen;
     private final ReaderPool readers;
     private final Duration idle;
     private final Semaphore free;
@@ -26,9 +25,10 @@ final class ReadOnlyTransactions {
     /**
      * @param idle how long a transaction may be idle
      */
-    ReadOnlyTransactions(Replicator<List<StatementResult>> replicator, ReaderPool readers, Duration idle) {
+    ReadOnlyTransactions(Reads reads, UnseenWrites unseen, ReaderPool readers, Duration idle) {
         this.idle = idle;
-        this.replicator = replicator;
+        this.reads = reads;
+        this.unseen = unseen;
         this.readers = readers;
         free = new Semaphore(readers.size() / 2);
     }
@@ -39,7 +39,7 @@ final class ReadOnlyTransactions {
      */
     void run(RequestContext call, OpenTransaction open, Step step, AnswerCounter answers) throws IOException {
         Session session = call.session();
-        ReadConnection reader = open.reader == null ? borrowReader(call, open) : open.reader;
+        ReadConnection reader = open.reader == null ? borrowReader(call, open, step) : open.reader;
         if (!reader.lease.renew(call.work())) {
             open.failure = reader.lease.whyEnded();
             end(open);
@@ -74,10 +74,10 @@ final class ReadOnlyTransactions {
         return open.readOnly && !open.onLeader;
     }
 
-    /** Borrows a reader that sees everything committed before the transaction's first statement arrived. */
-    private ReadConnection borrowReader(RequestContext call, OpenTransaction open) {
+    /** Borrows a reader that sees everything that a client may have seen before the transaction's first statement arrived. */
+    private ReadConnection borrowReader(RequestContext call, OpenTransaction open, Step first) throws IOException {
         try {
-            Reads.await(replicator.readIndex(call.deadline().remaining()), call.deadline());
+            reads.awaitSnapshot(call, first, unseen);
             ReadConnection reader = readers.borrow(call);
             open.reader = reader;
             return reader;

@@ -17,6 +17,8 @@ import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -228,6 +230,16 @@ final class Reads {
         Deadline deadline = call.deadline();
         ReadPoint point = await(replicator.readPoint(deadline.remaining()), deadline);
         if (mustWait(call, point, step)) {
+            await(replicator.awaitReadPoint(point, deadline.remaining()), deadline);
+        }
+    }
+
+    /** Waits before a transaction's snapshot, which may begin before the {@link UnseenWrites}. */
+    void awaitSnapshot(RequestContext call, Step first, UnseenWrites unseen) throws IOException {
+        Deadline deadline = call.deadline();
+        ReadPoint point = await(replicator.readPoint(deadline.remaining()), deadline);
+        boolean isQuery = first.statements().get(0).kind() == SqlText.Kind.READ;
+        if (!unseen.awaitBriefly(point) && (!isQuery || mustWait(call, point, first) || !unseen.areUnseen(point))) {
             await(replicator.awaitReadPoint(point, deadline.remaining()), deadline);
         }
     }

@@ -2,7 +2,10 @@ package io.lightraft.sql;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.node.FreeLock;
+import io.lightraft.node.api.Member;
 import io.lightraft.node.api.NodeRole;
+import io.lightraft.node.api.PeerCalls;
+import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
@@ -16,6 +19,7 @@ import io.lightraft.sql.transaction.TransactionClient;
 import io.lightraft.sql.transaction.TransactionLimits;
 import io.lightraft.sql.transaction.TransactionServer;
 import io.lightraft.sql.watchdog.Watchdog;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A real state machine with readers, and a log that commits at once. It can be made to lag like a follower. */
 public final class SingleNode implements Replicator<List<StatementResult>>, AutoCloseable {
+
+    public static final PeerCalls NO_PEERS = (id, question, timeout) -> {
+        throw new IOException("there is no other node");
+    };
+
+    private static final Member PEER = new Member(NodeId.of(1), "127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3");
 
     /** Why the node is in quarantine; null if it is not. */
     public volatile @Nullable String quarantine;
@@ -43,6 +53,14 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
 
     @Nullable
     Duration leaderContactAge;
+
+    boolean ready = true;
+
+    /** Whether the {@link #unapplied} entries are applied only once somebody waits for a second or more. */
+    boolean appliesSlowly;
+
+    /** Unless it is {@link #NO_PEERS}, the cluster has a second member. */
+    PeerCalls peer = NO_PEERS;
 
     public boolean quorum = true;
     /** Nobody gets the write lock until this future completes. */
@@ -79,7 +97,8 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
         log = new Log(machine.applied().index());
         watchdog = new Watchdog(machine);
         readers = new ReaderPool(machine, watchdog, readerCount);
-        transactions = new TransactionServer(this, machine, watchdog, limits, 0);
+        transactions = new TransactionServer(
+                this, machine, (id, question, timeout) -> peer.call(id, question, timeout), watchdog, limits, 0);
         database = new Database(
                 new Database.Cluster(
                         this,
@@ -87,10 +106,10 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
                                 NodeId.of(0),
                                 this,
                                 transactions,
-                                (peer, json, timeout) -> new byte[0],
+                                (id, json, timeout) -> new byte[0],
                                 Runnable::run,
                                 new LocalTransactionFates(NodeId.of(0), readers)),
-                        (peer, json, timeout) -> new byte[0],
+                        (id, json, timeout) -> new byte[0],
                         machine.rules().inForce()),
                 readers,
                 limits,
@@ -167,6 +186,25 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     }
 
     @Override
+    public CompletableFuture<ReadPoint> readPoint(Duration timeout) {
+        if (!appliesSlowly || unapplied.isEmpty()) {
+            return Replicator.super.readPoint(timeout);
+        }
+        List<ReadPoint.Pending> pending = unapplied.stream()
+                .map(entry -> new ReadPoint.Pending(entry.index(), entry.term(), entry.command()))
+                .toList();
+        return CompletableFuture.completedFuture(
+                new ReadPoint(pending.get(pending.size() - 1).index(), pending));
+    }
+
+    @Override
+    public CompletableFuture<Long> awaitReadPoint(ReadPoint point, Duration timeout) {
+        return appliesSlowly && timeout.toSeconds() == 0
+                ? CompletableFuture.failedFuture(new ReplicaException.NoLeader("still catching up"))
+                : readIndex(timeout);
+    }
+
+    @Override
     public @Nullable String quarantine() {
         return quarantine;
     }
@@ -183,12 +221,14 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
                 0,
                 0,
                 0,
-                true,
+                ready,
                 null,
                 null,
                 null,
                 ReplicaStatus.Counts.NONE,
-                List.of());
+                peer.equals(NO_PEERS)
+                        ? List.of()
+                        : List.of(new ReplicaStatus.MemberStatus(PEER, true, false, null, null, true)));
     }
 
     @Override

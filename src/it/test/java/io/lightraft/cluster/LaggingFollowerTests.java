@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
 import io.lightraft.jdbc.Driver;
+import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.Database;
+import io.lightraft.sql.SqlSession;
+import io.lightraft.sql.api.ReadLevel;
+import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.Registrar;
+import io.lightraft.sql.api.SqlFailure;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLConnection;
@@ -18,6 +23,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** A follower that has the log but applies none of it, as during a vacuum or a large write. */
 @Tag("thorough")
@@ -105,6 +112,39 @@ class LaggingFollowerTests {
                 assertThat(client.answer()).contains("committed");
             }
             cluster.awaitSameIndex();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BEGIN", "BEGIN READONLY"})
+    void aSnapshotDoesNotWaitForAWriteThatNoNodeHasApplied(String begin) throws Exception {
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            cluster.http(cluster.awaitLeader()).run("CREATE TABLE t(name)", "CREATE TABLE migrated(name)");
+
+            // It may take several attempts, as a node that is stopped in this way soon isn't ready any more.
+            LocalCluster.soon().until(() -> readsWhileNoNodeApplies(cluster, begin));
+
+            cluster.awaitSameIndex();
+        }
+    }
+
+    @SuppressWarnings("try")
+    private static boolean readsWhileNoNodeApplies(LocalCluster cluster, String begin) throws Exception {
+        cluster.awaitSameIndex();
+        int leader = cluster.awaitLeader();
+        ReadOptions brief = new ReadOptions(ReadLevel.LINEARIZABLE, null, Duration.ofSeconds(2));
+        try (SqlSession session = new SqlSession(cluster.engine((leader + 1) % ClusterFiles.NODES), brief);
+                Connection first = stopApplying(cluster, 0);
+                Connection second = stopApplying(cluster, 1);
+                Connection third = stopApplying(cluster, 2)) {
+            cluster.http(leader).execute("300ms", "INSERT INTO migrated VALUES(1)");
+            JsonNode raft = cluster.http(leader).raft();
+            session.run(begin);
+            return session.rows("SELECT * FROM t").isEmpty()
+                    && raft.get("commitIndex").asLong()
+                            > raft.get("lastApplied").asLong();
+        } catch (SqlFailure | ReplicaException e) {
+            return false;
         }
     }
 

@@ -15,6 +15,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.transaction.client.ClientTransaction;
 import io.lightraft.sql.transaction.client.TransactionEnvironment;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import io.lightraft.sql.transaction.protocol.TransactionCodec;
 import io.lightraft.sql.transaction.protocol.TransactionFates;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
@@ -96,6 +97,10 @@ public final class TransactionClient implements TransactionEnvironment {
     /** Returns a digest of this node's logins and views, for {@link ClientTransaction#beginOnlyIfAdmittedBy}. */
     public String admissionDigest() {
         return here.admissionDigest();
+    }
+
+    public UnseenWrites unseenWrites() {
+        return here.unseenWrites();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lightraft.common.LargeJson;
 import io.lightraft.common.NodeId;
 import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
@@ -20,6 +21,7 @@ import io.lightraft.sql.transaction.commit.LockCoverage;
 import io.lightraft.sql.transaction.commit.Pacing;
 import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.Slot;
@@ -137,15 +139,17 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      * Creates the server, and starts checking for overdue transactions.
      *
      * @param machine must be closed after this server
+     * @param peers sends requests to the path {@link UnseenWrites#PATH} of another node
      * @param minFreeBytes transactions with a running statement are ended when the disk has less space free
      */
     public TransactionServer(
             Replicator<List<StatementResult>> replicator,
             SqliteStateMachine machine,
+            PeerCalls peers,
             Watchdog watchdog,
             TransactionLimits limits,
             long minFreeBytes) {
-        this(replicator, machine, watchdog, limits, minFreeBytes, TransactionTime.SYSTEM);
+        this(replicator, machine, peers, watchdog, limits, minFreeBytes, TransactionTime.SYSTEM);
         RepeatedTask.start(clock, () -> endOverdue(appenders), POLL_MILLIS, POLL_MILLIS);
     }
 
@@ -153,6 +157,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     TransactionServer(
             Replicator<List<StatementResult>> replicator,
             SqliteStateMachine machine,
+            PeerCalls peers,
             Watchdog watchdog,
             TransactionLimits limits,
             long minFreeBytes,
@@ -188,6 +193,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         stats,
                         new Pacing(this::countActive, clock),
                         time),
+                new UnseenWrites(replicator, machine, peers),
                 new RecordServices(rowLocks, new SharedPlans(), connections, changes, stats.replays()),
                 stats,
                 time,
@@ -197,6 +203,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 Duration.ofMillis(limits.contendedIdleMillis() / 2),
                 minFreeBytes);
         overdue = new OverdueTransactions(services, limits);
+    }
+
+    public UnseenWrites unseenWrites() {
+        return services.unseen();
     }
 
     /** See {@link Pacing.Active#count}. */

@@ -11,6 +11,7 @@ import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.sql.LocalTransactionFates;
 import io.lightraft.sql.ReaderPool;
+import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -92,7 +93,8 @@ final class CommitWorld
         watchdog = new Watchdog(cluster);
         readers = new ReaderPool(home, watchdog, 1);
         fates = new LocalTransactionFates(NodeId.of(0), readers);
-        server = new TransactionServer(this, cluster, watchdog, TransactionLimits.DEFAULT, 0, this);
+        server =
+                new TransactionServer(this, cluster, SingleNode.NO_PEERS, watchdog, TransactionLimits.DEFAULT, 0, this);
         commit(CommandCodec.encode(new Command.Write(List.of(Statement.of("CREATE TABLE t(x)")), Command.Mode.EACH)));
         deliver();
     }

@@ -7,6 +7,7 @@ import io.lightraft.sql.Database;
 import io.lightraft.sql.LocalTransactionFates;
 import io.lightraft.sql.ReaderPool;
 import io.lightraft.sql.RequestLog;
+import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -77,7 +78,7 @@ final class ScriptedLeader implements AutoCloseable {
                 .join();
         watchdog = new Watchdog(machine, () -> nativeBytes.getAsLong());
         readers = new ReaderPool(machine, watchdog, 2);
-        server = new TransactionServer(log, machine, watchdog, limits, 0, time);
+        server = new TransactionServer(log, machine, SingleNode.NO_PEERS, watchdog, limits, 0, time);
         database = engine(NodeId.of(0), new RequestLog(Duration.ZERO));
         follower = follower(new RequestLog(Duration.ZERO));
     }

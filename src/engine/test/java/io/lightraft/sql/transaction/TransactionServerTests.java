@@ -264,7 +264,7 @@ class TransactionServerTests {
     @Test
     void aTransactionThatIsTooLongIsOverAsAWhole() {
         server.close();
-        server = new TransactionServer(node, node.machine, node.watchdog, SMALL, 0);
+        server = new TransactionServer(node, node.machine, SingleNode.NO_PEERS, node.watchdog, SMALL, 0);
         ask(1, "CREATE TABLE t(a)");
         String half = "INSERT INTO t VALUES('" + "さ".repeat(200_000) + "')";
         assertThat(only(ask(2, half))).isInstanceOf(StatementResult.Changed.class);

@@ -366,6 +366,7 @@ final class BatchApplier {
         } catch (CommandExecutor.TransactionLost lost) {
             return rollBack();
         }
+        database.willShow(next.index());
         Attempt attempt = commit(batch, done);
         if (attempt instanceof Committed) {
             database.committed(next);

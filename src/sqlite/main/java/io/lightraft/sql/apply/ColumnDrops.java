@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
+import org.sqlite.SQLiteCommitListener;
 
 /**
  * Runs a transaction that only drops a column without SQLite's statement journal. Within a transaction, SQLite copies
@@ -117,17 +118,33 @@ final class ColumnDrops {
         database.executor()
                 .start(transactionOf(work).session(), database.state().lastInsertRowid());
         running.start(work, writer);
+        SQLiteCommitListener showing = new Showing(database, work.entry().index());
+        writer.connection().addCommitListener(showing);
         StatementResult result;
         try {
             result = database.executor().runInAutoCommitMode(statementOf(work));
         } finally {
             running.stopInterrupts();
+            writer.connection().removeCommitListener(showing);
             work.ran(0, System.nanoTime() - startNanos);
         }
         if (result instanceof StatementResult.Failed failed && failed.code() == SqlErrors.FULL) {
             throw StatementErrors.diskFull();
         }
         database.readSchemaAnew();
+    }
+
+    /** A snapshot that doesn't wait for the entry sees the new table from its statement's own commit on. */
+    private record Showing(OpenDatabase database, long index) implements SQLiteCommitListener {
+        @Override
+        public void onCommit() {
+            database.willShow(index);
+        }
+
+        @Override
+        public void onRollback() {
+            // Nothing has changed.
+        }
     }
 
     /** Returns the present definition of the entry's table; empty if there is no such table. */

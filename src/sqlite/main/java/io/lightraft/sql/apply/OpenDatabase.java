@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -67,6 +68,7 @@ final class OpenDatabase {
     private volatile Predicate<String> needsRows = table -> false;
     private CommandExecutor executor;
     private IdempotencyStore keys;
+    private final AtomicLong shownIndex = new AtomicLong();
     private volatile AppliedState state;
     private volatile Set<Long> skips;
     private volatile long schemaVersion;
@@ -172,6 +174,16 @@ final class OpenDatabase {
     /** Returns the state after the last entry that was committed to the file. */
     AppliedState state() {
         return state;
+    }
+
+    /** See {@link SqliteStateMachine#shownIndex}. */
+    long shownIndex() {
+        return Math.max(shownIndex.get(), state.index());
+    }
+
+    /** Call it before the commit that lets readers see an entry. */
+    void willShow(long index) {
+        shownIndex.accumulateAndGet(index, Math::max);
     }
 
     /** Records the state that was just committed to the file. */

@@ -161,6 +161,14 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         return database.state().index();
     }
 
+    /**
+     * Returns the highest index that a reader may have seen since the start. It rises before {@link #appliedIndex}, and
+     * stays if the file is replaced by an older one. Thread-safe.
+     */
+    public long shownIndex() {
+        return database.shownIndex();
+    }
+
     /** Returns the index of the last applied entry that ran statements. Thread-safe. */
     public long lastSqlIndex() {
         return database.state().lastSqlIndex();

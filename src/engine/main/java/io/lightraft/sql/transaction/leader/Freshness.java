@@ -7,6 +7,7 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.PendingWrites;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
@@ -50,6 +51,20 @@ final class Freshness {
         }
     }
 
+    /** Like {@link #await}, for a statement that may begin a snapshot before the {@link UnseenWrites}. */
+    void awaitForSnapshot(SqlText first, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        if (level == Level.UNKNOWN && first.kind() == SqlText.Kind.READ) {
+            ReadPoint point = awaitLeader(leader.replicator().readPoint(deadline.remaining()), deadline);
+            UnseenWrites unseen = leader.unseen();
+            if (!unseen.awaitBriefly(point) && (mayAffect(point, first) || !unseen.areUnseen(point))) {
+                awaitLeader(leader.replicator().awaitReadPoint(point, deadline.remaining()), deadline);
+            }
+            level = Level.CONFIRMED;
+        }
+        await(deadline);
+    }
+
     /** Waits before one query on the committed state, but not for entries that leave its answer as it is. */
     void awaitFor(SqlText query, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
@@ -58,14 +73,19 @@ final class Freshness {
         }
         ReadPoint point = awaitLeader(leader.replicator().readPoint(deadline.remaining()), deadline);
         if (!point.pending().isEmpty()) {
-            PendingWrites pending = leader.machine().pendingWrites();
-            if (!transaction.onCommittedState(
-                    reader -> pending.mayAffect(point, List.of(query), work -> work.apply(reader.sqlite())))) {
+            if (!mayAffect(point, query)) {
                 return; // the next statement may need them
             }
             awaitLeader(leader.replicator().awaitReadPoint(point, deadline.remaining()), deadline);
         }
         level = Level.CONFIRMED;
+    }
+
+    private boolean mayAffect(ReadPoint point, SqlText query)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        PendingWrites pending = leader.machine().pendingWrites();
+        return transaction.onCommittedState(
+                reader -> pending.mayAffect(point, List.of(query), work -> work.apply(reader.sqlite())));
     }
 
     boolean hasWaited() {

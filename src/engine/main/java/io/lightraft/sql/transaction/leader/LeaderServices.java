@@ -7,6 +7,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
+import io.lightraft.sql.transaction.connection.UnseenWrites;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.replay.RecordServices;
 import io.lightraft.sql.transaction.report.TransactionStats;
@@ -26,7 +27,7 @@ public record LeaderServices(
         TransactionConnections connections,
         SharedWriter writer,
         GroupCommit groups,
-
+        UnseenWrites unseen,
         RecordServices records,
         TransactionStats stats,
         TransactionTime time,

@@ -288,8 +288,12 @@ final class StatementLoop {
     }
 
     private void runOnOwnConnection() throws SQLException, TransactionLost, TransactionEndedException {
-        writer.freshness().await(deadline.get());
         boolean hasWriteLock = transaction.state().writeLock().isPresent();
+        if (hasWriteLock) {
+            writer.freshness().await(deadline.get());
+        } else {
+            writer.freshness().awaitForSnapshot(statements.nextText(), deadline.get());
+        }
         Outcome outcome = transaction.onOwnConnection(connection -> attempt(Workspace.own(connection, hasWriteLock)));
         if (!hasWriteLock && RequestStatements.isControl(statements.nextText())) {
             writer.freshness().reset(); // it has taken no snapshot
