@@ -18,6 +18,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.transaction.FollowerLag;
 import io.lightraft.sql.transaction.connection.UnseenWrites;
 import java.io.IOException;
 import java.sql.SQLException;

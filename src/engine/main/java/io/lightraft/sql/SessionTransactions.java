@@ -2,6 +2,7 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -406,6 +407,10 @@ final class SessionTransactions {
         }
         session.leaveTransaction();
         readOnly.end(open);
+        ReadLevel level = call.options().level();
+        if (level != ReadLevel.NONE && level != ReadLevel.AUTO) { // at those, the session would miss its own writes
+            open.client.tolerateLag();
+        }
         try {
             answer(open.client.commit(key, call.deadline(), call.commitTime()), answers);
         } finally {

@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,46 @@ class LaggingFollowerTests {
             }
             cluster.awaitSameIndex();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BEGIN", "BEGIN ISOLATION LEVEL READ COMMITTED"})
+    @SuppressWarnings("try")
+    void aCommitWaitsForItOnlyIfTheSessionReadsItsFileAsItIs(String begin) throws Exception {
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % ClusterFiles.NODES;
+            cluster.http(leader).run("CREATE TABLE t(name)");
+            cluster.awaitSameIndex();
+
+            try (SqlSession fresh = patientSession(cluster, follower, ReadLevel.LINEARIZABLE);
+                    SqlSession stale = patientSession(cluster, follower, ReadLevel.NONE)) {
+                CompletableFuture<?> waiting;
+                try (Connection behind = stopApplying(cluster, follower)) {
+                    stale.run(begin);
+                    stale.run("INSERT INTO t VALUES('first')");
+                    waiting = CompletableFuture.runAsync(() -> stale.run("COMMIT"));
+                    LocalCluster.soon()
+                            .until(() -> !cluster.http(leader)
+                                    .rows("SELECT * FROM t")
+                                    .isEmpty());
+
+                    fresh.run(begin);
+                    fresh.run("INSERT INTO t VALUES('second')");
+                    fresh.run("COMMIT");
+
+                    assertThat(fresh.rows("SELECT * FROM t")).hasSize(2);
+                    assertThat(waiting).isNotDone();
+                }
+                waiting.get();
+                assertThat(stale.rows("SELECT * FROM t WHERE name = 'first'")).hasSize(1);
+            }
+            cluster.awaitSameIndex();
+        }
+    }
+
+    private static SqlSession patientSession(LocalCluster cluster, int node, ReadLevel level) {
+        return new SqlSession(cluster.engine(node), new ReadOptions(level, null, Duration.ofMinutes(1)));
     }
 
     @ParameterizedTest

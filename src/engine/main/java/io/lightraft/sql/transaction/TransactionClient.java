@@ -61,6 +61,7 @@ public final class TransactionClient implements TransactionEnvironment {
     private final TransactionServer here;
     private final PeerCalls peers;
     private final Executor threads;
+    private final FollowerLag lag;
     private final TransactionCodec codec = new TransactionCodec();
 
     /**
@@ -83,6 +84,7 @@ public final class TransactionClient implements TransactionEnvironment {
         this.peers = peers;
         this.threads = threads;
         this.fates = fates;
+        lag = new FollowerLag(replicator, here::appliedIndex);
     }
 
     /**
@@ -185,11 +187,21 @@ public final class TransactionClient implements TransactionEnvironment {
 
     @Override
     public void waitUntilApplied(long index, Duration timeout) {
-        if (index != 0 && here.appliedIndex() >= index) {
-            return;
+        succeeds(whenApplied(index, timeout), timeout); // the entry is committed even if this times out
+    }
+
+    @Override
+    public void waitUnlessLagging(long index, Duration timeout) {
+        lag.delays(whenApplied(index, timeout), Deadline.in(timeout));
+    }
+
+    private CompletableFuture<Long> whenApplied(long index, Duration timeout) {
+        if (index == 0) {
+            return replicator.readIndex(timeout);
         }
-        // The entry is committed even if this times out.
-        succeeds(index == 0 ? replicator.readIndex(timeout) : replicator.awaitApplied(index, timeout), timeout);
+        return here.appliedIndex() >= index
+                ? CompletableFuture.completedFuture(index)
+                : replicator.awaitApplied(index, timeout);
     }
 
     private static boolean succeeds(Future<?> wait, Duration timeout) {

@@ -83,6 +83,7 @@ public final class ClientTransaction {
     private long term;
 
     private boolean locked;
+    private boolean toleratesLag;
     private TimeoutScope timeoutScope = TimeoutScope.WAITS;
 
     /** The id of the node where the transaction runs; null until something has been sent. */
@@ -129,6 +130,11 @@ public final class ClientTransaction {
     /** Tells the leader that another transaction may be waiting for this one, so that a handover doesn't hold it back. */
     public void markNested() {
         nesting = Nesting.NESTED;
+    }
+
+    /** Lets its COMMIT return before a lagging node has applied it. Only reads that accept stale data can tell. */
+    public void tolerateLag() {
+        toleratesLag = true;
     }
 
     /** Tells the leader that the transaction has already had a read point, so that it needs no heartbeats for another. */
@@ -268,7 +274,7 @@ public final class ClientTransaction {
                 deadline.remaining(),
                 work);
         // If the COMMIT never arrives, the transaction must be closed, or it would hold others up.
-        return new PendingCommit(environment, where, term, request, deadline).await(this::close);
+        return new PendingCommit(environment, where, term, request, deadline, toleratesLag).await(this::close);
     }
 
     /** Rolls the transaction back at once, unless it is over, and stops its statement. May be called by any thread. */

@@ -38,6 +38,7 @@ final class PendingCommit {
     private final long term;
     private final TransactionRequest request;
     private final IdempotencyKey key;
+    private final boolean toleratesLag;
 
     /** The log's clock before the COMMIT was first sent. */
     private final long sinceMillis;
@@ -58,14 +59,23 @@ final class PendingCommit {
 
     private boolean interrupted;
 
-    /** @param term the term of the transaction's first write */
+    /**
+     * @param term the term of the transaction's first write
+     * @param toleratesLag see {@link ClientTransaction#tolerateLag}
+     */
     PendingCommit(
-            TransactionEnvironment environment, NodeId host, long term, TransactionRequest request, Deadline deadline) {
+            TransactionEnvironment environment,
+            NodeId host,
+            long term,
+            TransactionRequest request,
+            Deadline deadline,
+            boolean toleratesLag) {
         this.environment = environment;
         this.host = host;
         this.term = term;
         this.request = request;
         this.deadline = deadline;
+        this.toleratesLag = toleratesLag;
         key = Objects.requireNonNull(request.command().key());
         sinceMillis = environment.fates().clockMillis();
         workDeadline = environment.deadlineIn(
@@ -148,7 +158,12 @@ final class PendingCommit {
 
     /** Waits until this node has applied the transaction, so that its next read sees it, whatever its level. */
     private void waitUntilVisible(TransactionReply committed) {
-        if (committed.index() > 0 || localFate() instanceof CommitFate.Undecided) {
+        if (committed.index() == 0 && !(localFate() instanceof CommitFate.Undecided)) {
+            return;
+        }
+        if (toleratesLag) {
+            environment.waitUnlessLagging(committed.index(), remaining());
+        } else {
             environment.waitUntilApplied(committed.index(), remaining());
         }
     }

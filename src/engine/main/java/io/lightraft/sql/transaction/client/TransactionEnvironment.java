@@ -56,6 +56,11 @@ public interface TransactionEnvironment {
      */
     void waitUntilApplied(long index, Duration timeout);
 
+    /** Like {@link #waitUntilApplied}, but may give up once this node turns out to lag behind the leader. */
+    default void waitUnlessLagging(long index, Duration timeout) {
+        waitUntilApplied(index, timeout);
+    }
+
     /** Waits until this node has applied everything now in the leader's log. Returns false on a timeout. */
     boolean catchUp(Duration timeout);
 }

@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.lightraft.sql;
+package io.lightraft.sql.transaction;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
-/** Notices that this node applies the log later than the leader, so that queries need not wait for it. Thread-safe. */
-final class FollowerLag {
+/** Notices that this node applies the log later than the leader, so that requests need not wait for it. Thread-safe. */
+public final class FollowerLag {
 
     /** How often a wait checks whether the leader is ahead. A node's ordinary hiccups are shorter. */
     private static final long CHECK_MILLIS = 500;
@@ -21,13 +21,13 @@ final class FollowerLag {
     /** The applied index when a wait was last given up. Until that changes, others need not wait to find out. */
     private volatile long stuckAt = -1;
 
-    FollowerLag(Replicator<?> replicator, LongSupplier appliedIndex) {
+    public FollowerLag(Replicator<?> replicator, LongSupplier appliedIndex) {
         this.replicator = replicator;
         this.appliedIndex = appliedIndex;
     }
 
     /** Waits for a future, unless the leader is seen to be ahead of this node first. The caller reports any failure. */
-    boolean delays(CompletableFuture<?> future, Deadline deadline) {
+    public boolean delays(CompletableFuture<?> future, Deadline deadline) {
         if (!future.isDone() && stuckAt == appliedIndex.getAsLong() && replicator.isLeaderAhead()) {
             return true;
         }
