@@ -52,4 +52,14 @@ class ScheduleTests {
     static List<Schedule> deposedLeader() throws IOException {
         return Schedule.read("deposed-leader.txt");
     }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource
+    void readsBeforeSchemaChanges(Schedule schedule) {
+        schedule.play(directory.resolve("leader.sqlite"));
+    }
+
+    static List<Schedule> readsBeforeSchemaChanges() throws IOException {
+        return Schedule.read("reads-before-schema-change.txt");
+    }
 }

@@ -72,8 +72,13 @@ public final class Replayer {
 
     /** Runs and checks everything. The connection may have other transactions' writes. */
     public void replayAll() throws SQLException, TransactionEndedException {
-        checkLockedRows();
-        replayOrConflict(read -> true);
+        if (record.canMoveToNewSchema(connection)) {
+            replayOrConflict(read -> true);
+            record.moveToNewSchema(connection);
+        } else {
+            checkLockedRows();
+            replayOrConflict(read -> true);
+        }
         record.markValidAt(OptionalLong.empty());
     }
 
@@ -85,9 +90,13 @@ public final class Replayer {
 
     /** Like {@link #replayAll}, on a connection that has only the committed state. It skips the reads that can't have changed. */
     public void replayOnCommitted() throws SQLException, TransactionEndedException {
-        checkLockedRows();
-        boolean wasValid = record.isValidAt(connection.lastSqlIndex());
-        replayOrConflict(read -> !wasValid && !record.areUnchanged(read.inputs()));
+        if (record.fitsGeneration(connection)) {
+            checkLockedRows();
+            boolean wasValid = record.isValidAt(connection.lastSqlIndex());
+            replayOrConflict(read -> !wasValid && !record.areUnchanged(read.inputs()));
+        } else {
+            replayAll();
+        }
         record.markValidAt(OptionalLong.of(connection.lastSqlIndex()));
     }
 

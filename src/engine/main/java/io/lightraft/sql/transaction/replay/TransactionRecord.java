@@ -13,6 +13,7 @@ import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.memory.HeapCost;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.SqlText;
@@ -115,7 +116,7 @@ public final class TransactionRecord {
     private long bytesInParts;
     private @Nullable RollbackRecovery recovery;
 
-    /** The generation of the schema at its first statement. */
+    /** The generation of the schema in which it got its answers. */
     private int generation;
 
     /** The {@code last_sql_index} of the committed state on which all answers were last seen together, if that is known. */
@@ -562,6 +563,27 @@ public final class TransactionRecord {
     /** Whether its answers can be checked in the connection's generation of the schema. */
     public boolean fitsGeneration(TransactionConnection connection) {
         return !recordsReads() || hasRunNothing() || connection.isCompatibleWith(generation);
+    }
+
+    /**
+     * Whether the schema has changed, but it has only read, and so can go on if its answers stay. A view may have grown too
+     * large to prepare, which only a session checks.
+     */
+    boolean canMoveToNewSchema(TransactionConnection connection) throws SQLException {
+        if (steps.size() > 0 || !canWait() || fitsGeneration(connection)) {
+            return false;
+        }
+        StatementPlanner schema = planner(connection);
+        return reads.stream()
+                .flatMap(read -> schema.objectsNamedIn(read.text.sql()).stream())
+                .noneMatch(object -> object.type() == SchemaObject.Type.VIEW);
+    }
+
+    /** Call it once all its answers were seen there. Its queries may read other tables now. */
+    void moveToNewSchema(TransactionConnection connection) {
+        generation = connection.generation();
+        reads.replaceAll(
+                read -> new Read(read.position, read.recorded, read.text, read.counts, read.expected, TableSet.ALL));
     }
 
     /** Whether its writes mean the same in the connection's schema. */
