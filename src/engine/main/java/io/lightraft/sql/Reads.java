@@ -240,7 +240,11 @@ final class Reads {
         Deadline deadline = call.deadline();
         ReadPoint point = await(replicator.readPoint(deadline.remaining()), deadline);
         boolean isQuery = first.statements().get(0).kind() == SqlText.Kind.READ;
-        if (!unseen.awaitBriefly(point) && (!isQuery || mustWait(call, point, first) || !unseen.areUnseen(point))) {
+        boolean mayBegin = unseen.awaitBriefly(point, deadline.remaining())
+                || (isQuery
+                        && !mustWait(call, point, first)
+                        && await(unseen.mayBegin(point, deadline.remaining()), deadline));
+        if (!mayBegin) {
             await(replicator.awaitReadPoint(point, deadline.remaining()), deadline);
         }
     }

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A real state machine with readers, and a log that commits at once. It can be made to lag like a follower. */
@@ -33,8 +34,6 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     public static final PeerCalls NO_PEERS = (id, question, timeout) -> {
         throw new IOException("there is no other node");
     };
-
-    private static final Member PEER = new Member(NodeId.of(1), "127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3");
 
     /** Why the node is in quarantine; null if it is not. */
     public volatile @Nullable String quarantine;
@@ -56,11 +55,17 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
 
     boolean ready = true;
 
-    /** Whether the {@link #unapplied} entries are applied only once somebody waits for a second or more. */
+    /** Whether the {@link #unapplied} entries are applied only once somebody waits for several seconds. */
     boolean appliesSlowly;
 
-    /** Unless it is {@link #NO_PEERS}, the cluster has a second member. */
+    /** The outcome of a wait that is too short for that. */
+    Supplier<CompletableFuture<Long>> shortWaits =
+            () -> CompletableFuture.failedFuture(new ReplicaException.NoLeader("still catching up"));
+
+    /** Reaches the {@link #otherMembers}. */
     PeerCalls peer = NO_PEERS;
+
+    List<Integer> otherMembers = List.of();
 
     public boolean quorum = true;
     /** Nobody gets the write lock until this future completes. */
@@ -199,9 +204,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
 
     @Override
     public CompletableFuture<Long> awaitReadPoint(ReadPoint point, Duration timeout) {
-        return appliesSlowly && timeout.toSeconds() == 0
-                ? CompletableFuture.failedFuture(new ReplicaException.NoLeader("still catching up"))
-                : readIndex(timeout);
+        return appliesSlowly && timeout.toSeconds() <= 1 ? shortWaits.get() : readIndex(timeout);
     }
 
     @Override
@@ -226,9 +229,10 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
                 null,
                 null,
                 ReplicaStatus.Counts.NONE,
-                peer.equals(NO_PEERS)
-                        ? List.of()
-                        : List.of(new ReplicaStatus.MemberStatus(PEER, true, false, null, null, true)));
+                otherMembers.stream()
+                        .map(index -> new Member(NodeId.of(index), "127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"))
+                        .map(member -> new ReplicaStatus.MemberStatus(member, true, false, null, null, true))
+                        .toList());
     }
 
     @Override

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,7 @@ class UnseenWritesTests {
                     "INSERT INTO small VALUES(7)",
                     "INSERT INTO large VALUES(0)");
             each.catchUp();
+            each.otherMembers = List.of(1);
             each.commitElsewhere("UPDATE large SET n = 1");
         }
         node.appliesSlowly = true;
@@ -66,6 +70,7 @@ class UnseenWritesTests {
     @Test
     void itsLaterWriteBuildsOnThatOne() {
         assumeThat(begin).doesNotEndWith("READONLY");
+        node.commitElsewhere("ALTER TABLE large ADD COLUMN note");
         value("small");
         node.catchUp();
 
@@ -118,6 +123,30 @@ class UnseenWritesTests {
         };
 
         assertSeesTheWrite();
+    }
+
+    @Test
+    void orIfANodeKnowsOfAnotherMember() {
+        peer.otherMembers = List.of(1, 2);
+
+        assertSeesTheWrite();
+    }
+
+    @Test
+    void aSilentNodeDelaysItNoLongerThanTheWriteDoes() {
+        CompletableFuture<byte[]> silence = new CompletableFuture<>();
+        node.peer = (id, question, timeout) -> silence.join();
+        Supplier<CompletableFuture<Long>> inVain = node.shortWaits;
+        node.shortWaits = () -> {
+            node.shortWaits = () -> node.readIndex(Duration.ZERO);
+            return inVain.get();
+        };
+
+        try {
+            assertSeesTheWrite();
+        } finally {
+            silence.complete(new byte[0]);
+        }
     }
 
     private void assertSeesTheWrite() {

@@ -122,7 +122,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final LeaderServices services;
     private final TransactionTime time;
     private final ScheduledThreadPoolExecutor clock;
-    /** The threads that append long transactions to the log, and replay idle ones. */
+    /** The threads that append long transactions to the log, replay idle ones, and ask other nodes. */
     private final ExecutorService appenders;
 
     private final BackgroundRequests background;
@@ -193,7 +193,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                         stats,
                         new Pacing(this::countActive, clock),
                         time),
-                new UnseenWrites(replicator, machine, peers),
+                new UnseenWrites(replicator, machine, peers, appenders),
                 new RecordServices(rowLocks, new SharedPlans(), connections, changes, stats.replays()),
                 stats,
                 time,

@@ -1,6 +1,7 @@
 package io.lightraft.sql.transaction.connection;
 
 import io.lightraft.common.NodeId;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.PeerCalls;
 import io.lightraft.node.api.ReadPoint;
 import io.lightraft.node.api.ReplicaStatus;
@@ -8,9 +9,15 @@ import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,25 +37,30 @@ public final class UnseenWrites {
 
     private record Question() {}
 
-    /** @param shownIndex the node's clients have seen no later entry */
-    private record Answer(long shownIndex) {}
+    /**
+     * @param shownIndex the node's clients have seen no later entry
+     * @param members if they differ, the asking node may not know of one that has seen more
+     */
+    private record Answer(long shownIndex, Set<NodeId> members) {}
 
     private final Replicator<?> replicator;
     private final SqliteStateMachine machine;
     private final PeerCalls peers;
+    private final Executor threads;
 
     /** The applied index when a brief wait last failed. Until that changes, others need not try. */
     private volatile long stuckAt = -1;
 
     /** @param peers sends requests to the path {@link #PATH} of another node */
-    public UnseenWrites(Replicator<?> replicator, SqliteStateMachine machine, PeerCalls peers) {
+    public UnseenWrites(Replicator<?> replicator, SqliteStateMachine machine, PeerCalls peers, Executor threads) {
         this.replicator = replicator;
         this.machine = machine;
         this.peers = peers;
+        this.threads = threads;
     }
 
     /** Waits briefly for the pending entries, and returns whether they are applied. */
-    public boolean awaitBriefly(ReadPoint point) {
+    public boolean awaitBriefly(ReadPoint point, Duration timeout) {
         if (point.pending().isEmpty()) {
             return true;
         }
@@ -56,8 +68,9 @@ public final class UnseenWrites {
         if (applied == stuckAt) {
             return false;
         }
+        Duration limit = shorter(timeout, BRIEF);
         try {
-            replicator.awaitReadPoint(point, BRIEF).get(BRIEF.toMillis(), TimeUnit.MILLISECONDS);
+            replicator.awaitReadPoint(point, limit).get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException e) {
             stuckAt = applied;
@@ -68,8 +81,27 @@ public final class UnseenWrites {
         }
     }
 
-    /** Whether no client can have seen any of the entries that this node has yet to apply. False if a member can't say. */
-    public boolean areUnseen(ReadPoint point) {
+    /**
+     * Finds out whether a snapshot may begin: no client can have seen the pending entries, or this node has applied them
+     * meanwhile. The result is false if a member can't say in time.
+     */
+    public CompletableFuture<Boolean> mayBegin(ReadPoint point, Duration timeout) {
+        Deadline deadline = Deadline.in(shorter(timeout, TIMEOUT));
+        try {
+            CompletableFuture<Boolean> result =
+                    CompletableFuture.supplyAsync(() -> areUnseen(point, deadline), threads);
+            var unused = replicator.awaitReadPoint(point, deadline.remaining()).thenRun(() -> result.complete(true));
+            return result;
+        } catch (RejectedExecutionException e) { // the node is shutting down
+            return CompletableFuture.completedFuture(false);
+        }
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    private boolean areUnseen(ReadPoint point, Deadline deadline) {
         long applied = machine.appliedIndex();
         long first = point.pending().stream()
                 .mapToLong(ReadPoint.Pending::index)
@@ -77,29 +109,41 @@ public final class UnseenWrites {
                 .findFirst()
                 .orElse(applied);
         ReplicaStatus status = replicator.status();
-        return shownIndex(status) < first
-                && status.members().stream()
-                        .map(member -> member.member().nodeId())
+        Answer own = answerOf(status);
+        return own.shownIndex < first
+                && own.members.stream()
                         .filter(node -> !node.equals(status.nodeId()))
-                        .allMatch(node -> shownIndexOf(node) < first);
+                        .allMatch(node -> ask(node, deadline)
+                                .filter(other -> other.shownIndex < first && own.members.equals(other.members))
+                                .isPresent());
     }
 
-    private long shownIndexOf(NodeId node) {
+    private Optional<Answer> ask(NodeId node, Deadline deadline) {
+        if (deadline.hasPassed()) {
+            return Optional.empty();
+        }
         try {
-            byte[] answer = peers.call(node, JsonMapper.shared().writeValueAsBytes(new Question()), TIMEOUT);
-            return JsonMapper.shared().readValue(answer, Answer.class).shownIndex();
+            byte[] answer = peers.call(
+                    node,
+                    JsonMapper.shared().writeValueAsBytes(new Question()),
+                    deadline.remaining().plusMillis(1));
+            return Optional.of(JsonMapper.shared().readValue(answer, Answer.class));
         } catch (IOException | JacksonException e) {
-            return Long.MAX_VALUE;
+            return Optional.empty();
         }
     }
 
     /** A node that has not caught up since its start may have shown more before that. */
-    private long shownIndex(ReplicaStatus status) {
-        return status.ready() ? machine.shownIndex() : Long.MAX_VALUE;
+    private Answer answerOf(ReplicaStatus status) {
+        return new Answer(
+                status.ready() ? machine.shownIndex() : Long.MAX_VALUE,
+                status.members().stream()
+                        .map(member -> member.member().nodeId())
+                        .collect(Collectors.toSet()));
     }
 
     /** Answers another node. */
     public byte[] answer() {
-        return JsonMapper.shared().writeValueAsBytes(new Answer(shownIndex(replicator.status())));
+        return JsonMapper.shared().writeValueAsBytes(answerOf(replicator.status()));
     }
 }

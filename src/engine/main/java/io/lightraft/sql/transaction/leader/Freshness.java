@@ -57,7 +57,10 @@ final class Freshness {
         if (level == Level.UNKNOWN && first.kind() == SqlText.Kind.READ) {
             ReadPoint point = awaitLeader(leader.replicator().readPoint(deadline.remaining()), deadline);
             UnseenWrites unseen = leader.unseen();
-            if (!unseen.awaitBriefly(point) && (mayAffect(point, first) || !unseen.areUnseen(point))) {
+            boolean mayBegin = unseen.awaitBriefly(point, deadline.remaining())
+                    || (!mayAffect(point, first)
+                            && awaitLeader(unseen.mayBegin(point, deadline.remaining()), deadline));
+            if (!mayBegin) {
                 awaitLeader(leader.replicator().awaitReadPoint(point, deadline.remaining()), deadline);
             }
             level = Level.CONFIRMED;
