@@ -46,6 +46,9 @@ final class OpenTransaction {
     /** Whether it has sent a statement that writes. */
     boolean hasWritten;
 
+    /** Whether it has sent DDL. */
+    boolean hasChangedSchema;
+
     /** The last PRAGMA for each setting that it has changed while it was {@link #isLocal local}. */
     final Map<Setting, Statement> settings = new EnumMap<>(Setting.class);
 

@@ -271,6 +271,7 @@ final class SessionTransactions {
         }
         for (ParsedStatement statement : step.statements()) {
             open.hasWritten |= statement.kind() == SqlText.Kind.WRITE || statement.kind() == SqlText.Kind.TEMPORARY;
+            open.hasChangedSchema |= statement.text().head().changesSchema();
         }
         List<StatementResult> results = session.meter().ran(reply.results());
         for (int i = 0; i < results.size(); i++) {
@@ -407,8 +408,7 @@ final class SessionTransactions {
         }
         session.leaveTransaction();
         readOnly.end(open);
-        ReadLevel level = call.options().level();
-        if (level != ReadLevel.NONE && level != ReadLevel.AUTO) { // at those, the session would miss its own writes
+        if (!readsOwnFileNext(call, open)) {
             open.client.tolerateLag();
         }
         try {
@@ -416,6 +416,14 @@ final class SessionTransactions {
         } finally {
             open.onEnd.run();
         }
+    }
+
+    /** Whether the client may go on with this node's file as it is, which must then have the transaction. */
+    private static boolean readsOwnFileNext(RequestContext call, OpenTransaction open) {
+        ReadLevel level = call.options().level();
+        return level == ReadLevel.NONE
+                || level == ReadLevel.AUTO
+                || open.hasChangedSchema; // statements are checked and described with that file's schema
     }
 
     private static void answer(TransactionReply reply, AnswerCounter answers) throws IOException {

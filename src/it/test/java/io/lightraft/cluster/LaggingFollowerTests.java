@@ -1,6 +1,7 @@
 package io.lightraft.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.Seeds;
 import io.lightraft.jdbc.Driver;
@@ -30,6 +31,8 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,7 +122,7 @@ class LaggingFollowerTests {
     @ParameterizedTest
     @ValueSource(strings = {"BEGIN", "BEGIN ISOLATION LEVEL READ COMMITTED"})
     @SuppressWarnings("try")
-    void aCommitWaitsForItOnlyIfTheSessionReadsItsFileAsItIs(String begin) throws Exception {
+    void aCommitWaitsForItOnlyIfTheSessionNeedsItsFileNext(String begin) throws Exception {
         try (LocalCluster cluster = LocalCluster.shared()) {
             int leader = cluster.awaitLeader();
             int follower = (leader + 1) % ClusterFiles.NODES;
@@ -129,6 +132,7 @@ class LaggingFollowerTests {
             try (SqlSession fresh = patientSession(cluster, follower, ReadLevel.LINEARIZABLE);
                     SqlSession stale = patientSession(cluster, follower, ReadLevel.NONE)) {
                 CompletableFuture<?> waiting;
+                CompletableFuture<?> migrating;
                 try (Connection behind = stopApplying(cluster, follower)) {
                     stale.run(begin);
                     stale.run("INSERT INTO t VALUES('first')");
@@ -143,8 +147,20 @@ class LaggingFollowerTests {
                     fresh.run("COMMIT");
 
                     assertThat(fresh.rows("SELECT * FROM t")).hasSize(2);
-                    assertThat(waiting).isNotDone();
+
+                    fresh.run(begin);
+                    fresh.run("CREATE TABLE added(name)");
+                    migrating = CompletableFuture.runAsync(() -> fresh.run("COMMIT"));
+                    LocalCluster.soon()
+                            .until(() -> cluster.http(leader)
+                                            .rows("SELECT * FROM sqlite_schema WHERE name = 'added'")
+                                            .size()
+                                    == 1);
+                    assertThatThrownBy(() ->
+                                    CompletableFuture.anyOf(waiting, migrating).get(1, TimeUnit.SECONDS))
+                            .isInstanceOf(TimeoutException.class);
                 }
+                migrating.get();
                 waiting.get();
                 assertThat(stale.rows("SELECT * FROM t WHERE name = 'first'")).hasSize(1);
             }
