@@ -161,8 +161,9 @@ final class Sender {
      * @return the reply, positioned at the first statement
      */
     ReplyReader send(List<Step> given, Risk risk, Call call) throws SQLException {
-        boolean isNested =
-                risk == Risk.ATOMIC_WRITE && isolation == Isolation.READ_COMMITTED && ThreadTransactions.isAnyOpen();
+        boolean isNested = (risk == Risk.ATOMIC_WRITE || risk == Risk.SEPARATE_WRITES)
+                && isolation == Isolation.READ_COMMITTED
+                && ThreadTransactions.isAnyOpen();
         List<Step> steps = new ArrayList<>(given.size());
         for (Step step : given) {
             Step encodable = step.isEncodable() ? step : withoutHalfPairs(step);

@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Runs the writes outside of transactions that have to wait for locked rows. Each is a READ COMMITTED transaction, which
@@ -39,6 +40,9 @@ final class LockingWrites {
     private static final int ATTEMPTS_WITHOUT_LOCK = 2;
 
     private static final int MAX_PAUSE_MILLIS = 100;
+
+    /** Further on, the mark could be part of a value. */
+    private static final Pattern NESTED = Pattern.compile("\\w+\\s*" + Pattern.quote(SessionTransactions.NESTED));
 
     /** An attempt that has changed nothing, and may succeed next time. */
     private static final class Retry extends Exception {
@@ -110,7 +114,8 @@ final class LockingWrites {
         Leadership before = client.leadership();
         ClientTransaction transaction = client.open(write.session(), session::user);
         transaction.applyTimeoutTo(call.timeoutScope());
-        if (write.statements().stream().anyMatch(statement -> statement.sql().contains(SessionTransactions.NESTED))) {
+        if (write.statements().stream()
+                .anyMatch(statement -> NESTED.matcher(statement.sql()).lookingAt())) {
             transaction.markNested();
         }
         session.setCanceller(transaction::close);

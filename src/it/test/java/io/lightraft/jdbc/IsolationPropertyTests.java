@@ -131,19 +131,19 @@ class IsolationPropertyTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"FRAMES, false", "HTTP, true", "EMBEDDED, false"})
+    @CsvSource({"FRAMES, script", "HTTP, batch", "EMBEDDED, statement"})
     @Tag("thorough")
-    void aNestedAutoCommitWritePassesATableLockOfItsOuterTransaction(Way way, boolean asBatch) throws Exception {
+    void aNestedAutoCommitWritePassesATableLockOfItsOuterTransaction(Way way, String form) throws Exception {
         Connection outer = transaction(way);
         number(outer, "SELECT sum(n) FROM t WHERE id = 1 FOR UPDATE");
         on(outer).update("UPDATE t SET n = 1 WHERE id = 1");
         JdbcTemplate nested = on(autoCommit(way));
         String update = "UPDATE t SET n = 10 WHERE id = ?; -- another row";
 
-        if (asBatch) {
-            nested.batchUpdate(update, List.of(new Object[] {2}, new Object[] {9}));
-        } else {
-            nested.update(update, 2);
+        switch (form) {
+            case "script" -> nested.execute("UPDATE t SET n = 10 WHERE id = 2; UPDATE t SET n = 10 WHERE id = 9");
+            case "batch" -> nested.batchUpdate(update, List.of(new Object[] {2}, new Object[] {9}));
+            default -> nested.update(update, 2);
         }
         outer.commit();
 
