@@ -58,7 +58,7 @@ public record Conflict(String cause, String statement) {
     public static Conflict ofRowid(String table) {
         return new Conflict(
                 "another write has taken a rowid that was reserved in " + Token.quoted(table)
-                        + " (an INSERT outside a transaction doesn't skip reserved rowids)",
+                        + " (an INSERT outside a transaction doesn't skip reserved rowids, and a trigger may not)",
                 "");
     }
 

@@ -143,7 +143,7 @@ final class SourceText {
         for (int at = 0; at < tokens.size(); at++) {
             if (isTriggerRow(at) && tokens.get(at + 1).isOther('.')) {
                 at += 2;
-            } else if (isTriggerRow(at) || readsAllColumnsAt(at)) { // an alias may hide the trigger's row
+            } else if (mayHideTriggerRow(at) || readsAllColumnsAt(at)) {
                 return Optional.empty();
             } else if (tokens.isName(at)) {
                 names.add(tokens.name(at));
@@ -152,9 +152,16 @@ final class SourceText {
         return Optional.of(names);
     }
 
-    private boolean isTriggerRow(int at) {
+    boolean isTriggerRow(int at) {
         return tokens.isName(at)
                 && (tokens.name(at).equals("new") || tokens.name(at).equals("old"));
+    }
+
+    /** An alias can be a text too, but not after an operator. */
+    private boolean mayHideTriggerRow(int at) {
+        return isTriggerRow(at)
+                && !tokens.get(at - 1).isOther('=')
+                && !tokens.get(at - 1).isOther('>');
     }
 
     private boolean readsAllColumnsAt(int at) {

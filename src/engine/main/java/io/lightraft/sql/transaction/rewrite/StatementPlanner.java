@@ -209,6 +209,7 @@ public final class StatementPlanner {
             String move = "UPDATE " + Token.quoted(name) + " SET " + table.rowid() + " = 0";
             known = cache.catalog.objects().stream().noneMatch(object -> mayKeepRowidsOf(name, object))
                     && !WriteEffects.hasActions(new WriteText(move), this)
+                    && !table.hasConflictsThatDependOnRowid()
                     && hasIndexedChildren(table);
             cache.movable.put(name, known);
         }

@@ -330,6 +330,20 @@ public final class TableShape {
         return rowidNames;
     }
 
+    /** Whether a unique index has the rowid in its WHERE or in an expression. */
+    boolean hasConflictsThatDependOnRowid() {
+        for (UniqueIndex index : definition.uniqueIndexes()) {
+            Stream<String> expressions =
+                    index.terms().stream().filter(term -> term.column() == null).map(UniqueIndex.Term::sql);
+            Tokens text = new Tokens(
+                    Stream.concat(expressions, Stream.ofNullable(index.where())).collect(Collectors.joining("\n")));
+            if (text.size() > 0 && mayShowRowid(text.names(0, text.size()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the columns that an INSERT without a list of columns fills. */
     public List<String> storedColumns() {
         return definition.columns().stream()

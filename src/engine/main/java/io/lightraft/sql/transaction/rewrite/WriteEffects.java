@@ -176,6 +176,11 @@ public final class WriteEffects {
                 && !withNoticedRowids.contains(SEQUENCES);
     }
 
+    /** Whether its triggers may update a row of a table, or skip one because of another. */
+    public boolean mayMeetRowsOf(String table) {
+        return withMetRows.contains(table);
+    }
+
     /** Returns the tables on whose rowids its triggers, or the write itself, may depend. */
     public Set<String> dependsOnRowidsIn() {
         Set<String> tables = new HashSet<>(withNoticedRowids);
@@ -326,7 +331,9 @@ public final class WriteEffects {
         private void noteRowids(WriteText write, String resolution, @Nullable TableShape ofTrigger)
                 throws SQLException {
             noteRowidsReadBy(write.queries(), write.queries());
-            if (ofTrigger == null || (write.verb == Verb.INSERT && !write.generatesAllRowids(ofTrigger))) {
+            if (ofTrigger == null
+                    || write.hidesTriggerRow()
+                    || (write.verb == Verb.INSERT && !write.generatesAllRowids(ofTrigger))) {
                 withNoticedRowids.add(write.table);
                 if (write.verb != Verb.INSERT) { // of a view, it reads the rows
                     withNoticedRowids.addAll(schema.tablesNamedIn(Token.quoted(write.table)));

@@ -201,6 +201,11 @@ final class WriteText {
         return !rows.isEmpty() && rows.stream().allMatch(row -> isNull(valueAt(row, named[0])));
     }
 
+    /** Whether it calls its table NEW or OLD. */
+    boolean hidesTriggerRow() {
+        return source.isTriggerRow(afterTarget - 1);
+    }
+
     private boolean isNull(int value) {
         Token next = tokens.get(value + 1);
         return tokens.areAt(value, "NULL") && (next.isOther(',') || next.isOther(')'));

@@ -177,7 +177,9 @@ public final class Attempt {
             }
         }
         workspace.with(neededSteps()); // this replay is the one that counts
-        floating.forEach(record.unstable()::noteUsedRowids);
+        floating.stream()
+                .filter(name -> !record.unstable().numbering(name).isEmpty())
+                .forEach(record.unstable()::noteUsedRowids);
         used.forEach(table -> shownWrites.put(table, record.unstable().unfixed(table)));
         return Optional.empty();
     }

@@ -78,6 +78,9 @@ final class RowWrite {
         if (plan == null) {
             return attempt.runAsWritten(statement); // for SQLite's error
         }
+        if (attempt.triggerRowids.pinWhereRowidsAreSkipped(plan)) {
+            return Attempt.RETRY;
+        }
         List<@Nullable Object> values = plan.parameters().valuesOf(statement).orElse(null);
         if (values == null) {
             return plan.method() instanceof Unrepeatable why

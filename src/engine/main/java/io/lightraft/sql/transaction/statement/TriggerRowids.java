@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction.statement;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockKey;
@@ -88,6 +89,24 @@ final class TriggerRowids {
             attempt.workspace.replayAnew(record);
         }
         return distance > 0;
+    }
+
+    /**
+     * Pins before a write whose room can't be known: with AUTOINCREMENT, a row that meets another uses up a rowid too.
+     *
+     * @return see {@link #pin}
+     */
+    boolean pinWhereRowidsAreSkipped(WritePlan plan) throws SQLException, TransactionEndedException {
+        for (String name : plan.effects().numberedByTriggers()) {
+            if (plan.effects().mayMeetRowsOf(name) && plan.effects().ignoresRowidsIn(name)) {
+                TableDefinition table =
+                        attempt.planner().table(name).orElseThrow().definition();
+                if (table.hasAutoincrement() && !record.rowids().pins(table.name()) && canPin(name) && pin(name)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns how far rowids from this one on must move to pass those that others have or will need. */
