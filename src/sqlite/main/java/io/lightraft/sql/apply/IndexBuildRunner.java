@@ -51,6 +51,9 @@ final class IndexBuildRunner {
 
     private static final int HALF_PERCENT = 50;
 
+    /** Old helpers come from the disk, so a step uses its whole limit only where that saves shrinking one. */
+    private static final int COLD_DISK_FACTOR = 4;
+
     private final WriteConnection writer;
     private final CommandExecutor executor;
     private final SchemaReader schema;
@@ -243,7 +246,7 @@ final class IndexBuildRunner {
         long dropped = 0;
         for (HelperIndex helper : abandonedFirst) {
             long keys = keys(helper);
-            boolean fits = dropped + keys <= size.droppedKeys();
+            boolean fits = dropped == 0 ? keys <= size.droppedKeys() : dropped + keys <= size.droppedKeys() / COLD_DISK_FACTOR;
             if (!fits && (dropped > 0 || shrink(helper))) {
                 return;
             }

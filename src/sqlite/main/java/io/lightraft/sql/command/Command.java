@@ -204,7 +204,7 @@ public sealed interface Command {
          *
          * @param rows how many rows it sorts, adds or removes; at least 1
          * @param runs how many runs are merged into one; at least 2
-         * @param droppedKeys how many keys the indexes that it drops may have in all
+         * @param droppedKeys how many keys an index that it drops may have; several may have a quarter of that in all
          */
         public record Size(int rows, int runs, int droppedKeys) {}
     }

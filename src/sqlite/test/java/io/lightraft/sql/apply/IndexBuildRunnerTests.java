@@ -351,6 +351,22 @@ class IndexBuildRunnerTests {
     }
 
     @Test
+    void aStepDropsSeveralHelpersOnlyIfTheyAreSmall() throws Exception {
+        String index = "CREATE INDEX i ON t(a)";
+        nodes.run("CREATE TABLE t(a)", "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 40) INSERT INTO t SELECT i FROM n");
+        send(Step.BEGIN, index, 1);
+        IndexState state;
+        do {
+            state = IndexState.of(send(Step.EXTEND, index, new Size(10, 8, 0)));
+        } while (state == UNFINISHED);
+
+        send(Step.CLEAN_UP, index, new Size(1, 8, 40));
+        assertThat(keysOf(HELPERS)).isEqualTo(30);
+        send(Step.CLEAN_UP, index, new Size(1, 8, 80));
+        assertThat(keysOf(HELPERS)).isEqualTo(10);
+    }
+
+    @Test
     void anAbandonedIndexRefusesNoDuplicate() throws Exception {
         String index = "CREATE UNIQUE INDEX i ON t(a)";
         beginHalf("CREATE TABLE t(a)", index);
