@@ -246,7 +246,8 @@ final class IndexBuildRunner {
         long dropped = 0;
         for (HelperIndex helper : abandonedFirst) {
             long keys = keys(helper);
-            boolean fits = dropped == 0 ? keys <= size.droppedKeys() : dropped + keys <= size.droppedKeys() / COLD_DISK_FACTOR;
+            boolean fits =
+                    dropped == 0 ? keys <= size.droppedKeys() : dropped + keys <= size.droppedKeys() / COLD_DISK_FACTOR;
             if (!fits && (dropped > 0 || shrink(helper))) {
                 return;
             }

@@ -316,10 +316,12 @@ final class OpenDatabase {
 
     /** Replaces the file with another one, after all other users have stopped using it. */
     void replaceWith(Path other) throws IOException, SQLException {
+        DatabaseHandle old = new DatabaseHandle(file);
         replaceLock.writeLock().lock();
         try {
             users.forEach(FileUser::suspend);
             closeFile();
+            old.keepBlocks();
             opening.writeLock().lock();
             try {
                 DatabaseCopies.replace(file, other);
@@ -330,6 +332,7 @@ final class OpenDatabase {
             users.forEach(FileUser::resume);
         } finally {
             replaceLock.writeLock().unlock();
+            old.release();
         }
     }
 

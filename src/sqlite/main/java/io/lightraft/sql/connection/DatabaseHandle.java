@@ -36,6 +36,20 @@ public final class DatabaseHandle {
         return channel;
     }
 
+    /**
+     * Puts off freeing the file until {@link #release}, if it is replaced meanwhile. That takes seconds for a large one.
+     * Windows would refuse to replace an open file.
+     */
+    public void keepBlocks() {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try {
+                channel();
+            } catch (IOException e) {
+                log.debug("Can't open {}, so it is freed at once: {}", file, e.toString());
+            }
+        }
+    }
+
     /** Call it only after the file's connections are closed. */
     public void release() {
         FileChannel open = channel;

@@ -353,7 +353,9 @@ class IndexBuildRunnerTests {
     @Test
     void aStepDropsSeveralHelpersOnlyIfTheyAreSmall() throws Exception {
         String index = "CREATE INDEX i ON t(a)";
-        nodes.run("CREATE TABLE t(a)", "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 40) INSERT INTO t SELECT i FROM n");
+        nodes.run(
+                "CREATE TABLE t(a)",
+                "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 40) INSERT INTO t SELECT i FROM n");
         send(Step.BEGIN, index, 1);
         IndexState state;
         do {
