@@ -16,6 +16,9 @@ public final class ComparisonSchedule {
     private static final long RETRY_MILLIS = 60_000;
     private static final Backoff BETWEEN_WANTED = new Backoff(Duration.ofSeconds(10), Duration.ofHours(6));
 
+    /** Another node may hash this much longer. A second comparison would slow it down further, and so cause a third. */
+    private static final int SLOWER_NODE_FACTOR = 4;
+
     private final long intervalMillis;
     private final LongSupplier lastCompared;
     private final Supplier<CompletableFuture<?>> start;
@@ -29,6 +32,8 @@ public final class ComparisonSchedule {
 
     /** Whether this node has started a comparison, and not hashed its content since. */
     private boolean underWay;
+
+    private long startedMillis;
 
     /**
      * Creates the schedule of one node.
@@ -59,6 +64,7 @@ public final class ComparisonSchedule {
             dueMillis = nowMillis + intervalMillis;
             wantedInARow = nowMillis > allowedMillis + pauseMillis() ? 1 : wantedInARow + 1;
             underWay = true;
+            startedMillis = nowMillis;
             start.get().exceptionally(failure -> {
                 dueMillis = Math.min(dueMillis, nowMillis + RETRY_MILLIS);
                 ended(nowMillis);
@@ -76,7 +82,7 @@ public final class ComparisonSchedule {
     private void ended(long nowMillis) {
         if (underWay) {
             underWay = false;
-            allowedMillis = nowMillis + pauseMillis();
+            allowedMillis = nowMillis + Math.max(pauseMillis(), SLOWER_NODE_FACTOR * (nowMillis - startedMillis));
         }
     }
 

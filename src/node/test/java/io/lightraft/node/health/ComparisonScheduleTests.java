@@ -68,6 +68,19 @@ class ComparisonScheduleTests {
     }
 
     @Test
+    void slowerNodesGetTimeToFinishALongComparisonBeforeTheNext() {
+        ComparisonSchedule schedule = schedule(24 * HOUR);
+        schedule.tick(0, /* leads= */ false, /* wanted= */ true);
+        lastCompared = 7;
+        schedule.tick(HOUR, /* leads= */ false, /* wanted= */ true);
+
+        schedule.tick(4 * HOUR, /* leads= */ false, /* wanted= */ true);
+        assertThat(started).hasSize(1);
+        schedule.tick(6 * HOUR, /* leads= */ false, /* wanted= */ true);
+        assertThat(started).hasSize(2);
+    }
+
+    @Test
     void zeroTurnsItOff() {
         schedule(0).tick(1000 * HOUR, true, false);
         assertThat(started).isEmpty();
