@@ -418,7 +418,7 @@ final class SessionTransactions {
         }
     }
 
-    /** Whether the client may go on with this node's file as it is, which must then have the transaction. */
+    /** Whether the session's next request may read the local database without waiting for this commit. */
     private static boolean readsOwnFileNext(RequestContext call, OpenTransaction open) {
         ReadLevel level = call.options().level();
         return level == ReadLevel.NONE
