@@ -128,10 +128,28 @@ class WriteLockTests {
         CompletableFuture<Long> commit = lock.append(bytes("lost"), true);
         await().atMost(ThreadedCluster.TIMEOUT).until(() -> old.replica.status().role() != NodeRole.LEADER);
         assertThat(commit).isNotDone();
+        // Until the others have a newer entry, the old leader has the longest log and can win the next election.
+        cluster.leader().replica.propose(bytes("newer"), TIMEOUT).get(10, TimeUnit.SECONDS);
         cluster.join(old);
         assertThatThrownBy(() -> commit.get(20, TimeUnit.SECONDS)).hasCauseInstanceOf(ReplicaException.NoLeader.class);
         cluster.awaitEqualStates();
-        assertThat(old.state).isEmpty();
+        assertThat(old.state).containsExactly("newer");
+    }
+
+    @Test
+    void aLeaderThatIsElectedAgainCommitsWhatItAppendedAlone() throws Exception {
+        ThreadedCluster.Node old = cluster.leader();
+        ThreadedCluster.Node follower = cluster.follower();
+        WriteLock<Long> lock = lock(old);
+        cluster.nodes().forEach(cluster::cutOff);
+        CompletableFuture<Long> commit = lock.append(bytes("kept"), true);
+        await().atMost(ThreadedCluster.TIMEOUT).until(() -> old.replica.status().role() != NodeRole.LEADER);
+        assertThat(commit).isNotDone();
+        cluster.join(old);
+        cluster.join(follower);
+        commit.get(20, TimeUnit.SECONDS);
+        cluster.awaitEqualStates();
+        assertThat(follower.state).containsExactly("kept");
     }
 
     @Test
