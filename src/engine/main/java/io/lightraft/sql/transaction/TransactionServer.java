@@ -173,7 +173,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         this.watchdog = watchdog;
         background = new BackgroundRequests(machine.analyzer(), watchdog);
         connections = new TransactionConnections(machine, watchdog);
-        machine.onRowWritten(reservations::canBeLostIn, (table, rowid) -> reservations.written(table, rowid, null));
+        machine.onRowWritten(reservations::canBeLostIn, reservations::written);
         changes = new TableChanges(machine, () -> slots.taken() > 0);
         machine.beforeEachCommand(changes::willApply);
         SharedWriter writer = new SharedWriter(

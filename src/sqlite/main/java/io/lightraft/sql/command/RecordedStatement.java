@@ -22,6 +22,10 @@ public record RecordedStatement(Statement statement, Moment moment, List<PinnedR
         /** Far from the largest rowid, after which SQLite picks them at random. */
         public static final long MAX = Long.MAX_VALUE / 2;
 
+        public long size() {
+            return last - first + 1;
+        }
+
         public PinnedRowids shiftedBy(long distance) {
             return new PinnedRowids(table, first + distance, last + distance);
         }

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,7 +173,13 @@ public final class GroupCheck {
         boolean isAloneAndCurrent = passed.isEmpty() && isLast && replayer.isCurrent();
         if (!isAloneAndCurrent) {
             shared.execute(SAVEPOINT);
-            shared.onRowWritten((table, rowid) -> reservations.written(table, rowid, record.rowids()));
+            // A member that is turned away takes no rowids from others.
+            List<Map.Entry<String, Long>> taken = new ArrayList<>();
+            shared.onRowWritten((table, rowid) -> {
+                if (record.rowids().isReservedByOthers(table, rowid)) {
+                    taken.add(Map.entry(table, rowid));
+                }
+            });
             try {
                 if (passed.isEmpty()) {
                     replayer.replayOnCommitted();
@@ -187,6 +194,7 @@ public final class GroupCheck {
                 return false;
             }
             shared.execute(RELEASE);
+            taken.forEach(row -> reservations.written(row.getKey(), row.getValue()));
         }
         pass(member, record);
         return true;

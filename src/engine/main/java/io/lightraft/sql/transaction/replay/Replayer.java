@@ -60,6 +60,7 @@ public final class Replayer {
 
     private final TransactionRecord record;
     private final TransactionConnection connection;
+    private final RowidCollisions collisions;
     private Optional<RowListing> listing = Optional.empty();
 
     /** The first read that was neither checked nor skipped yet. */
@@ -68,6 +69,7 @@ public final class Replayer {
     public Replayer(TransactionRecord record, TransactionConnection connection) {
         this.record = record;
         this.connection = connection;
+        collisions = new RowidCollisions(record, connection);
     }
 
     /** Runs and checks everything. The connection may have other transactions' writes. */
@@ -114,6 +116,7 @@ public final class Replayer {
                     replay(step, read -> false);
                 }
             }
+            collisions.resolve();
         } finally {
             record.budget().chargeReplay(work.usedSteps());
         }
@@ -177,6 +180,7 @@ public final class Replayer {
                 replay(record.steps().get(position), isNeeded);
             }
             checkReadsUpTo(record.log().end().statements(), isNeeded);
+            collisions.resolve();
         } catch (SQLException e) {
             if (SqlErrors.isPrimary(e, SqlErrors.INTERRUPT)) {
                 throw new ConflictException(Conflict.ofWork(runningAt(position)));
@@ -268,8 +272,13 @@ public final class Replayer {
         if (unstable.isPresent()
                 && !record.unstable().ran(write.position, unstable.get().hash(before, run.touched, planner, rows))) {
             throw new ConflictException(Conflict.ofRows(write.sql));
-        } else if (write.passesOn.isPresent()
-                && listing.isEmpty()) { // a listing leaves no writes, and precedes any wait
+        } else if (listing.isPresent()) { // a listing leaves no writes, and precedes any wait
+            return run.result;
+        }
+        if (unstable.isPresent()) {
+            collisions.add(unstable.get(), run.touched, write.sql);
+        }
+        if (write.passesOn.isPresent()) {
             lockAgain(write.passesOn.get(), run.touched, write.sql);
         }
         return run.result;

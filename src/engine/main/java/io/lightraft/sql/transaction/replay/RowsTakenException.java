@@ -5,8 +5,9 @@ import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 
 /**
- * Thrown when a replayed write reaches rows that its first run did not, and another transaction has locked one. The replay
- * can be repeated once the transaction has those locks, so it is a conflict only for a caller that can't wait.
+ * Thrown when a replayed write reaches rows that its first run did not, and another transaction has locked or reserved
+ * one. The replay can be repeated once the transaction has those locks, so it is a conflict only for a caller that can't
+ * wait.
  */
 public final class RowsTakenException extends ConflictException {
 
@@ -17,7 +18,7 @@ public final class RowsTakenException extends ConflictException {
         this.locks = locks;
     }
 
-    /** Returns all locks that the write needs now. */
+    /** Returns the locks that the write needs now. */
     public LockSet locks() {
         return locks;
     }

@@ -672,14 +672,22 @@ public final class TransactionRecord {
     /** Whether a write has pinned that rowid. The table is spelled as in the schema. */
     boolean hasPinned(String table, long rowid) {
         return unstable.numbering(AsciiCase.lower(table)).keySet().stream()
-                .flatMap(position -> log.get(position).pins().stream())
-                .anyMatch(pin -> pin.table().equals(table) && pin.first() <= rowid && rowid <= pin.last());
+                .flatMap(position -> pinAt(position, table).stream())
+                .anyMatch(pin -> pin.first() <= rowid && rowid <= pin.last());
     }
 
-    /** Adds pins to the write at a position of the log. */
+    /** Returns what the write at a position of the log has pinned in a table, which is spelled as in the schema. */
+    Optional<PinnedRowids> pinAt(int position, String table) {
+        return log.get(position).pins().stream()
+                .filter(pin -> pin.table().equals(table))
+                .findFirst();
+    }
+
+    /** Sets the pin of the write at a position of the log in one table. */
     public void pin(int position, PinnedRowids rowids) {
         RecordedStatement write = log.get(position);
         List<PinnedRowids> pins = new ArrayList<>(write.pins());
+        pins.removeIf(pin -> pin.table().equals(rowids.table()));
         pins.add(rowids);
         replaceInLog(position, write.with(pins));
     }

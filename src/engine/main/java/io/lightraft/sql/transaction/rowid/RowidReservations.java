@@ -130,10 +130,7 @@ public final class RowidReservations {
         }
 
         boolean has(String table, long rowid) {
-            synchronized (tables) {
-                Range range = floor(tables.getOrDefault(table, Collections.emptyNavigableMap()), rowid);
-                return range != null && range.owner == this && rowid <= range.last;
-            }
+            return ownerOf(table, rowid) == this;
         }
 
         LongStream makeRoom(String table, long first, long count) {
@@ -232,11 +229,21 @@ public final class RowidReservations {
         }
     }
 
-    boolean isPinned(String table, long rowid) {
-        synchronized (tables) {
-            Range range = floor(tables.getOrDefault(table, Collections.emptyNavigableMap()), rowid);
-            return range != null && rowid <= range.last && range.owner.pins(table);
+    @Nullable
+    Owner ownerOf(String table, long rowid) {
+        NavigableMap<Long, Range> rowids = tables.get(table);
+        if (rowids == null) {
+            return null;
         }
+        synchronized (tables) {
+            Range range = floor(rowids, rowid);
+            return range != null && rowid <= range.last ? range.owner : null;
+        }
+    }
+
+    boolean isPinned(String table, long rowid) {
+        Owner owner = ownerOf(table, rowid);
+        return owner != null && owner.pins(table);
     }
 
     long roomIn(String table) {
@@ -258,22 +265,15 @@ public final class RowidReservations {
     }
 
     /**
-     * Notes that a row is about to be committed. If its rowid is reserved for another transaction, that one has to
-     * conflict, even if the row is deleted again: AUTOINCREMENT must not hand out a key twice.
-     *
-     * @param writer the transaction that wrote the row, or null if a log entry did
+     * Notes that a row is about to be committed. If its rowid is reserved for a transaction, that one has to conflict,
+     * even if the row is deleted again: AUTOINCREMENT must not hand out a key twice.
      */
-    public void written(String table, long rowid, @Nullable TransactionRowids writer) {
-        NavigableMap<Long, Range> rowids = tables.get(table);
-        if (rowids != null) {
+    public void written(String table, long rowid) {
+        Owner owner = ownerOf(table, rowid);
+        if (owner != null) {
             synchronized (tables) {
-                Range range = floor(rowids, rowid);
-                Owner owner = range != null && rowid <= range.last ? range.owner : null;
-                boolean isOwnRow = writer != null && owner == writer.owner;
-                if (owner != null && !isOwnRow) {
-                    owner.lostIn = table;
-                    owner.lost.add(Map.entry(table, rowid));
-                }
+                owner.lostIn = table;
+                owner.lost.add(Map.entry(table, rowid));
             }
         }
     }

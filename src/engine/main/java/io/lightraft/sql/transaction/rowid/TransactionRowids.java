@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The reserved rowids of one transaction. Used by one thread at a time, except for {@link #release}. */
 public final class TransactionRowids {
-    final RowidReservations.Owner owner;
+    private final RowidReservations.Owner owner;
     private final RowidReservations reservations;
     /** The tables in which SQLite may have chosen rowids. */
     private final Set<String> insertedInto = new HashSet<>();
@@ -49,6 +49,11 @@ public final class TransactionRowids {
     /** Whether a rowid is reserved for this transaction, and nobody else has written a row with any of those. */
     public boolean isUntouched(String table, long rowid) {
         return owner.has(table, rowid) && owner.lostIn() == null;
+    }
+
+    public boolean isReservedByOthers(String table, long rowid) {
+        RowidReservations.Owner holder = reservations.ownerOf(table, rowid);
+        return holder != null && holder != owner;
     }
 
     /** Returns the reserved rowids with which somebody else has written a row, each with its table. */

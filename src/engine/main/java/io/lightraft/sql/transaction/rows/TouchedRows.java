@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -121,14 +120,12 @@ public final class TouchedRows implements SQLiteUpdateListener {
         return of(table).changes.get(of(table).rowids.positionOf(rowid));
     }
 
-    /** Passes on the rowids of a table's inserted rows. */
-    public void forEachInserted(TableShape table, LongConsumer action) {
+    /** Returns the rowids of a table's inserted rows. */
+    public LongStream insertedInto(TableShape table) {
         Rows rows = of(table);
-        for (int position = 0; position < rows.rowids.size(); position++) {
-            if (rows.changes.get(position) == Change.INSERTED) {
-                action.accept(rows.rowids.get(position));
-            }
-        }
+        return IntStream.range(0, rows.rowids.size())
+                .filter(position -> rows.changes.get(position) == Change.INSERTED)
+                .mapToLong(rows.rowids::get);
     }
 
     /** Returns the keys of a table's rows. */

@@ -129,7 +129,8 @@ public final class WriteLocks {
         // These come last, so that no statement waits while it holds a rowid that the next INSERT would choose too.
         Optional<TableShape> own = planner.table(plan.table());
         if (plan.inserts() && own.isPresent() && !touched.areTooMany()) {
-            touched.forEachInserted(own.get(), rowid -> locks.add(LockKey.ofRow(plan.table(), rowid), LockMode.UPDATE));
+            touched.insertedInto(own.get())
+                    .forEach(rowid -> locks.add(LockKey.ofRow(plan.table(), rowid), LockMode.UPDATE));
         }
         return this;
     }

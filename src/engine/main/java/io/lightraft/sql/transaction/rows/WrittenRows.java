@@ -114,8 +114,7 @@ public final class WrittenRows {
                     planner.table(rows.getKey()).filter(TableShape::reportsRows).orElse(null);
             LongSet rowids = rows.getValue().rowids;
             if (table != null && plan.effects().ignoresRowidsIn(table.name())) {
-                LongSummaryStatistics inserted = new LongSummaryStatistics();
-                touched.forEachInserted(table, inserted);
+                LongSummaryStatistics inserted = touched.insertedInto(table).summaryStatistics();
                 if (inserted.getCount() > 0) {
                     appended.add(new PinnedRowids(rows.getKey(), inserted.getMin(), inserted.getMax()));
                 }

@@ -514,8 +514,7 @@ final class RowWrite {
         for (String name : numberedBySqlite(trial)) {
             TableShape table =
                     record.planner(trial.run().connection()).table(name).orElseThrow();
-            LongSummaryStatistics inserted = new LongSummaryStatistics();
-            trial.touched().forEachInserted(table, inserted);
+            LongSummaryStatistics inserted = trial.touched().insertedInto(table).summaryStatistics();
 
             String spelled = table.definition().name();
             if (inserted.getCount() == 0
@@ -666,8 +665,7 @@ final class RowWrite {
         boolean hasManyOwnRowids = trial.touched().countIn(table) > WritePlan.MAX_LISTED_ROWS
                 && trial.plan().numbering().filter(Numbering::hasComputed).isPresent();
         if (hasManyOwnRowids) { // each gap between them would take more memory than a lock
-            LongSummaryStatistics inserted = new LongSummaryStatistics();
-            trial.touched().forEachInserted(table, inserted);
+            LongSummaryStatistics inserted = trial.touched().insertedInto(table).summaryStatistics();
             if (inserted.getCount() > 0) {
                 rowids.reserve(name, inserted.getMax());
             }
@@ -676,7 +674,7 @@ final class RowWrite {
             trial.form()
                     .numbered()
                     .ifPresent(insert -> insert.generated().forEach(rowid -> rowids.reserve(name, rowid)));
-            trial.touched().forEachInserted(table, rowid -> rowids.reserve(name, rowid));
+            trial.touched().insertedInto(table).forEach(rowid -> rowids.reserve(name, rowid));
         }
         if (!record.isReplayable()) {
             rowids.insertedWithLock(name);

@@ -137,8 +137,7 @@ final class TriggerRowids {
         Execution run = attempt.write(connection, write.with(open));
         List<PinnedRowids> used = new ArrayList<>();
         for (TableShape table : tables) {
-            LongSummaryStatistics inserted = new LongSummaryStatistics();
-            touched.forEachInserted(table, inserted);
+            LongSummaryStatistics inserted = touched.insertedInto(table).summaryStatistics();
             if (inserted.getCount() > 0) {
                 long last = touched.areTooMany()
                         ? new GeneratedRowids(record, connection).lastRowid(table)
