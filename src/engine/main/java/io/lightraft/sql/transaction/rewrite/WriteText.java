@@ -198,7 +198,15 @@ final class WriteText {
             return named.length == 0;
         }
         List<Integer> rows = valueRows();
-        return !rows.isEmpty() && rows.stream().allMatch(row -> isNull(valueAt(row, named[0])));
+        return rows.isEmpty()
+                ? named[0] == 0 && selectsNullFirst()
+                : rows.stream().allMatch(row -> isNull(valueAt(row, named[0])));
+    }
+
+    private boolean selectsNullFirst() {
+        return tokens.areAt(rows(), "SELECT")
+                && isNull(rows() + 1)
+                && tokens.find(rows(), upsert(), "UNION") == upsert();
     }
 
     /** Whether it calls its table NEW or OLD. */
@@ -215,9 +223,10 @@ final class WriteText {
     String queries() {
         boolean reads =
                 tokens.hasSubquery(0, tokens.size()) || tokens.find(afterTarget, tokens.size(), "FROM") < tokens.size();
+        int afterColumns = verb == Verb.INSERT ? rows() : afterTarget;
         return reads
                 ? source.cut(0, start)
-                        .then(source.cut(afterTarget, tokens.size()))
+                        .then(source.cut(afterColumns, tokens.size()))
                         .sql()
                 : "";
     }
