@@ -77,6 +77,13 @@ public final class UnstableWrites {
         return writes.size();
     }
 
+    /** Returns the names of all {@link #table}s. */
+    public Set<String> tableNames() {
+        Set<String> names = new TreeSet<>(tablesOfTriggers.keySet());
+        names.addAll(guardedTables.keySet());
+        return names;
+    }
+
     public Optional<Table> table(String name) {
         return Stream.concat(Stream.ofNullable(tablesOfTriggers.get(name)), Stream.ofNullable(guardedTables.get(name)))
                 .reduce(Table::and);

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteEffects {
 
-    private static final String SEQUENCES = "sqlite_sequence";
+    /** The table with the counters of AUTOINCREMENT. */
+    public static final String SEQUENCES = "sqlite_sequence";
 
     private final Set<String> unobserved = new TreeSet<>();
     private final Set<String> emptied = new TreeSet<>();

@@ -29,6 +29,7 @@ import io.lightraft.sql.transaction.replay.UnstableWrites;
 import io.lightraft.sql.transaction.rewrite.ColumnUse;
 import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
+import io.lightraft.sql.transaction.rewrite.WriteEffects;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.WrittenRows;
 import io.lightraft.sql.transaction.statement.Outcome.Done;
@@ -140,7 +141,7 @@ public final class Attempt {
         if (record.unstable().isEmpty() || !record.canWait() || record.checksAllReads()) {
             return Optional.empty();
         }
-        Set<String> used = tablesUsed();
+        Set<String> used = tablesShown();
         LockSet guards = new LockSet();
         List<String> pinnable = new ArrayList<>();
         List<String> floating = new ArrayList<>();
@@ -182,6 +183,22 @@ public final class Attempt {
                 .forEach(record.unstable()::noteUsedRowids);
         used.forEach(table -> shownWrites.put(table, record.unstable().unfixed(table)));
         return Optional.empty();
+    }
+
+    /** Like {@link #tablesUsed}, with the unstable tables whose keys it may read from their counters. */
+    private Set<String> tablesShown() throws SQLException, TransactionEndedException {
+        Set<String> tables = tablesUsed();
+        if (tables.contains(WriteEffects.SEQUENCES)) {
+            for (String name : record.unstable().tableNames()) {
+                if (planner()
+                        .table(name)
+                        .filter(table -> table.definition().hasAutoincrement())
+                        .isPresent()) {
+                    tables.add(name);
+                }
+            }
+        }
+        return tables;
     }
 
     /** Returns the tables that the statement both names and reads. A column or a text may be spelled like a table. */

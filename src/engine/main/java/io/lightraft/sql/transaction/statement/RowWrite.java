@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs an INSERT, UPDATE or DELETE by its {@link WritePlan}, locks what it has touched, and records it. */
 final class RowWrite {
-    private static final TableSet SEQUENCES = TableSet.of("sqlite_sequence");
+    private static final TableSet SEQUENCES = TableSet.of(WriteEffects.SEQUENCES);
 
     /** Computed values go into the log only while their transaction stays below this size, far from any limit. */
     private static final long MAX_BYTES_WITH_NEW_VALUES = 1 << 20;
