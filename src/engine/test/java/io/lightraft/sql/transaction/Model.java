@@ -113,7 +113,20 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
             return autoCommit(exchange);
         }
         Model noted = with(session, transaction.noting(exchange));
-        return isSerializable(session) && !transaction.isProtected ? noted : noted.run(exchange);
+        if (isSerializable(session) && !transaction.isProtected) {
+            return noted;
+        }
+        try {
+            return noted.run(exchange);
+        } catch (AssertionError otherAnswer) {
+            if (!hasNewChildren(transaction)) {
+                throw otherAnswer;
+            }
+            Model repeated = repeatWrites(session);
+            Open cascaded = repeated.open.get(session);
+            return repeated.with(session, transaction.noting(exchange).with(cascaded.own, cascaded.savepoints))
+                    .run(exchange);
+        }
     }
 
     private boolean isSerializable(int session) {
@@ -165,7 +178,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         return setting.script.isFreeOfConflicts() && !transaction.isProtected && !isIntact(transaction.own);
     }
 
-    /** Whether another mode has referred to a key that it has removed. A cascade then reaches that row at COMMIT. */
+    /** Whether another mode has referred to a key that it has removed. A cascade then reaches that row in a replay. */
     private boolean hasNewChildren(Open transaction) {
         return !setting.script.isFreeOfConflicts()
                 && isIntact(transaction.own)
@@ -174,7 +187,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
 
     /**
      * Whether another mode has only inserted the keys of its new rows, or changed rows that SQLite doesn't report of its
-     * triggers. A trigger's upsert then updates those at COMMIT.
+     * triggers and cascades. Those then run on the new rows at COMMIT.
      */
     private boolean hasLostOnlyRowsWithoutHashes(Open transaction) {
         List<RowId> lost = transaction.own.overwrittenIn(committed);
@@ -188,10 +201,11 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         String table = row.table().replace("\"", "");
         List<String> schema =
                 setting.script.schema().stream().map(one -> one.plain()).toList();
+        boolean isWrittenByTrigger = schema.stream()
+                .anyMatch(sql -> sql.startsWith("CREATE TRIGGER") && sql.contains("INTO " + table + " "));
         return schema.stream()
-                        .anyMatch(sql -> sql.startsWith("CREATE TABLE " + table + "(") && sql.endsWith("WITHOUT ROWID"))
-                && schema.stream()
-                        .anyMatch(sql -> sql.startsWith("CREATE TRIGGER") && sql.contains("INTO " + table + " "));
+                .filter(sql -> sql.startsWith("CREATE TABLE " + table + "(") && sql.endsWith("WITHOUT ROWID"))
+                .anyMatch(sql -> isWrittenByTrigger || sql.contains(" CASCADE"));
     }
 
     /** Runs the statements again that have changed rows, which must give the same answers. */

@@ -28,6 +28,11 @@ enum PlantedRowLockBug {
             "!table.reportsRows() || !touched.contains(",
             "!table.isVirtual() && !touched.contains(",
             "virtual tables"),
+    A_CASCADE_LOCKS_NO_ROWS_WITHOUT_ROWID(
+            "rows/CascadedRows.java",
+            "if (children.isEmpty()) {",
+            "if (isComplete) {",
+            "cascades into tables without rowid"),
     A_KEY_OF_A_TRIGGER_CHANGES_AFTER_IT_WAS_READ(
             "statement/Attempt.java", "record.unstable().isEmpty()", "true", "triggers that generate keys"),
     PINNED_ROWIDS_LEAVE_NO_ROOM_FOR_FLOATING_ONES(

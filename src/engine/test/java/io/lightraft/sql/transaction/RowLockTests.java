@@ -60,6 +60,14 @@ class RowLockTests {
         play("rows-found-in-replays.txt");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " WITHOUT ROWID"})
+    void cascadesIntoTablesWithoutRowids(String kindOfParent) throws IOException {
+        play(Schedule.read("cascades.txt").stream()
+                .map(schedule -> schedule.with("$ROWID", kindOfParent))
+                .toList());
+    }
+
     @Test
     void besideOtherModes() throws IOException {
         play("row-locks-beside-other-modes.txt");
@@ -235,6 +243,26 @@ class RowLockTests {
                     .contains("lock on table item");
             holder.run("UPDATE item SET stock = 0", "COMMIT");
             assertThat(leader.server.rowLocks().size()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100, MANY})
+    void aCascadeToTooManyRowsWithoutRowidLocksTheirTable(int parents) {
+        try (ScriptedLeader leader = leaderWith(parents)) {
+            leader.create(
+                    "CREATE TABLE part(item INT REFERENCES item ON DELETE CASCADE, k, PRIMARY KEY(item, k)) WITHOUT ROWID",
+                    "WITH n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT " + MANY
+                            + ") INSERT INTO part SELECT 1 + i % " + parents + ", i FROM n");
+            Client holder = leader.client(BEGIN, "SELECT k FROM part WHERE k = " + MANY + " FOR UPDATE");
+            Client purge = leader.client(BEGIN);
+            CompletableFuture<String> answer = leader.start(() -> purge.ask("DELETE FROM item WHERE stock = 5"));
+            assertThat(answer).isNotDone();
+
+            holder.run("COMMIT");
+
+            assertThat(answer.join()).startsWith("changed " + parents);
+            assertThat(purge.run("COMMIT").rows("SELECT count(*) FROM part")).isEqualTo("0");
         }
     }
 

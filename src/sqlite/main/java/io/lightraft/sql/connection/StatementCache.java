@@ -2,6 +2,7 @@ package io.lightraft.sql.connection;
 
 import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -95,9 +96,7 @@ public final class StatementCache {
     public <T> @Nullable T firstRow(String sql, Prepared.RowReader<@Nullable T> reader, @Nullable Object... parameters)
             throws SQLException {
         try (Prepared prepared = stored(sql).take()) {
-            for (int i = 0; i < parameters.length; i++) {
-                prepared.setObject(i + 1, parameters[i]);
-            }
+            bind(prepared, parameters);
             T row = prepared.start() ? prepared.<@Nullable T>read(reader) : null;
             prepared.keep();
             return row;
@@ -106,13 +105,32 @@ public final class StatementCache {
 
     /** Returns the first row of one of Lightraft's own queries, which must list its columns. Empty if it has no row. */
     public List<@Nullable Object> row(String sql, @Nullable Object... parameters) throws SQLException {
+        List<List<@Nullable Object>> rows = rows(sql, 1, parameters);
+        return rows.isEmpty() ? List.of() : rows.get(0);
+    }
+
+    /** Like {@link #row}, for at most a number of rows. */
+    public List<List<@Nullable Object>> rows(String sql, int limit, @Nullable Object... parameters)
+            throws SQLException {
         try (Prepared prepared = stored(sql).take()) {
-            for (int i = 0; i < parameters.length; i++) {
-                prepared.setObject(i + 1, parameters[i]);
+            bind(prepared, parameters);
+            Cursor cursor = new Cursor(prepared, () -> true);
+            List<List<@Nullable Object>> rows = new ArrayList<>(1);
+            while (rows.size() < limit) {
+                @Nullable Object[] row = cursor.next();
+                if (row == null) {
+                    break;
+                }
+                rows.add(Arrays.asList(row));
             }
-            @Nullable Object[] row = new Cursor(prepared, () -> true).next();
             prepared.keep();
-            return row == null ? List.of() : Arrays.asList(row);
+            return rows;
+        }
+    }
+
+    private static void bind(Prepared prepared, @Nullable Object[] parameters) throws SQLException {
+        for (int i = 0; i < parameters.length; i++) {
+            prepared.setObject(i + 1, parameters[i]);
         }
     }
 

@@ -324,8 +324,15 @@ public final class TransactionConnection {
 
     /** Like {@link #row}, but also empty if the query doesn't fit this connection's schema. */
     public List<@Nullable Object> rowIfDefined(String query, @Nullable Object... parameters) throws SQLException {
+        List<List<@Nullable Object>> rows = rowsIfDefined(query, 1, parameters);
+        return rows.isEmpty() ? List.of() : rows.get(0);
+    }
+
+    /** Like {@link #rowIfDefined}, for at most a number of rows. */
+    public List<List<@Nullable Object>> rowsIfDefined(String query, int limit, @Nullable Object... parameters)
+            throws SQLException {
         try {
-            return row(query, parameters);
+            return writer.cache().rows(query, limit, parameters);
         } catch (SQLException e) {
             if (SqlErrors.code(e) == SqlErrors.ERROR) {
                 return List.of();

@@ -49,6 +49,9 @@ import org.jspecify.annotations.Nullable;
  * The isolation level only decides {@link #recordsReads} and {@link #locksRows}. Used by one thread at a time.
  */
 public final class TransactionRecord {
+    /** A row's key takes the heap of about two locks, and one transaction may use an eighth of what locks may. */
+    private static final int LOCKS_PER_KEY = 16;
+
     /** A statement looks at each step, and a step takes much more memory than its entry in the log. */
     private static final int MAX_UNMERGED_STEPS = 256;
 
@@ -757,7 +760,8 @@ public final class TransactionRecord {
     }
 
     /** Prepares to find the locks of a write that has just run on the connection. */
-    public WriteLocks locksOf(WritePlan plan, TransactionConnection writer, RowSource committed) throws SQLException {
+    public WriteLocks locksOf(WritePlan plan, TransactionConnection writer, CommittedRows committed)
+            throws SQLException {
         return new WriteLocks(
                 plan,
                 planner(writer),
@@ -765,7 +769,13 @@ public final class TransactionRecord {
                 committed,
                 hashes,
                 settings().has(Setting.FOREIGN_KEYS),
-                locker.limitPerWrite());
+                locker.limitPerWrite(),
+                maxKeysPerWrite());
+    }
+
+    /** Returns how many rows without rowids a write may lock one by one. */
+    public int maxKeysPerWrite() {
+        return Math.max(WritePlan.MAX_LISTED_ROWS, locker.room() / LOCKS_PER_KEY - hashes.keyCount());
     }
 
     public CommittedRows committedRows() {

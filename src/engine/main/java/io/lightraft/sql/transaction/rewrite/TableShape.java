@@ -303,12 +303,31 @@ public final class TableShape {
 
     /** Selects the key of the row that the values of a foreign key to this table refer to. */
     public String parentQuery(ForeignKey child) {
-        List<String> columns = child.parentColumns().isEmpty()
-                ? definition.keyColumns().stream().map(TableColumn::name).toList()
-                : child.parentColumns();
         return select(
                 keyList(""),
-                columns.stream().map(column -> Token.quoted(column) + " = ?").collect(Collectors.joining(" AND ")));
+                columnsReferredToBy(child).stream()
+                        .map(column -> Token.quoted(column) + " = ?")
+                        .collect(Collectors.joining(" AND ")));
+    }
+
+    /** Selects the keys of this table's rows that refer to the parent row with a given key. */
+    public String childrenQuery(ForeignKey key, TableShape parent) {
+        List<String> conditions = new ArrayList<>();
+        parent.keyTerms.forEach(term -> conditions.add("parent." + term + " = ?"));
+        List<String> referred = parent.columnsReferredToBy(key);
+        for (int i = 0; i < referred.size() && i < key.columns().size(); i++) {
+            // The left side gives its collation.
+            conditions.add("parent." + Token.quoted(referred.get(i)) + " = child."
+                    + Token.quoted(key.columns().get(i)));
+        }
+        return "SELECT " + keyList("child") + " FROM main." + Token.quoted(parent.name) + " AS parent CROSS JOIN main."
+                + Token.quoted(name) + " AS child WHERE " + String.join(" AND ", conditions);
+    }
+
+    private List<String> columnsReferredToBy(ForeignKey child) {
+        return child.parentColumns().isEmpty()
+                ? definition.keyColumns().stream().map(TableColumn::name).toList()
+                : child.parentColumns();
     }
 
     /** Returns a name for the rowid that needs no quotes. */

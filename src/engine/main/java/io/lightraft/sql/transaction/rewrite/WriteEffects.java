@@ -28,6 +28,7 @@ public final class WriteEffects {
     public static final String SEQUENCES = "sqlite_sequence";
 
     private final Set<String> unobserved = new TreeSet<>();
+    private final Set<String> deletedWithParents = new TreeSet<>();
     private final Set<String> emptied = new TreeSet<>();
     private final Set<String> written = new TreeSet<>();
     private final Set<String> readByTriggers = new TreeSet<>();
@@ -90,7 +91,15 @@ public final class WriteEffects {
     private static WriteEffects search(WriteText write, StatementPlanner schema) throws SQLException {
         WriteEffects effects = new WriteEffects();
         effects.new Search(schema, write.table).add(write, "", Cause.STATEMENT);
+        effects.settleCascades();
         return effects;
+    }
+
+    /** Only the whole search shows whether a table is written in other ways too. REPLACE doesn't report the parents. */
+    private void settleCascades() {
+        Set<String> all = Set.copyOf(deletedWithParents);
+        deletedWithParents.removeIf(table -> unobserved.contains(table) || !withReplacedRows.isEmpty());
+        unobserved.addAll(all);
     }
 
     /** Whether a write {@link #passesOn}. */
@@ -115,6 +124,11 @@ public final class WriteEffects {
     /** Returns those of the {@link #unobserved} tables from which a trigger deletes without a WHERE. */
     public Set<String> emptied() {
         return emptied;
+    }
+
+    /** Returns those of the {@link #unobserved} tables, other than its own, that only ON DELETE CASCADE changes. */
+    public Set<String> deletedWithParents() {
+        return deletedWithParents;
     }
 
     /** Returns all tables that it may change. */
@@ -422,7 +436,11 @@ public final class WriteEffects {
             }
             // A virtual table that triggers keep up to date follows rows that are locked.
             if (change.cause != Cause.STATEMENT && !table.isVirtual() && (movesRows || !table.reportsRows())) {
-                unobserved.add(change.table);
+                boolean followsParents = change.cause == Cause.CASCADE
+                        && change.verb == Verb.DELETE
+                        && table.hasRowLocks()
+                        && !change.table.equals(target);
+                (followsParents ? deletedWithParents : unobserved).add(change.table);
             }
             boolean changesKey = change.verb == Verb.UPDATE && table.mayChangeUniqueKey(change.assigned);
             if (changesKey

@@ -22,10 +22,20 @@ public final class CommittedRows implements RowSource, AutoCloseable {
     @Override
     public List<@Nullable Object> row(String query, List<@Nullable Object> values)
             throws SQLException, TransactionEndedException {
+        return reader().rowIfDefined(query, values.toArray());
+    }
+
+    /** Like {@link #row}, for at most a number of rows. */
+    List<List<@Nullable Object>> rows(String query, List<@Nullable Object> values, int limit)
+            throws SQLException, TransactionEndedException {
+        return reader().rowsIfDefined(query, limit, values.toArray());
+    }
+
+    private TransactionConnection reader() throws SQLException, TransactionEndedException {
         if (reader == null) {
             reader = connections.beginReading(session);
         }
-        return reader.rowIfDefined(query, values.toArray());
+        return reader;
     }
 
     @Override

@@ -15,8 +15,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,6 +49,17 @@ public final class RowHashes {
 
     /** The table of each row, in the order in which they were added. */
     private final List<Rows> order = new ArrayList<>();
+
+    private final Set<String> withOtherParents = new HashSet<>(0);
+
+    /** Notes that the transaction may have changed the foreign keys of committed rows in a table. It is never undone. */
+    void noteOtherParents(TableShape table) {
+        withOtherParents.add(table.name());
+    }
+
+    boolean mayHaveOtherParents(TableShape table) {
+        return withOtherParents.contains(table.name());
+    }
 
     boolean contains(LockKey row) {
         Rows rows = tables.get(row.table());

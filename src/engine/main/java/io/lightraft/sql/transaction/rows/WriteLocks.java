@@ -14,6 +14,7 @@ import io.lightraft.sql.transaction.rewrite.ValueHashes;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
 import io.lightraft.sql.transaction.rows.TouchedRows.Change;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,6 +34,7 @@ public final class WriteLocks {
     private final RowSource committed;
     private final RowHashes hashes;
     private final boolean enforcesForeignKeys;
+    private final CascadedRows cascaded;
     private final LockSet locks = new LockSet();
     private final int maxLocks;
     private boolean needsHashes = true;
@@ -44,15 +46,18 @@ public final class WriteLocks {
      * Prepares to compare the state after the write with the committed one.
      *
      * @param maxLocks if its rows and keys together may need more, it locks tables instead of keys
+     * @param maxKeys how many more rows without rowids it may lock
      */
     public WriteLocks(
             WritePlan plan,
             StatementPlanner planner,
             RowSource written,
-            RowSource committed,
+            CommittedRows committed,
             RowHashes hashes,
             boolean enforcesForeignKeys,
-            int maxLocks) {
+            int maxLocks,
+            int maxKeys)
+            throws SQLException {
         this.maxLocks = maxLocks;
         this.plan = plan;
         this.planner = planner;
@@ -60,6 +65,13 @@ public final class WriteLocks {
         this.committed = committed;
         this.hashes = hashes;
         this.enforcesForeignKeys = enforcesForeignKeys;
+        List<TableShape> children = new ArrayList<>(0);
+        if (enforcesForeignKeys) {
+            for (String name : plan.effects().deletedWithParents()) {
+                planner.table(name).ifPresent(children::add);
+            }
+        }
+        cascaded = new CascadedRows(children, written, committed, hashes, maxKeys);
     }
 
     /** Saves reading each changed row, for the only write of a transaction that is never replayed. */
@@ -79,6 +91,9 @@ public final class WriteLocks {
             if (!table.reportsRows() || !touched.contains(table, row.id())) {
                 boolean isGone = written.row(table.rowQuery(), row.key()).isEmpty();
                 addExisting(table, row, isGone ? Change.DELETED : Change.UPDATED, /* isNamed= */ true);
+                if (isGone) {
+                    cascaded.addDeleted(table, row);
+                }
             } else if (plan.inserts()) { // to keep its place among the rows that it has only met
                 addReported(table, row, touched.changeOf(table, row.id()));
             }
@@ -88,6 +103,7 @@ public final class WriteLocks {
     /** Locks a table in which the write may have changed rows that nobody can name. */
     public void addUnknownRows(String name) throws SQLException {
         knowsOwnRows &= !AsciiCase.lower(name).equals(plan.table());
+        cascaded.addUnknownRows(AsciiCase.lower(name));
         addTable(name);
     }
 
@@ -96,6 +112,7 @@ public final class WriteLocks {
         if (table.isPresent()) {
             locks.add(LockKey.ofTable(table.get().name()), LockMode.UNKNOWN_ROWS);
             if (plan.effects().maySetKeysOf(table.get().name())) {
+                hashes.noteOtherParents(table.get());
                 for (ForeignKey key : enforcedKeys(table.get())) {
                     locks.add(LockKey.ofTable(AsciiCase.lower(key.parent())), LockMode.UNKNOWN_PARENTS);
                 }
@@ -106,7 +123,9 @@ public final class WriteLocks {
     /** Locks what the update hook has reported, and what triggers and cascades may have changed besides. */
     public WriteLocks addTouched(TouchedRows touched) throws SQLException, TransactionEndedException {
         for (String name : plan.effects().unobserved()) {
-            addUnknownRows(name);
+            if (!plan.effects().deletedWithParents().contains(name)) {
+                addUnknownRows(name);
+            }
         }
         for (String name : plan.effects().emptied()) {
             Optional<TableShape> table = planner.table(name).filter(TableShape::reportsRows);
@@ -126,6 +145,7 @@ public final class WriteLocks {
                 addReported(table.get(), rows.getValue());
             }
         }
+        addCascaded();
         // These come last, so that no statement waits while it holds a rowid that the next INSERT would choose too.
         Optional<TableShape> own = planner.table(plan.table());
         if (plan.inserts() && own.isPresent() && !touched.areTooMany()) {
@@ -133,6 +153,19 @@ public final class WriteLocks {
                     .forEach(rowid -> locks.add(LockKey.ofRow(plan.table(), rowid), LockMode.UPDATE));
         }
         return this;
+    }
+
+    private void addCascaded() throws SQLException, TransactionEndedException {
+        Optional<Collection<CascadedRows.Row>> rows = cascaded.all();
+        if (rows.isEmpty()) {
+            for (String name : plan.effects().deletedWithParents()) {
+                addUnknownRows(name);
+            }
+            return;
+        }
+        for (CascadedRows.Row row : rows.get()) {
+            addExisting(row.table(), row.id(), Change.DELETED, /* isNamed= */ true);
+        }
     }
 
     /** As in PostgreSQL, an UPDATE or DELETE locks its own rows before those that a BEFORE trigger or a cascade changes. */
@@ -213,6 +246,9 @@ public final class WriteLocks {
         } else {
             addExisting(table, row, change, plan.effects().mayMoveRowsOf(table.name()));
         }
+        if (change == Change.DELETED) {
+            cascaded.addDeleted(table, row);
+        }
     }
 
     /** If a trigger leaves the rowid to SQLite, it may get another in each replay. Only the row's keys are locked then. */
@@ -280,6 +316,9 @@ public final class WriteLocks {
             int end = start + key.columns().size();
             if (differ(before, after, start, end) && !after.subList(start, end).contains(null)) {
                 addParent(key, after.subList(start, end));
+                if (!before.isEmpty()) {
+                    hashes.noteOtherParents(table);
+                }
             }
             start = end;
         }

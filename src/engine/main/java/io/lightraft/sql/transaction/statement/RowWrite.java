@@ -769,8 +769,9 @@ final class RowWrite {
     private void noteUntrackedRows(Trial trial) throws SQLException {
         WriteEffects effects = trial.plan().effects();
         for (String name : effects.written()) {
-            boolean mayDiffer =
-                    trial.flaw().isPresent() || effects.writtenByTriggers().contains(name);
+            boolean mayDiffer = trial.flaw().isPresent()
+                    || effects.writtenByTriggers().contains(name)
+                    || effects.deletedWithParents().contains(name);
             if (trial.locks().hasTable() || (mayDiffer && escapesHook(trial, name))) {
                 record.addUntrackedRows(name);
             }

@@ -52,9 +52,6 @@ record Trial(
         boolean hasWritten,
         LockSet locks,
         long emptiedRows) {
-    /** A probed key takes the heap of about two locks, and one transaction may use an eighth of what locks may. */
-    private static final int LOCKS_PER_KEY = 16;
-
     /**
      * The statement as it is recorded.
      *
@@ -220,10 +217,7 @@ record Trial(
             return Optional.empty();
         }
         List<RowId> rows = new ArrayList<>(form.searched.orElse(List.of()));
-        int maxKeys = Math.max(
-                WritePlan.MAX_LISTED_ROWS,
-                attempt.record.locker().room() / LOCKS_PER_KEY
-                        - attempt.record.hashes().keyCount());
+        int maxKeys = attempt.record.maxKeysPerWrite();
         for (SqlFragment probe : probed.probes()) {
             if (!(attempt.probe(connection, probe.bind(values.get()), seed) instanceof StatementResult.Rows keys)
                     || keys.rows().size() > maxKeys
