@@ -36,7 +36,7 @@ enum PlantedRowLockBug {
     A_KEY_OF_A_TRIGGER_CHANGES_AFTER_IT_WAS_READ(
             "statement/Attempt.java", "record.unstable().isEmpty()", "true", "triggers that generate keys"),
     PINNED_ROWIDS_LEAVE_NO_ROOM_FOR_FLOATING_ONES(
-            "statement/TriggerRowids.java", "? last + 1 - first : 0", "? 0 : 0", "triggers that keep a history"),
+            "statement/TriggerRowids.java", "? last + 1 - first : 0", "? 0 : 0", "triggers that generate keys"),
     A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY(
             "rows/WriteLocks.java", "!isOwn || !locksNewRowsLast", "isOwn && !locksNewRowsLast", "triggers that count"),
     A_TRIGGER_REACHES_LATER_ROWS(
