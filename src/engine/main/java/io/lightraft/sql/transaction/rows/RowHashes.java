@@ -14,6 +14,7 @@ import io.lightraft.sql.transaction.rewrite.ValueHashes;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,15 +51,16 @@ public final class RowHashes {
     /** The table of each row, in the order in which they were added. */
     private final List<Rows> order = new ArrayList<>();
 
-    private final Set<String> withOtherParents = new HashSet<>(0);
+    private final Set<String> withChangedKeys = new HashSet<>(0);
 
-    /** Notes that the transaction may have changed the foreign keys of committed rows in a table. It is never undone. */
-    void noteOtherParents(TableShape table) {
-        withOtherParents.add(table.name());
+    /** Notes that the transaction may have changed keys of committed rows in a table. It is never undone. */
+    void noteChangedKeys(TableShape table) {
+        withChangedKeys.add(table.name());
     }
 
-    boolean mayHaveOtherParents(TableShape table) {
-        return withOtherParents.contains(table.name());
+    /** Whether committed rows of a table may have other parents in the transaction than outside it. */
+    boolean mayHaveOtherParents(TableShape child) {
+        return withChangedKeys.contains(child.name()) || !Collections.disjoint(withChangedKeys, child.parents());
     }
 
     boolean contains(LockKey row) {

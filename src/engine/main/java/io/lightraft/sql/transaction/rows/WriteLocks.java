@@ -112,7 +112,7 @@ public final class WriteLocks {
         if (table.isPresent()) {
             locks.add(LockKey.ofTable(table.get().name()), LockMode.UNKNOWN_ROWS);
             if (plan.effects().maySetKeysOf(table.get().name())) {
-                hashes.noteOtherParents(table.get());
+                hashes.noteChangedKeys(table.get());
                 for (ForeignKey key : enforcedKeys(table.get())) {
                     locks.add(LockKey.ofTable(AsciiCase.lower(key.parent())), LockMode.UNKNOWN_PARENTS);
                 }
@@ -270,6 +270,9 @@ public final class WriteLocks {
     private void addExisting(TableShape table, RowId row, Change change, boolean isNamed)
             throws SQLException, TransactionEndedException {
         LockKey key = table.lockOf(row);
+        if (plan.effects().mayMoveRowsOf(table.name())) {
+            hashes.noteChangedKeys(table);
+        }
         if ((needsHashes || isNamed) && !hashes.contains(key)) {
             List<@Nullable Object> before = committed.row(table.rowQuery(), row.key());
             if (before.isEmpty() && !isNamed) { // an earlier trigger has inserted it
@@ -306,6 +309,7 @@ public final class WriteLocks {
             int end = start + index.terms().size();
             if (differ(before, after, start, end)) {
                 if (!before.isEmpty() && canBeReferredTo(index)) {
+                    hashes.noteChangedKeys(table);
                     locks.add(table.lockOf(row), LockMode.UPDATE);
                 }
                 addUniqueKey(table, index, after.subList(start, end));
@@ -317,7 +321,7 @@ public final class WriteLocks {
             if (differ(before, after, start, end) && !after.subList(start, end).contains(null)) {
                 addParent(key, after.subList(start, end));
                 if (!before.isEmpty()) {
-                    hashes.noteOtherParents(table);
+                    hashes.noteChangedKeys(table);
                 }
             }
             start = end;
