@@ -16,6 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NestedTableLockTests {
     private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
     private static final String NESTED = BEGIN + " /* nested */";
+    /** SQLite doesn't report the row that it replaces, so the table of its children is locked. */
+    private static final String CASCADE = "REPLACE INTO post VALUES(1)";
+
     private static final String OWN_ROWS = "INSERT INTO tag VALUES(2, 'new', 0), (2, 'newer', 0)";
     private static final String TAGS = "SELECT group_concat(concat_ws(' ', post, name, n)) FROM tag";
 
@@ -40,26 +43,26 @@ class NestedTableLockTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DELETE FROM post WHERE id = 1", "INSERT INTO visit VALUES(1)"})
+    @ValueSource(strings = {CASCADE, "INSERT INTO visit VALUES(1)"})
     void theOuterOneHasLockedTheTable(String locksTable) {
         assertBothCommit(locksTable, OWN_ROWS);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DELETE FROM post WHERE id = 1", "INSERT INTO visit VALUES(1)"})
+    @ValueSource(strings = {CASCADE, "INSERT INTO visit VALUES(1)"})
     void theNestedOneLocksTheTable(String locksTable) {
         assertBothCommit(OWN_ROWS, locksTable);
     }
 
     @Test
     void bothLockTheTable() {
-        assertBothCommit("DELETE FROM post WHERE id = 1", "INSERT INTO visit VALUES(3)");
+        assertBothCommit(CASCADE, "INSERT INTO visit VALUES(3)");
     }
 
     @Test
     void theNestedOnePassesOthersThatWaitForTheOuterOne() {
         Client outer = client(BEGIN, "UPDATE tag SET n = 7 WHERE post = 3 AND name = 'c'");
-        CompletableFuture<String> other = leader.start(() -> commit(BEGIN, "DELETE FROM post WHERE id = 1"));
+        CompletableFuture<String> other = leader.start(() -> commit(BEGIN, CASCADE));
         CompletableFuture<String> nested = leader.start(() -> commit(NESTED, OWN_ROWS));
 
         letOuterIdle();
@@ -72,7 +75,7 @@ class NestedTableLockTests {
 
     @Test
     void aTransactionThatIsNotNestedKeepsWaiting() {
-        Client holder = client(BEGIN, "DELETE FROM post WHERE id = 1");
+        Client holder = client(BEGIN, CASCADE);
         CompletableFuture<String> other = leader.start(() -> commit(BEGIN, OWN_ROWS));
 
         letOuterIdle();
