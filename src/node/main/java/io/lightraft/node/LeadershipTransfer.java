@@ -4,6 +4,7 @@ import io.lightraft.common.HowTo;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Drain;
 import io.lightraft.node.api.LoopDeadline;
+import io.lightraft.node.api.ReplicaConfig;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.raft.Raft;
 import io.lightraft.raft.api.Role;
@@ -22,6 +23,7 @@ final class LeadershipTransfer {
     private final HowTo howTo;
     private final LongPredicate connected;
     private final BooleanSupplier letLeasesRunOut;
+    private final long electionMillis;
 
     private long target;
     private boolean takesAnyVoter;
@@ -33,9 +35,10 @@ final class LeadershipTransfer {
     private LoopDeadline deadline = LoopDeadline.NEVER;
 
     /** @param letLeasesRunOut stops renewing leases for now, and returns whether all have run out */
-    LeadershipTransfer(Raft raft, LongPredicate connected, BooleanSupplier letLeasesRunOut, HowTo howTo) {
+    LeadershipTransfer(Raft raft, LongPredicate connected, BooleanSupplier letLeasesRunOut, ReplicaConfig config) {
         this.letLeasesRunOut = letLeasesRunOut;
-        this.howTo = howTo;
+        howTo = config.howTo();
+        electionMillis = (long) config.electionTimeoutTicks() * config.tickMillis();
         this.raft = raft;
         this.connected = connected;
     }
@@ -107,6 +110,10 @@ final class LeadershipTransfer {
             return;
         }
         startIfReady();
+        if (takesAnyVoter && drain == null) {
+            // Without a majority nobody can win. A stop waits once for the transfer, and once for the election.
+            deadline = deadline.min(LoopDeadline.after(nowMillis, 2 * electionMillis));
+        }
         long leader = raft.leaderId();
         if (leader == target) {
             waiting.complete(null);

@@ -253,7 +253,7 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
 
     /**
      * Prepares a stop that delays no write. A leader transfers the leadership to the most up-to-date voter, and a
-     * follower lets its read lease run out. Waits for the drain, one election timeout and one lease at most.
+     * follower lets its read lease run out. Waits for the drain, one lease and two election timeouts at most.
      *
      * @param drainTime how long the drain may take
      */

@@ -152,8 +152,7 @@ public final class ReplicaCore<R> {
         this.leases = new ReadLeases(
                 raft, leaseSettings, incarnation, hasAlwaysBeenAlone(config, applied), this::sendIfKnown);
         this.membership = new MembershipChanges(raft, members, contacts::isConnected, this::isReady, leases::letRunOut);
-        this.transfer =
-                new LeadershipTransfer(raft, contacts::isConnected, () -> leases.letRunOut(raft.id()), config.howTo());
+        this.transfer = new LeadershipTransfer(raft, contacts::isConnected, () -> leases.letRunOut(raft.id()), config);
         this.divergence = new DivergenceDetector(
                 config.raftId(), raft::confState, hashes, quarantine, this::sendToOthers, config.howTo());
         this.poison = new PoisonEntry(

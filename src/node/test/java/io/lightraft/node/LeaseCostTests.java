@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.LeaseMode;
+import io.lightraft.node.api.LoopDeadline;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.transport.frame.Frame;
+import io.lightraft.raft.api.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,6 +142,29 @@ class LeaseCostTests {
         isDrained.set(true);
 
         assertThat(longestWriteUntil(handedOver, near)).isLessThan(2 * USUAL_WRITE_MILLIS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStopDoesNotSpendTheTimeOfItsDrainOnAnElectionThatNobodyWins(boolean drainEnds) {
+        CompletableFuture<Void> handedOver = new CompletableFuture<>();
+        LoopDeadline ofDrain = leader.core.deadline(Duration.ofMinutes(1));
+        leader.core.transfer.begin(0, isLastObstacle -> drainEnds, handedOver, ofDrain);
+        if (drainEnds) {
+            cluster.runUntil(
+                    "a successor campaigns",
+                    () -> near.core.raft.role() == Role.CANDIDATE || other.core.raft.role() == Role.CANDIDATE);
+            cluster.drop(leader, near, frame -> true);
+            cluster.drop(leader, other, frame -> true);
+            cluster.drop(near, other, frame -> true);
+            cluster.drop(other, near, frame -> true);
+        } else {
+            cluster.isolate(leader);
+        }
+
+        cluster.run(4 * LeasedCluster.ELECTION_TIMEOUT_MILLIS + 100);
+
+        assertThat(handedOver).isCompletedExceptionally();
     }
 
     @Test

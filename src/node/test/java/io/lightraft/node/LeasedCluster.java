@@ -28,7 +28,7 @@ final class LeasedCluster {
     static final Predicate<Frame> STAMPS = Frame.Stamp.class::isInstance;
     static final Predicate<Frame> APPENDS = carrying(Message.AppendEntries.class);
 
-    private static final int ELECTION_TIMEOUT_MILLIS = 5_000;
+    static final int ELECTION_TIMEOUT_MILLIS = 5_000;
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /** A fault of one link, in one direction. */
