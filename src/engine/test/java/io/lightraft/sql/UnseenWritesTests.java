@@ -1,7 +1,6 @@
 package io.lightraft.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
@@ -69,7 +68,8 @@ class UnseenWritesTests {
 
     @Test
     void itsLaterWriteBuildsOnThatOne() {
-        assumeThat(begin).doesNotEndWith("READONLY");
+        session.run("ROLLBACK");
+        session.run(begin.replace(" READONLY", ""));
         node.commitElsewhere("ALTER TABLE large ADD COLUMN note");
         value("small");
         node.catchUp();
