@@ -243,13 +243,13 @@ public final class Launcher {
         }
     }
 
-    /** Stops a node that has failed. If it was the last one, exits the process so that its supervisor notices. */
+    /** Stops a node that has failed. If it was the last one and no stop is under way, exits so that a supervisor notices. */
     private void end(NodeConfig failed) {
         Thread ender = new Thread(
                 () -> {
                     running.stream().filter(node -> node.config() == failed).forEach(Node::stop);
                     running.removeIf(node -> node.config() == failed);
-                    if (running.isEmpty()) {
+                    if (running.isEmpty() && !stopping) {
                         System.exit(1);
                     }
                 },
