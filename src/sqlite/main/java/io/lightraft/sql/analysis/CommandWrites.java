@@ -2,6 +2,7 @@ package io.lightraft.sql.analysis;
 
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.ImportStep;
+import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.schema.SchemaCatalog;
@@ -90,8 +91,10 @@ public final class CommandWrites {
             return;
         }
         catalog = before.get();
-        if (command instanceof Command.Write || command instanceof Command.Transaction) {
+        if (command instanceof Command.Write) {
             command.forEachStatement(statement -> addStatement(statement.sql()));
+        } else if (command instanceof Command.Transaction transaction) {
+            transaction.statements().forEach(this::addRecorded);
         } else if (command instanceof Command.Import rows) {
             rows.steps().forEach(this::addImportStep);
         } else if (command instanceof Command.BuildIndex build) {
@@ -117,6 +120,14 @@ public final class CommandWrites {
             addStatement(step.sql());
         } else if (step.kind() == ImportStep.Kind.INSERT) {
             addIfIsolated(SqlHead.of(step.sql()));
+        }
+    }
+
+    private void addRecorded(RecordedStatement recorded) {
+        if (recorded.overlay().isPresent()) { // the schema doesn't have its triggers
+            addEverything();
+        } else {
+            addStatement(recorded.statement().sql());
         }
     }
 

@@ -69,6 +69,7 @@ public final class CommandExecutor implements AutoCloseable {
     private final ChangeRecorder feed;
     private final RowidPins pins;
     private final ReachLimits reach;
+    private final SchemaOverlays overlays;
     /** A script of small DELETEs, each with its own text, would take twice as long if all were checked for their size. */
     private final Set<@Nullable String> tablesWithSmallDeletes = new HashSet<>();
 
@@ -98,6 +99,7 @@ public final class CommandExecutor implements AutoCloseable {
         feed = new ChangeRecorder(writer, rules, runner.budget(), applies);
         pins = new RowidPins(writer, runner.currentSchema(), counts, feed);
         reach = new ReachLimits(writer, counts, feed);
+        overlays = new SchemaOverlays(writer, counts, feed);
     }
 
     /** Whether statements may have {@link RecordedStatement#pins} in a table. */
@@ -332,7 +334,9 @@ public final class CommandExecutor implements AutoCloseable {
         Statement statement = recorded.statement();
         CachedStatement text = writer.cache().get(statement.sql());
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
-            Call call = new Call(statement, text, recorded.moment(), 0, shortcuts);
+            // Shortcuts judge by the real schema.
+            Call call = new Call(
+                    statement, text, recorded.moment(), 0, recorded.overlay().isEmpty() ? shortcuts : Shortcuts.NONE);
             return recorded.reach().isEmpty()
                     ? runWithPins(call, recorded)
                     : reach.run(recorded.reach(), () -> runWithPins(call, recorded));
@@ -354,8 +358,17 @@ public final class CommandExecutor implements AutoCloseable {
         }
     }
 
+    /** The triggers of an overlay must not see the rows move. */
     private StatementResult runWithPins(Call call, RecordedStatement recorded) throws TransactionLost, SQLException {
-        return recorded.pins().isEmpty() ? runBySize(call) : pins.run(recorded.pins(), () -> runBySize(call));
+        return recorded.pins().isEmpty()
+                ? runWithOverlay(call, recorded)
+                : pins.run(recorded.pins(), () -> runWithOverlay(call, recorded));
+    }
+
+    private StatementResult runWithOverlay(Call call, RecordedStatement recorded) throws TransactionLost, SQLException {
+        return recorded.overlay().isEmpty()
+                ? runBySize(call)
+                : overlays.run(recorded.overlay().get(), () -> runBySize(call));
     }
 
     private StatementResult runBySize(Call call) throws TransactionLost, SQLException {

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandCodec {
 
-    /** The format version in which transactions are written, unless they have {@link PinnedRowids} or {@link ReachedRows}. */
+    /** The format version in which transactions are written, unless a statement has more than its moment. */
     public static final int TRANSACTION_FORMAT = 2;
 
     // The flags with which a write or a transaction begins.
@@ -86,6 +87,9 @@ public final class CommandCodec {
     /** Begins a recorded statement that has {@link ReachedRows}. They are followed by the statement as without them. */
     private static final long HAS_REACH = Long.MIN_VALUE + 1;
 
+    /** Like {@link #HAS_REACH}, for a {@link SchemaOverlay}, which comes before all else. */
+    private static final long HAS_OVERLAY = Long.MIN_VALUE + 2;
+
     private static final int SHA256_BYTES = 32;
 
     /** The format, the kind and the replace flag of a load, followed by the file's length and hash. */
@@ -116,7 +120,7 @@ public final class CommandCodec {
     public static byte[] encodeHead(Command.Transaction transaction, List<byte[]> statements) {
         boolean needsFormat8 = statements.stream()
                 .mapToLong(bytes -> ByteBuffer.wrap(bytes).getLong())
-                .anyMatch(start -> start == HAS_PINS || start == HAS_REACH);
+                .anyMatch(start -> start == HAS_PINS || start == HAS_REACH || start == HAS_OVERLAY);
         return ValueCodec.bytes(out -> writeHead(out, transaction, needsFormat8));
     }
 
@@ -239,6 +243,10 @@ public final class CommandCodec {
     }
 
     private static void write(DataOutputStream out, RecordedStatement recorded) throws IOException {
+        if (recorded.overlay().isPresent()) {
+            out.writeLong(HAS_OVERLAY);
+            write(out, recorded.overlay().get());
+        }
         if (!recorded.reach().isEmpty()) {
             out.writeLong(HAS_REACH);
             ValueCodec.writeVarint(out, recorded.reach().size());
@@ -262,6 +270,20 @@ public final class CommandCodec {
         out.writeLong(recorded.moment().clockMillis());
         out.writeLong(recorded.moment().seed());
         write(out, recorded.statement());
+    }
+
+    private static void write(DataOutputStream out, SchemaOverlay overlay) throws IOException {
+        ValueCodec.writeVarint(out, overlay.withoutTriggers().size());
+        for (String table : overlay.withoutTriggers()) {
+            ValueCodec.writeText(out, table);
+        }
+        ValueCodec.writeVarint(out, overlay.triggers().size());
+        for (SchemaOverlay.Trigger trigger : overlay.triggers()) {
+            ValueCodec.writeText(out, trigger.name());
+            ValueCodec.writeText(out, trigger.table());
+            ValueCodec.writeText(out, trigger.sql());
+        }
+        ValueCodec.writeBytes(out, ResultCodec.encode(overlay.answer().stream().toList()));
     }
 
     private static void write(DataOutputStream out, Statement statement) throws IOException {
@@ -472,12 +494,24 @@ public final class CommandCodec {
     }
 
     private static RecordedStatement readRecorded(DataInputStream in) throws IOException {
-        long first = in.readLong();
+        long head = in.readLong();
+        Optional<SchemaOverlay> overlay = head == HAS_OVERLAY ? Optional.of(readOverlay(in)) : Optional.empty();
+        long first = head == HAS_OVERLAY ? in.readLong() : head;
         List<ReachedRows> reach = first == HAS_REACH ? ValueCodec.readList(in, () -> readReach(in)) : List.of();
         long start = first == HAS_REACH ? in.readLong() : first;
         List<PinnedRowids> pins = start == HAS_PINS ? ValueCodec.readList(in, () -> readPin(in)) : List.of();
         Moment moment = start == HAS_PINS ? readMoment(in) : new Moment(start, in.readLong());
-        return new RecordedStatement(readStatement(in), moment, pins, reach);
+        return new RecordedStatement(readStatement(in), moment, pins, reach, overlay);
+    }
+
+    private static SchemaOverlay readOverlay(DataInputStream in) throws IOException {
+        return new SchemaOverlay(
+                ValueCodec.readList(in, () -> ValueCodec.readText(in)),
+                ValueCodec.readList(
+                        in,
+                        () -> new SchemaOverlay.Trigger(
+                                ValueCodec.readText(in), ValueCodec.readText(in), ValueCodec.readText(in))),
+                ResultCodec.decode(ValueCodec.readBytes(in)).stream().findFirst());
     }
 
     private static ReachedRows readReach(DataInputStream in) throws IOException {

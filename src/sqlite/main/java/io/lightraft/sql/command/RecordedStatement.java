@@ -1,13 +1,19 @@
 package io.lightraft.sql.command;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A statement of an interactive transaction, recorded with all that could differ between two runs on the same rows.
  *
  * @param reach for some tables, the only rows that it and its triggers may update or delete
  */
-public record RecordedStatement(Statement statement, Moment moment, List<PinnedRowids> pins, List<ReachedRows> reach) {
+public record RecordedStatement(
+        Statement statement,
+        Moment moment,
+        List<PinnedRowids> pins,
+        List<ReachedRows> reach,
+        Optional<SchemaOverlay> overlay) {
 
     /** The clock (milliseconds since 1970 UTC) and the seed of one statement. */
     public record Moment(long clockMillis, long seed) {}
@@ -36,18 +42,22 @@ public record RecordedStatement(Statement statement, Moment moment, List<PinnedR
     }
 
     public RecordedStatement(Statement statement, Moment moment, List<PinnedRowids> pins) {
-        this(statement, moment, pins, List.of());
+        this(statement, moment, pins, List.of(), Optional.empty());
     }
 
     public RecordedStatement with(List<PinnedRowids> otherPins) {
-        return new RecordedStatement(statement, moment, otherPins, reach);
+        return new RecordedStatement(statement, moment, otherPins, reach, overlay);
     }
 
     public RecordedStatement with(Statement otherStatement, Moment otherMoment) {
-        return new RecordedStatement(otherStatement, otherMoment, pins, reach);
+        return new RecordedStatement(otherStatement, otherMoment, pins, reach, overlay);
     }
 
     public RecordedStatement limitedTo(List<ReachedRows> rows) {
-        return new RecordedStatement(statement, moment, pins, rows);
+        return new RecordedStatement(statement, moment, pins, rows, overlay);
+    }
+
+    public RecordedStatement with(SchemaOverlay otherTriggers) {
+        return new RecordedStatement(statement, moment, pins, reach, Optional.of(otherTriggers));
     }
 }

@@ -264,6 +264,11 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
+    /** Whether a recorded statement may have a {@link SchemaOverlay}. */
+    public boolean allowsSchemaOverlays() {
+        return areAtLeast(8);
+    }
+
     /** Whether every node knows read leases, and the cluster has a setting for them. */
     public boolean hasReadLeases() {
         return areAtLeast(8);

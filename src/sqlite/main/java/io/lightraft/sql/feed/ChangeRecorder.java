@@ -6,6 +6,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.function.StepBudget;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.FeedPragma;
@@ -43,6 +44,9 @@ public final class ChangeRecorder implements AutoCloseable {
     private final ChangeLog log;
     /** Null until the first entry begins, and always under rules without a feed. */
     private @Nullable Entry entry;
+
+    /** Whether triggers that the schema doesn't show may delete rows by REPLACE. */
+    private boolean otherTriggersReplace;
 
     private long numberBeforeEntry;
     private long bytesBeforeEntry;
@@ -109,13 +113,20 @@ public final class ChangeRecorder implements AutoCloseable {
         };
     }
 
+    /** Expects triggers that the schema doesn't show, until the result is closed. */
+    public Cleanup runsTriggers(List<SchemaObject> triggers) {
+        otherTriggersReplace =
+                isWatching() && triggers.stream().map(SchemaObject::sql).anyMatch(schema::mayReplace);
+        return () -> otherTriggersReplace = false;
+    }
+
     /** Leaves the session's counts alone. */
     public void beforeStatement(String sql, SqlHead head) throws SQLException {
         if (schema.isEmpty()) {
             return;
         }
         schema.refresh();
-        capture.beforeStatement(schema.mayReplace(sql));
+        capture.beforeStatement(otherTriggersReplace || schema.mayReplace(sql));
         if (DEFINITIONS.contains(head.verb()) || head.isSchemaTable()) {
             schema.invalidate();
         }

@@ -1,8 +1,10 @@
 package io.lightraft.sql.schema;
 
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
 import java.sql.Connection;
@@ -21,6 +23,9 @@ public final class SchemaEditor {
     private interface Edit {
         void run() throws SQLException;
     }
+
+    /** Its definition need not be valid UTF-8. */
+    private record TriggerRow(long rowid, String name, String table, byte[] sql) {}
 
     private final Connection connection;
     private final String schemaTable;
@@ -103,15 +108,74 @@ public final class SchemaEditor {
     public void addAliases(List<SchemaObject> aliases) throws SQLException {
         edit(() -> {
             for (SchemaObject alias : aliases) {
-                execute(
-                        "INSERT INTO " + schemaTable + " VALUES(?, ?, ?, ?, ?)",
-                        alias.type().word(),
-                        alias.name(),
-                        alias.table(),
-                        alias.rootPage(),
-                        alias.sql());
+                insert(alias);
             }
         });
+    }
+
+    private void insert(SchemaObject object) throws SQLException {
+        execute(
+                "INSERT INTO " + schemaTable + " VALUES(?, ?, ?, ?, ?)",
+                object.type().word(),
+                object.name(),
+                object.table(),
+                object.rootPage(),
+                object.sql());
+    }
+
+    /**
+     * Makes this connection see further views and triggers, and none of some tables' own triggers, until the next {@link
+     * #reload}. The file has its old schema again when this returns. If it throws, the caller must roll back.
+     *
+     * @param withoutTriggers in lower case
+     * @return false if SQLite can't read the new objects
+     */
+    public boolean overlay(List<String> withoutTriggers, List<SchemaObject> added) throws SQLException {
+        List<TriggerRow> hidden = Queries.list(
+                        connection,
+                        "SELECT rowid, name, tbl_name, CAST(sql AS BLOB) FROM " + schemaTable
+                                + " WHERE type = 'trigger'",
+                        row -> new TriggerRow(row.getLong(1), row.getString(2), row.getString(3), row.getBytes(4)))
+                .stream()
+                .filter(trigger -> withoutTriggers.contains(AsciiCase.lower(trigger.table)))
+                .toList();
+        long last = Queries.list(connection, "SELECT max(rowid) FROM " + schemaTable, row -> row.getLong(1))
+                .get(0);
+        edit(() -> {
+            for (SchemaObject object : added) {
+                insert(object);
+            }
+            for (TriggerRow trigger : hidden) {
+                execute("DELETE FROM " + schemaTable + " WHERE rowid = ?", trigger.rowid);
+            }
+        });
+        boolean isLoaded = tryLoad();
+        SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+        execute("DELETE FROM " + schemaTable + " WHERE rowid > ?", last);
+        for (TriggerRow trigger : hidden) {
+            execute(
+                    "INSERT INTO " + schemaTable
+                            + "(rowid, type, name, tbl_name, rootpage, sql) VALUES(?, 'trigger', ?, ?, 0, CAST(? AS TEXT))",
+                    trigger.rowid,
+                    trigger.name,
+                    trigger.table,
+                    trigger.sql);
+        }
+        SqliteConnections.execute(
+                connection, isLoaded ? "PRAGMA writable_schema = OFF" : "PRAGMA writable_schema = RESET");
+        return isLoaded;
+    }
+
+    private boolean tryLoad() throws SQLException {
+        try {
+            SqliteConnections.loadSchema(connection);
+            return true;
+        } catch (SQLException e) {
+            if (SqlErrors.isPrimary(e, SqlErrors.CORRUPT)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** Removes what {@link #addAliases} has added, and leaves the b-trees to their owners. */

@@ -6,6 +6,9 @@ import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.ImportStep;
+import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.SchemaOverlay;
+import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.ClusterLimits;
@@ -13,6 +16,7 @@ import io.lightraft.sql.text.SqlTexts;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -140,6 +144,17 @@ class CommandWritesTests {
                 .reads();
 
         assertThat(written.mayAffect(SqlTexts.one(query), read)).isEqualTo(affects);
+    }
+
+    @Test
+    void aStatementWithOtherTriggersMayWriteAnyTable() {
+        RecordedStatement redo = new RecordedStatement(
+                        Statement.of("INSERT INTO " + SchemaOverlay.VIEW + " VALUES(0, 0)"),
+                        new RecordedStatement.Moment(1, 1))
+                .with(new SchemaOverlay(List.of(), List.of(), Optional.empty()));
+
+        assertThat(writes(new Command.Transaction(SessionValues.NONE, null, 0, 0, 1, List.of(redo))))
+                .isEqualTo(TableSet.ALL);
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.lightraft.sql.command.RecordedStatement.Moment;
 import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
 import io.lightraft.sql.command.ResultCodec;
 import io.lightraft.sql.command.Rules;
+import io.lightraft.sql.command.SchemaOverlay;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -41,6 +42,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -209,8 +211,18 @@ class StateFormatTests {
         RecordedStatement limited = pinned.limitedTo(List.of(new ReachedRows("item", LongStream.of(7, -5))));
         Command reaching = new Command.Transaction(SessionValues.NONE, null, 40, -5, 1, List.of(limited));
         now.put("reached-rows", Golden.hex(CommandCodec.encode(reaching)));
+        RecordedStatement overlaid = pinned.with(new SchemaOverlay(
+                List.of("t"),
+                List.of(new SchemaOverlay.Trigger("n", "t", "s")),
+                Optional.of(new StatementResult.Changed(1, 2))));
+        Command redoing = new Command.Transaction(SessionValues.NONE, null, 40, -5, 1, List.of(overlaid));
+        now.put("schema-overlay", Golden.hex(CommandCodec.encode(redoing)));
 
         eighth.assertEqual(now);
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes("schema-overlay"))))
+                .isInstanceOfSatisfying(
+                        Command.Transaction.class,
+                        read -> assertThat(read.statements()).containsExactly(overlaid));
         assertThat(CommandCodec.decode(ByteBuffer.wrap(eighth.bytes("reached-rows"))))
                 .isInstanceOfSatisfying(
                         Command.Transaction.class,
