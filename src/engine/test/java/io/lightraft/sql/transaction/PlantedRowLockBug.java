@@ -42,10 +42,12 @@ enum PlantedRowLockBug {
     A_TRIGGER_REACHES_LATER_ROWS(
             "replay/TriggerReach.java", "writes.put(position, reached);", "", "triggers that search"),
     LISTED_ROWS_ARE_NOT_COMPARED(
+            "replay/RowListing.java", "unstable.ran(position, run.left)", "true", "triggers that see skipped rows"),
+    TRIGGERS_THAT_WERE_SEEN_RUN_AGAIN(
             "replay/RowListing.java",
-            "ran(replacement.position, written.hash(before, touched, planner, rows))",
-            "size() >= 0",
-            "triggers that see skipped rows"),
+            "record.replaceInLog(replacement.position, replacement.candidate.statement);",
+            "",
+            "triggers with queries"),
     A_DEADLOCK_ALSO_ENDS_THE_WAITER(
             "leader/LockWaits.java",
             "transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());",

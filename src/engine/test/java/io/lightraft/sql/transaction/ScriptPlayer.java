@@ -144,6 +144,9 @@ final class ScriptPlayer implements AutoCloseable {
         List<Integer> earlier = List.copyOf(unanswered.keySet());
         unanswered.put(session, request);
         collect(earlier);
+        if (idleTransactions().contains(session)) {
+            sql.next().ifPresent(check -> send(session, check));
+        }
     }
 
     private void commitTogether() {
@@ -183,6 +186,9 @@ final class ScriptPlayer implements AutoCloseable {
                     .isLessThan(unanswered.size());
         }
         answered.forEach(exchange -> unanswered.remove(exchange.session()));
+        boolean isUndisturbed =
+                answered.size() == 1 && !unreported.contains(answered.get(0).session());
+        answered.replaceAll(exchange -> isUndisturbed ? exchange : unlessOvertaken(exchange));
         check(answered);
         statesWhileWaiting.keySet().retainAll(unanswered.keySet());
         for (int session : unanswered.keySet()) {
@@ -199,6 +205,15 @@ final class ScriptPlayer implements AutoCloseable {
                 collect();
             }
         }
+    }
+
+    /** A COMMIT between a write and its check changes what its triggers do. The model doesn't follow that. */
+    private Exchange unlessOvertaken(Exchange exchange) {
+        return exchange.sql().check().isPresent()
+                        && !exchange.endsTransaction()
+                        && clients.get(exchange.session()).isInTransaction()
+                ? new Exchange(exchange.session(), Sql.of("ROLLBACK"), Answer.OK)
+                : exchange;
     }
 
     private void check(List<Exchange> answered) {

@@ -27,6 +27,7 @@ import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.transaction.rewrite.FreeRowFilter;
+import io.lightraft.sql.transaction.rewrite.RedoCapture;
 import io.lightraft.sql.watchdog.LengthLimit;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.StopReason;
@@ -82,6 +83,7 @@ public final class TransactionConnection {
     private final StatementAnalyzer analyzer;
     private final StatementWatch watch;
     private final FreeRowFilter freeRows = new FreeRowFilter();
+    private final RedoCapture redoCapture = new RedoCapture();
     /** The tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinaryTables = new HashSet<>();
 
@@ -130,6 +132,7 @@ public final class TransactionConnection {
             rules = new Rules(InternalTables.version(writer.jdbc()));
             executor = new CommandExecutor(writer);
             freeRows.defineOn(writer.connection());
+            redoCapture.defineOn(writer.connection());
         } catch (SQLException e) {
             writer.close();
             throw e;
@@ -305,6 +308,10 @@ public final class TransactionConnection {
 
     public FreeRowFilter freeRows() {
         return freeRows;
+    }
+
+    public RedoCapture redoCapture() {
+        return redoCapture;
     }
 
     /** Sets who is told of each row that is inserted, updated or deleted. It must not run SQL. */

@@ -1,8 +1,7 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.transaction.rewrite.ListedWrite;
+import io.lightraft.sql.transaction.rewrite.JsonRows;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Collects the rows of one {@link ListedWrite} in JSON arrays. A few go into the statement. More become the parts of a
+ * Collects the rows of one write in JSON arrays. A few go into the statement. More become the parts of a
  * command that is never assembled, and the statement reads them from there. So no node's heap limits their size.
  */
 final class ListedRows {
@@ -22,7 +21,6 @@ final class ListedRows {
 
     private record SpooledPart(int number, RowSpool.Slice bytes) {}
 
-    private final ListedWrite form;
     private final RowSpool spool;
     private final UUID command = UUID.randomUUID();
     private final List<SpooledPart> parts = new ArrayList<>();
@@ -30,32 +28,31 @@ final class ListedRows {
     private int spooledArrays;
     private boolean mayHaveBlobs;
 
-    ListedRows(ListedWrite form, RowSpool spool) {
-        this.form = form;
+    ListedRows(RowSpool spool) {
         this.spool = spool;
     }
 
-    /** Appends a row from {@link ListedWrite#joined}. Returns false if a size limit is exceeded or the disk write fails. */
+    /** Appends a row. Returns false if a size limit is exceeded or the disk write fails. */
     boolean add(byte[] row) {
         if (array.size() > 0 && array.size() + row.length + "[]".length() > Command.PART_BYTES && !spool(endArray())) {
             return false;
         }
-        mayHaveBlobs = mayHaveBlobs || ListedWrite.mayHaveBlob(row);
+        mayHaveBlobs = mayHaveBlobs || JsonRows.mayHaveBlob(row);
         array.write(array.size() == 0 ? '[' : ',');
         array.writeBytes(row);
         return true;
     }
 
-    /** Builds the statement that writes all rows. Empty if there are no rows, or the last array can't be spooled. */
-    Optional<Statement> finish() {
+    /** Returns where a statement finds them. Empty if there are no rows, or the last array can't be spooled. */
+    Optional<JsonRows> finish() {
         if (array.size() == 0) {
             return Optional.empty();
         }
         byte[] last = endArray();
         if (parts.isEmpty() && last.length <= MAX_INLINE_BYTES) {
-            return Optional.of(form.ofRows(last, mayHaveBlobs));
+            return Optional.of(JsonRows.ofArray(last, mayHaveBlobs));
         }
-        return spool(last) ? Optional.of(form.ofParts(command, mayHaveBlobs)) : Optional.empty();
+        return spool(last) ? Optional.of(JsonRows.ofParts(command, mayHaveBlobs)) : Optional.empty();
     }
 
     private byte[] endArray() {
@@ -66,10 +63,10 @@ final class ListedRows {
     }
 
     private boolean spool(byte[] json) {
-        if (json.length > (long) ListedWrite.PARTS_PER_ARRAY * Command.PART_BYTES) {
+        if (json.length > (long) JsonRows.PARTS_PER_ARRAY * Command.PART_BYTES) {
             return false;
         }
-        int number = ListedWrite.PARTS_PER_ARRAY * spooledArrays++;
+        int number = JsonRows.PARTS_PER_ARRAY * spooledArrays++;
         for (int from = 0; from < json.length; from += Command.PART_BYTES) {
             Optional<RowSpool.Slice> slice =
                     spool.add(Arrays.copyOfRange(json, from, Math.min(json.length, from + Command.PART_BYTES)));

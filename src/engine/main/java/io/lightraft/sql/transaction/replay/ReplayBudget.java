@@ -62,6 +62,11 @@ public final class ReplayBudget {
         chargeMemory(STATEMENT_BYTES + valueBytes(run.recorded().statement()));
     }
 
+    /** Raises the limit of replays, for a statement that was replaced by one that takes this much. */
+    void chargeSlowerForm(long steps) {
+        slowness += steps;
+    }
+
     public void chargeMemory(long bytes) {
         keptBytes += bytes;
         recorded += STEPS_PER_KEPT_BYTE * bytes;

@@ -29,6 +29,10 @@ final class RowSpool implements AutoCloseable {
         this.maxBytes = maxBytes;
     }
 
+    boolean isFull() {
+        return size >= maxBytes;
+    }
+
     /** Empty if they exceed the limit, or can't be written. */
     Optional<Slice> add(byte[] bytes) {
         if (size + bytes.length > maxBytes) {

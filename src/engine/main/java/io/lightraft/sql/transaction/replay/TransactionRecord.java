@@ -65,6 +65,7 @@ public final class TransactionRecord {
      *
      * @param position how many statements the log had when it ran
      * @param inputs the tables on which its result depends; all, unless it ran without the transaction's writes
+     * @param checksWrites whether it only has to show that the {@link UnstableWrites} have left the same rows
      */
     record Read(
             int position,
@@ -72,14 +73,14 @@ public final class TransactionRecord {
             SqlText text,
             Counts counts,
             ExpectedResult expected,
-            TableSet inputs) {}
+            TableSet inputs,
+            boolean checksWrites) {}
 
     /** All that ROLLBACK TO goes back to. */
     private record Savepoint(
             String name,
             RecordedLog.End end,
             int steps,
-            int reads,
             int hashes,
             int locks,
             int settings,
@@ -293,6 +294,15 @@ public final class TransactionRecord {
 
     /** Adds a query that replays must answer in the same way; see {@link Read}. */
     public void addRead(Execution query, SqlText text, TableSet inputs) {
+        addRead(query, text, inputs, /* checksWrites= */ false);
+    }
+
+    /** Like {@link #addRead}, for as long as the {@link UnstableWrites} need guards. */
+    public void addCheckOfWrites(Execution query, SqlText text) {
+        addRead(query, text, TableSet.ALL, /* checksWrites= */ true);
+    }
+
+    private void addRead(Execution query, SqlText text, TableSet inputs, boolean checksWrites) {
         if (canWait()) {
             charge(query, text);
             if (checksAllReads()) {
@@ -304,7 +314,8 @@ public final class TransactionRecord {
                     text,
                     query.before(),
                     ExpectedResult.of(query.result()),
-                    inputs));
+                    inputs,
+                    checksWrites));
         }
     }
 
@@ -547,7 +558,6 @@ public final class TransactionRecord {
                 saved.end,
                 0,
                 0,
-                0,
                 saved.locks,
                 saved.settings,
                 replays,
@@ -585,8 +595,8 @@ public final class TransactionRecord {
     /** Call it once all its answers were seen there. Its queries may read other tables now. */
     void moveToNewSchema(TransactionConnection connection) {
         generation = connection.generation();
-        reads.replaceAll(
-                read -> new Read(read.position, read.recorded, read.text, read.counts, read.expected, TableSet.ALL));
+        reads.replaceAll(read -> new Read(
+                read.position, read.recorded, read.text, read.counts, read.expected, TableSet.ALL, read.checksWrites));
     }
 
     /** Whether its writes mean the same in the connection's schema. */
@@ -624,7 +634,7 @@ public final class TransactionRecord {
 
     /** Whether a replay may fail if others commit changes to the tables that it guards. */
     public boolean needsGuards() {
-        return unstable.hasFixed() || !reads.isEmpty();
+        return unstable.needGuards() || !reads.isEmpty();
     }
 
     /** Whether a {@link RowListing} might let it do without guards. */
@@ -647,6 +657,14 @@ public final class TransactionRecord {
         }
     }
 
+    /** Called after a {@link RowListing}. */
+    void settle() {
+        unstable.settleTables();
+        if (!unstable.needGuards()) {
+            reads.removeIf(Read::checksWrites);
+        }
+    }
+
     void replaceInLog(int position, RecordedStatement other) {
         int step = steps.positionOf(position);
         if (steps.get(step) instanceof Step.Single write) {
@@ -664,12 +682,22 @@ public final class TransactionRecord {
     /** See {@link TriggerReach#add}, for the write that is added next. */
     public Set<String> noteReach(WritePlan plan, TouchedRows touched, TransactionConnection connection)
             throws SQLException {
-        // A request that commits by itself needs no limit, and its replay may run at another time.
-        boolean mayLimit = connection.rules().limitsReachOfTriggers()
-                && canPinRowids(connection)
-                && !isOneStatement
-                && !followsClock;
+        boolean mayLimit = connection.rules().limitsReachOfTriggers() && canPinRowids(connection) && keepsFirstRuns();
         return reach.add(nextPosition(), plan, touched, planner(connection), mayLimit);
+    }
+
+    /** A request that commits by itself has shown its client nothing, and its replay may run at another time. */
+    private boolean keepsFirstRuns() {
+        return !isOneStatement && !followsClock;
+    }
+
+    /** Whether a {@link RowListing} may turn its writes into redo logs, which know only the committed schema. */
+    public boolean mayHaveRedoLogs(TransactionConnection connection) {
+        return connection.rules().allowsSchemaOverlays()
+                && recovery == null
+                && !connection.hasChangedSchema()
+                && !usesTemporaryObjects()
+                && keepsFirstRuns();
     }
 
     /** Whether a write has pinned that rowid. The table is spelled as in the schema. */
@@ -794,7 +822,6 @@ public final class TransactionRecord {
                 name,
                 log.end(),
                 steps.size(),
-                reads.size(),
                 hashes.size(),
                 locker.count(),
                 settings.size(),
@@ -820,11 +847,11 @@ public final class TransactionRecord {
         release(savepoint + 1);
         log.truncate(saved.end);
         steps.truncate(saved.steps);
-        reads.subList(saved.reads, reads.size()).clear();
+        reads.removeIf(read -> read.position >= saved.end.statements());
         hashes.truncate(saved.hashes);
-        locker.releaseAfter(saved.locks);
         replays = saved.replays;
         unstable.rollBack(saved.end.statements(), saved.unstable);
+        locker.releaseAfter(saved.locks);
         reach.rollBack(saved.end.statements());
         definitions = saved.definitions;
         copies = saved.copies;

@@ -2,7 +2,7 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.rows.WrittenRows;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +35,16 @@ public final class UnstableWrites {
             return new Table(new LockSet(), isHashed, isAppendedTo, differsOnlyInRowids);
         }
 
+        /** Whether a replay may leave other rows or values there. */
+        public boolean varies() {
+            return !guards.isEmpty() && !differsOnlyInRowids;
+        }
+
+        /** For a table in which the writes no longer vary. */
+        private Table settled(boolean hasGeneratedRowids) {
+            return new Table(hasGeneratedRowids ? guards : new LockSet(), true, isAppendedTo, true);
+        }
+
         private Table and(Table other) {
             return new Table(
                     new LockSet().addAll(guards).addAll(other.guards),
@@ -44,7 +55,7 @@ public final class UnstableWrites {
     }
 
     /**
-     * What {@link RowListing} needs to know of a guarded write that has succeeded.
+     * What {@link RowListing} needs to know of a write that has succeeded.
      *
      * @param hasHashes whether the transaction has a hash of each row that it has changed in its table
      */
@@ -53,19 +64,32 @@ public final class UnstableWrites {
     /** What {@link #rollBack} takes. */
     record Tables(Map<String, Table> ofTriggers, Map<String, Table> guarded) {}
 
+    /**
+     * A write whose triggers may leave other rows or values in some tables.
+     *
+     * @param run empty if it can't be listed
+     */
+    private record Varying(Set<String> tables, Optional<FirstRun> run) {}
+
     private Map<String, Table> tablesOfTriggers = new HashMap<>();
     private Map<String, Table> guardedTables = new HashMap<>();
 
     /** By their positions in the log. */
     private final NavigableMap<Integer, WrittenRows> writes = new TreeMap<>();
 
+    private final NavigableMap<Integer, Varying> varying = new TreeMap<>();
+
     /** The positions of the guarded writes. */
     private final NavigableSet<Integer> guarded = new TreeSet<>();
 
-    /** Those of them that {@link RowListing} has yet to try. */
+    /** The positions of those that have become redo logs. */
+    private final NavigableSet<Integer> redone = new TreeSet<>();
+
+    /** Those that need guards, and that {@link RowListing} has yet to try. */
     private final NavigableMap<Integer, FirstRun> untried = new TreeMap<>();
 
-    private final Map<String, List<WrittenRows>> unfixed = new HashMap<>();
+    /** The positions of the writes whose triggers have changed a table, and that aren't fixed in it. */
+    private final Map<String, NavigableSet<Integer>> unfixed = new HashMap<>();
 
     private final Set<String> withUsedRowids = new HashSet<>();
 
@@ -89,14 +113,25 @@ public final class UnstableWrites {
                 .reduce(Table::and);
     }
 
-    /** Adds the write at a position of the log, with the tables that its triggers make unstable. */
-    public void add(int position, WrittenRows write, Map<String, Table> ofTriggers) {
+    /**
+     * Adds the write at a position of the log, with the tables that its triggers make unstable.
+     *
+     * @param run empty if it can't become a redo log
+     */
+    public void add(int position, WrittenRows write, Map<String, Table> ofTriggers, Optional<FirstRun> run) {
         writes.put(position, write);
         withUsedRowids.addAll(write.plan().effects().dependsOnRowidsIn());
         ofTriggers.forEach((name, table) -> {
             tablesOfTriggers.merge(name, table, Table::and);
-            unfixed.computeIfAbsent(name, first -> new ArrayList<>()).add(write);
+            unfixed.computeIfAbsent(name, first -> new TreeSet<>()).add(position);
         });
+        Set<String> tables = ofTriggers.entrySet().stream()
+                .filter(table -> table.getValue().varies())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
+        if (!tables.isEmpty()) {
+            varying.put(position, new Varying(tables, run));
+        }
     }
 
     /**
@@ -110,11 +145,34 @@ public final class UnstableWrites {
         run.ifPresent(first -> untried.put(position, first));
     }
 
-    /** Returns the writes whose triggers have changed a table, and that aren't {@linkplain WrittenRows#fix fixed} in it. */
-    public List<WrittenRows> unfixed(String table) {
-        List<WrittenRows> ofTable = unfixed.getOrDefault(table, new ArrayList<>());
-        ofTable.removeIf(write -> write.isFixedIn(table));
-        return List.copyOf(ofTable);
+    /** {@linkplain WrittenRows#fix Fixes} the writes before a position whose triggers have changed a table. */
+    public void fix(String table, int end) {
+        Set<Integer> shown =
+                unfixed.getOrDefault(table, Collections.emptyNavigableSet()).headSet(end);
+        for (int position : List.copyOf(shown)) {
+            shown.remove(position);
+            at(position).orElseThrow().fix(table);
+            if (varyingAt(position).contains(table)) {
+                offer(position);
+            }
+        }
+    }
+
+    private void offer(int position) {
+        Optional.ofNullable(varying.get(position))
+                .flatMap(Varying::run)
+                .ifPresent(first -> untried.put(position, first));
+    }
+
+    /** Returns the tables in which the triggers of the write at a position may leave other rows or values. */
+    Set<String> varyingAt(int position) {
+        Varying write = varying.get(position);
+        return write == null ? Set.of() : write.tables;
+    }
+
+    /** Whether a client has used what the triggers of the write at a position may do differently. */
+    boolean hasShownTriggers(int position) {
+        return varyingAt(position).stream().anyMatch(at(position).orElseThrow()::isFixedIn);
     }
 
     /** Returns the writes whose triggers leave rowids in a table to SQLite, by their positions. */
@@ -142,14 +200,43 @@ public final class UnstableWrites {
     /** Notes a replay of the write {@link #at} a position. Returns false if it has left other rows than it has to. */
     boolean ran(int position, WrittenRows.Hashes now) {
         WrittenRows write = at(position).orElseThrow();
-        return (!guarded.contains(position) || now.values() == write.last().values()) && write.ran(now);
+        boolean mayDiffer = !guarded.contains(position) && !redone.contains(position);
+        return (mayDiffer || now.values() == write.last().values()) && write.ran(now);
+    }
+
+    boolean isGuarded(int position) {
+        return guarded.contains(position);
     }
 
     boolean hasUntried() {
         return !untried.isEmpty();
     }
 
-    /** Empty unless the write at a position is guarded, and might be listed. */
+    /**
+     * Returns the writes that a listing should turn into redo logs: the untried ones whose triggers a client has seen, and
+     * the earlier ones that those build on. They all become untried.
+     */
+    Set<Integer> chooseRedoLogs() {
+        Set<Integer> chosen = new HashSet<>();
+        Set<String> used = new HashSet<>();
+        for (int position : varying.descendingKeySet()) {
+            WrittenRows write = at(position).orElseThrow();
+            boolean isBuiltOn =
+                    varyingAt(position).stream().anyMatch(table -> used.contains(table) && !write.isFixedIn(table));
+            if (isBuiltOn || (untried.containsKey(position) && hasShownTriggers(position))) {
+                offer(position);
+                chosen.add(position);
+                used.addAll(write.plan().effects().used());
+            }
+        }
+        return chosen;
+    }
+
+    int redoLogCount() {
+        return redone.size();
+    }
+
+    /** Empty unless the write at a position needs guards, and might be listed. */
     Optional<FirstRun> untriedAt(int position) {
         return Optional.ofNullable(untried.get(position));
     }
@@ -163,9 +250,11 @@ public final class UnstableWrites {
     void removeGuarded(int position) {
         guarded.remove(position);
         untried.remove(position);
-        if (at(position)
-                .filter(write -> write.plan().effects().writtenByTriggers().isEmpty())
-                .isPresent()) {
+        if (!redone.contains(position)
+                && at(position)
+                        .filter(write ->
+                                write.plan().effects().writtenByTriggers().isEmpty())
+                        .isPresent()) {
             writes.remove(position);
         }
         if (guarded.isEmpty()) {
@@ -173,14 +262,36 @@ public final class UnstableWrites {
         }
     }
 
-    /** Whether any of them has to leave the same rows in a replay. */
-    boolean hasFixed() {
-        return !guarded.isEmpty() || writes.values().stream().anyMatch(WrittenRows::isFixedAnywhere);
+    /** Notes that the write at a position is now a redo log. */
+    void markRedone(int position) {
+        redone.add(position);
+        varying.remove(position);
+        removeGuarded(position);
+    }
+
+    /** Lets later statements use the tables in which no write varies any longer. */
+    void settleTables() {
+        Set<String> stillVarying = new HashSet<>();
+        varying.values().forEach(write -> stillVarying.addAll(write.tables));
+        tablesOfTriggers.replaceAll((name, table) -> stillVarying.contains(name)
+                ? table
+                : table.settled(!numbering(name).isEmpty()));
+    }
+
+    /** Whether any of them has to leave the same rows in a replay, and depends on others' COMMITs for that. */
+    boolean needGuards() {
+        return !guarded.isEmpty()
+                || varying.keySet().stream().anyMatch(this::hasShownTriggers)
+                || writes.values().stream().anyMatch(this::hasShownFloatingRowids);
+    }
+
+    private boolean hasShownFloatingRowids(WrittenRows write) {
+        return write.plan().effects().numberedByTriggers().stream()
+                .anyMatch(table -> write.isFixedIn(table) && dependOnRowidsIn(table));
     }
 
     void clear() {
         rollBack(0, new Tables(Map.of(), Map.of()));
-        unfixed.clear();
     }
 
     Tables tables() {
@@ -189,8 +300,11 @@ public final class UnstableWrites {
 
     void rollBack(int logEnd, Tables earlier) {
         writes.tailMap(logEnd).clear();
+        varying.tailMap(logEnd).clear();
         guarded.tailSet(logEnd).clear();
+        redone.tailSet(logEnd).clear();
         untried.tailMap(logEnd).clear();
+        unfixed.values().forEach(positions -> positions.tailSet(logEnd).clear());
         tablesOfTriggers = new HashMap<>(earlier.ofTriggers);
         guardedTables = new HashMap<>(guarded.isEmpty() ? Map.of() : earlier.guarded);
     }

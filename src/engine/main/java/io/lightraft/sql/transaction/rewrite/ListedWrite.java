@@ -1,42 +1,27 @@
 package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.table.CommandParts;
 import io.lightraft.sql.text.Token;
 import java.io.ByteArrayOutputStream;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The form of any write that names the rows which it has written, with their values, and so depends on no other data. A
- * variant of the write returns them in their order, before its triggers can change them. They travel as JSON, so their
- * number is not limited by that of parameters.
+ * variant of the write returns them in their order, before its triggers can change them.
  *
  * <p>It need not do the same as the original, as when a BEFORE trigger has seen rows that were then skipped. So the caller
  * must run it, and compare its result and the rows that the update hook reports. A write has no such form if it could
  * differ in anything else.
  */
 public final class ListedWrite {
-    /** The part numbers reserved for each JSON array, so that a large one can span several parts. */
-    public static final int PARTS_PER_ARRAY = 64;
-
-    private static final String ARRAYS_OF_COMMAND = """
-            SELECT (SELECT group_concat(bytes, '') FROM main.%1$s
-                    WHERE command = head.command AND number >= head.number AND number < head.number + %2$d) AS bytes
-            FROM main.%1$s AS head WHERE number %% %2$d = 0 AND command =\
-            """.formatted(CommandParts.TABLE, PARTS_PER_ARRAY);
-
     /** The alias of the listed rows. */
     private static final String ROWS = Token.quoted("listed rows");
-
-    /** What a function of SQLite takes at most. */
-    private static final int MAX_ARGUMENTS = 100;
 
     private final Statement original;
     private final WriteText write;
@@ -115,17 +100,9 @@ public final class ListedWrite {
 
     /** Returns the original, with the rows to list in its first results. A text that is not valid UTF-8 stays bytes. */
     public Statement returningRows() {
-        List<String> all = columns.all();
-        List<String> arrays = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += MAX_ARGUMENTS) {
-            arrays.add(all.stream()
-                    .skip(from)
-                    .limit(MAX_ARGUMENTS)
-                    .map(ListedWrite::encoded)
-                    .collect(Collectors.joining(
-                            ", ", "iif(" + columns.areKnown() + ", CAST(json_array(", ") AS BLOB), NULL)")));
-        }
-        String results = String.join(", ", arrays);
+        String results = JsonRows.encoded(columns.all()).stream()
+                .map(array -> "iif(" + columns.areKnown() + ", CAST(" + array + " AS BLOB), NULL)")
+                .collect(Collectors.joining(", "));
         boolean hasReturning = write.returning < write.order();
         int at = write.tokens
                 .get(hasReturning ? write.returning : write.returning - 1)
@@ -139,7 +116,7 @@ public final class ListedWrite {
     /** Makes one JSON array of a row that {@link #returningRows} has returned. Empty if it can't be listed. */
     public Optional<byte[]> joined(List<@Nullable Object> returned) {
         ByteArrayOutputStream row = new ByteArrayOutputStream();
-        for (int result = 0; result * MAX_ARGUMENTS < columns.size(); result++) {
+        for (int result = 0; result * JsonRows.MAX_ARGUMENTS < columns.size(); result++) {
             if (!(returned.get(result) instanceof byte[] array)) {
                 return Optional.empty();
             }
@@ -150,53 +127,23 @@ public final class ListedWrite {
         return Optional.of(row.toByteArray());
     }
 
-    /** JSON has no blobs, so each becomes an array. A text that was computed as JSON must not become part of it. */
-    private static String encoded(String column) {
-        return "CASE typeof(%1$s) WHEN 'blob' THEN json_array(hex(%1$s)) WHEN 'text' THEN %1$s || '' ELSE %1$s END"
-                .formatted(column);
-    }
-
-    /** Whether a {@link #joined} row may have a blob. Rows without any are read in half the time. */
-    public static boolean mayHaveBlob(byte[] row) {
-        return IntStream.range(1, row.length).anyMatch(at -> row[at] == '[');
-    }
-
     private static String decoded(int column, boolean mayBeBlob) {
-        String value = mayBeBlob ? "coalesce(unhex(value ->> '$[%1$d][0]'), value ->> %1$d)" : "value ->> %1$d";
-        return value.formatted(column) + " AS " + alias(column);
+        return (mayBeBlob ? JsonRows.decoded("value", "[" + column + "]") : "value ->> " + column) + " AS "
+                + alias(column);
     }
 
     private static String alias(int column) {
         return Token.quoted("listed " + column);
     }
 
-    /** Returns the write, given a JSON array of the {@link #joined} rows in their order. */
-    public Statement ofRows(byte[] array, boolean mayHaveBlobs) {
-        return reading(
-                SqlFragment.of("SELECT")
-                        .then(SqlFragment.parameter(given.size()))
-                        .then("AS bytes"),
-                array,
-                mayHaveBlobs);
-    }
-
-    /** Like {@link #ofRows}, for arrays that are stored as the parts of a command. */
-    public Statement ofParts(UUID command, boolean mayHaveBlobs) {
-        SqlFragment arrays = SqlFragment.of(ARRAYS_OF_COMMAND)
-                .then(SqlFragment.parameter(given.size()))
-                .then("ORDER BY number");
-        return reading(arrays, command.toString(), mayHaveBlobs);
-    }
-
-    private Statement reading(SqlFragment arrays, Object parameter, boolean mayHaveBlobs) {
+    /** Returns the write, given the {@link #joined} rows in their order. */
+    public Statement of(JsonRows listed) {
         List<@Nullable Object> values = new ArrayList<>(given);
-        values.add(parameter);
+        values.add(listed.parameter());
         String results = IntStream.range(0, columns.size())
-                .mapToObj(column -> decoded(column, mayHaveBlobs))
+                .mapToObj(column -> decoded(column, listed.mayHaveBlobs()))
                 .collect(Collectors.joining(", "));
-        SqlFragment rows = SqlFragment.of("SELECT " + results + " FROM (")
-                .then(arrays)
-                .then(") CROSS JOIN json_each(CAST(bytes AS TEXT))");
+        SqlFragment rows = listed.select(results, given.size());
         SqlFragment body = switch (write.verb) {
             case INSERT -> insert(rows);
             case UPDATE -> update(rows);

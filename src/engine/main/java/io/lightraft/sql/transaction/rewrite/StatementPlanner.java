@@ -375,6 +375,11 @@ public final class StatementPlanner {
         return cache.definitions;
     }
 
+    /** Returns the length of all CREATE statements of the user's objects. */
+    public long schemaChars() {
+        return cache.definitions.stream().mapToLong(String::length).sum();
+    }
+
     /** Returns the CREATE statements of a table or view and of its triggers, unless it is TEMP. The name is in lower case. */
     public Set<String> definitionsOf(String table) {
         return cache.definitionsByTable.getOrDefault(table, Set.of());

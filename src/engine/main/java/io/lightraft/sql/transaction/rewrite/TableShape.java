@@ -118,6 +118,16 @@ public final class TableShape {
         return collations.get(definition.columns().indexOf(term.column())).equalsIgnoreCase(term.collation());
     }
 
+    /** Returns an expression that is compared as a column of NEW or OLD is, in a trigger on this table. */
+    String comparedLike(String column, String value) {
+        for (int i = 0; i < collations.size() && !rowidNames.contains(column); i++) {
+            if (AsciiCase.lower(definition.columns().get(i).name()).equals(column)) {
+                return "(" + value + " COLLATE " + Token.quoted(collations.get(i)) + ")";
+            }
+        }
+        return " CAST(" + value + " AS INTEGER)";
+    }
+
     String ofRow(List<String> expressions) {
         return select(String.join("\n, ", expressions), keyCondition());
     }

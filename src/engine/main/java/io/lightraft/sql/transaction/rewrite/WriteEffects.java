@@ -2,14 +2,15 @@ package io.lightraft.sql.transaction.rewrite;
 
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
 import io.lightraft.sql.transaction.rewrite.WriteText.Verb;
 import java.sql.SQLException;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,6 +56,10 @@ public final class WriteEffects {
     private final Set<String> withTriggers = new HashSet<>();
     /** The tables in which it may meet rows that the update hook doesn't name. */
     private final Set<String> withUnnamedRows = new HashSet<>();
+
+    private final Map<String, Set<String>> assigned = new HashMap<>();
+    /** The tables whose writes get their OR from the statement that has set off their trigger. */
+    private final Set<String> withInheritedResolution = new HashSet<>();
 
     private final Set<String> namedInOwnTriggers = new HashSet<>();
     private Optional<Set<String>> onlyColumns = Optional.empty();
@@ -141,9 +146,30 @@ public final class WriteEffects {
         return readByTriggers;
     }
 
+    /** Returns the tables that it writes, or that its triggers read. */
+    public Set<String> used() {
+        Set<String> used = new HashSet<>(written);
+        used.addAll(readByTriggers);
+        return used;
+    }
+
     /** Whether it may delete rows of a table by REPLACE, which the update hook doesn't report. */
     public boolean mayReplaceRowsOf(String table) {
         return withReplacedRows.contains(table);
+    }
+
+    /** Returns the columns of a table that it may set. */
+    Set<String> assignedIn(String table) {
+        return assigned.getOrDefault(table, Set.of());
+    }
+
+    boolean cascadesTo(String table) {
+        return cascadedTo.contains(table);
+    }
+
+    /** Whether an OR REPLACE or the like may apply to a trigger's write to a table, although that doesn't say so. */
+    boolean passesResolutionTo(String table) {
+        return withInheritedResolution.contains(table);
     }
 
     /** Whether a failure may roll back the whole transaction. */
@@ -315,10 +341,13 @@ public final class WriteEffects {
 
         void add(WriteText write, String inherited, Cause cause) throws SQLException {
             String resolution = inherited.isEmpty() ? write.resolution : inherited;
-            Set<String> assigned = write.assigned();
-            add(new Change(write.table, write.verb, assigned, resolution, cause));
-            if (!assigned.isEmpty()) {
-                add(new Change(write.table, Verb.UPDATE, assigned, resolution, cause));
+            Set<String> columns = write.assigned();
+            add(new Change(write.table, write.verb, columns, resolution, cause));
+            if (!columns.isEmpty()) {
+                add(new Change(write.table, Verb.UPDATE, columns, resolution, cause));
+            }
+            if (!inherited.isEmpty()) {
+                withInheritedResolution.add(write.table);
             }
             TableShape ofTrigger =
                     cause == Cause.TRIGGER ? schema.table(write.table).orElse(null) : null;
@@ -407,13 +436,14 @@ public final class WriteEffects {
             Optional<TableShape> table = schema.table(change.table);
             if (table.isPresent()) {
                 written.add(change.table);
+                assigned.computeIfAbsent(change.table, first -> new HashSet<>()).addAll(change.assigned);
                 escapesHook |= !table.get().reportsRows();
                 addToTable(change, object, table.get());
             }
 
             for (SchemaObject trigger : schema.catalog().objects(SchemaObject.Type.TRIGGER)) {
                 if (AsciiCase.lower(trigger.table()).equals(change.table)) {
-                    addTrigger(change, new SourceText(trigger.sql()));
+                    addTrigger(change, new TriggerText(trigger.sql()));
                 }
             }
         }
@@ -479,23 +509,23 @@ public final class WriteEffects {
             }
         }
 
-        /** In a BEFORE INSERT trigger, a rowid that is left to SQLite reads as -1. */
-        private boolean mayReadNewRowid(Tokens trigger, int on) throws SQLException {
-            Set<String> columns = IntStream.range(on, trigger.size())
-                    .filter(at -> trigger.name(at).equals("new")
-                            && trigger.get(at + 1).isOther('.'))
-                    .mapToObj(at -> trigger.name(at + 2))
+        /** Whether a trigger on a table may read the rowid of NEW or OLD. */
+        private boolean mayReadOwnRowid(TriggerText trigger, String owner) throws SQLException {
+            Tokens tokens = trigger.tokens;
+            Set<String> columns = IntStream.range(trigger.on, tokens.size())
+                    .filter(at -> trigger.source.isTriggerRow(at)
+                            && tokens.get(at + 1).isOther('.'))
+                    .mapToObj(at -> tokens.name(at + 2))
                     .collect(Collectors.toSet());
-            return schema.table(target)
-                    .map(table -> table.mayShowRowid(columns))
-                    .orElse(true);
+            return schema.table(owner).map(table -> table.mayShowRowid(columns)).orElse(true);
         }
 
-        private void addTrigger(Change change, SourceText trigger) throws SQLException {
-            Tokens tokens = trigger.tokens;
+        private void addTrigger(Change change, TriggerText text) throws SQLException {
+            SourceText trigger = text.source;
+            Tokens tokens = text.tokens;
             int end = tokens.size();
-            int event = tokens.find(0, end, "INSERT", "UPDATE", "DELETE");
-            int on = tokens.find(event, end, "ON");
+            int event = text.event;
+            int on = text.on;
             boolean isForOtherColumns =
                     tokens.areAt(event + 1, "OF") && Collections.disjoint(tokens.names(event + 2, on), change.assigned);
             if (!tokens.areAt(event, change.verb.name()) || isForOtherColumns) {
@@ -518,25 +548,14 @@ public final class WriteEffects {
                 namedInOwnTriggers.addAll(names);
             }
             othersAffectOwnTable |= !Collections.disjoint(names, WritePlanner.COUNT_FUNCTIONS);
-            boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
-            hasEarlyTriggers |= !isAfter;
-            boolean precedesRowid = !isAfter && change.verb == Verb.INSERT && change.table.equals(target);
-            triggersAffectRowids |= precedesRowid && mayReadNewRowid(tokens, on);
-            int at = 1
-                    + tokens.find(
-                            on,
-                            end,
-                            begin -> tokens.areAt(begin, "BEGIN")
-                                    && tokens.isAnyAt(
-                                            begin + 1, "INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "VALUES",
-                                            "WITH"));
-            noteQuery(trigger, on + 2, at);
-            triggersAreSteered |= mayVary(trigger, on + 2, at);
-            while (at < end) {
-                int semicolon = tokens.find(at, end, i -> tokens.get(i).kind() == Token.Kind.SEMICOLON);
-                String statement = trigger.cut(at, semicolon).sql();
-                if (SqlHead.of(statement).countsRows()) {
-                    WriteText write = new WriteText(statement);
+            hasEarlyTriggers |= !text.isAfter();
+            boolean precedesRowid = !text.isAfter() && change.verb == Verb.INSERT && change.table.equals(target);
+            triggersAffectRowids |= precedesRowid && mayReadOwnRowid(text, target); // it would read -1
+            noteQuery(trigger, on + 2, text.body);
+            triggersAreSteered |= mayVary(trigger, on + 2, text.body);
+            for (TriggerText.Step step : text.steps()) {
+                WriteText write = text.write(step).orElse(null);
+                if (write != null) {
                     add(write, change.resolution, Cause.TRIGGER);
                     noteSearch(write, change.table);
                     if (!change.table.equals(target)) {
@@ -545,9 +564,8 @@ public final class WriteEffects {
                     othersAffectOwnTable |= write.table.equals(target) && !change.table.equals(target);
                     triggersAffectRowids |= precedesRowid && writtenByTriggers.contains(target);
                 } else {
-                    noteQuery(trigger, at, semicolon);
+                    noteQuery(trigger, step.start(), step.end());
                 }
-                at = semicolon + 1;
             }
         }
 

@@ -72,10 +72,6 @@ public final class WrittenRows {
         return fixed.contains(table);
     }
 
-    public boolean isFixedAnywhere() {
-        return !fixed.isEmpty();
-    }
-
     /** Requires all further runs to leave the same rows in a table. */
     public void fix(String table) {
         Set<String> more = new HashSet<>(fixed);

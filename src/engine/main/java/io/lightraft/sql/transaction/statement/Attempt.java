@@ -31,7 +31,6 @@ import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.rewrite.WriteEffects;
 import io.lightraft.sql.transaction.rewrite.WritePlan;
-import io.lightraft.sql.transaction.rows.WrittenRows;
 import io.lightraft.sql.transaction.statement.Outcome.Done;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -75,11 +74,14 @@ public final class Attempt {
     /** The queries that a replay must answer in the same way, if the statement succeeds. */
     private final List<Execution> checks = new ArrayList<>(0);
 
-    /** The writes that a replay must repeat exactly in a table, if the statement succeeds. */
-    private final Map<String, List<WrittenRows>> shownWrites = new HashMap<>(0);
+    /** The tables in which a replay must repeat the writes before a position exactly, if the statement succeeds. */
+    private final Map<String, Integer> shownWrites = new HashMap<>(0);
 
     /** Whether it uses rows that a replay could write differently without anybody noticing. */
     private boolean needsChecks;
+
+    /** Whether the checks are needed for that reason alone. */
+    private boolean onlyChecksWrites = true;
 
     public Attempt(TransactionRecord record, Workspace workspace, Request request) {
         this.record = record;
@@ -181,7 +183,7 @@ public final class Attempt {
         floating.stream()
                 .filter(name -> !record.unstable().numbering(name).isEmpty())
                 .forEach(record.unstable()::noteUsedRowids);
-        used.forEach(table -> shownWrites.put(table, record.unstable().unfixed(table)));
+        used.forEach(table -> shownWrites.put(table, record.nextPosition()));
         return Optional.empty();
     }
 
@@ -412,22 +414,35 @@ public final class Attempt {
 
     /** Notes a query for replays if its answer has to stay the same. */
     Execution checked(Execution query) {
-        if (record.recordsReads() || (needsChecks() && !query.hasFailed())) {
+        if (record.recordsReads() || (record.checksAllReads() && !query.hasFailed())) {
             addCheck(query);
+        } else if (needsChecks && !query.hasFailed()) {
+            addOnce(query);
         }
         return query;
     }
 
     void addCheck(Execution query) {
+        onlyChecksWrites = false;
+        addOnce(query);
+    }
+
+    private void addOnce(Execution query) {
         if (!checks.contains(query)) {
             checks.add(query);
         }
     }
 
     void recordChecks() {
-        checks.forEach(query -> record.addRead(query, request.text, TableSet.ALL));
+        for (Execution query : checks) {
+            if (onlyChecksWrites) {
+                record.addCheckOfWrites(query, request.text);
+            } else {
+                record.addRead(query, request.text, TableSet.ALL);
+            }
+        }
         checks.clear();
-        shownWrites.forEach((table, writes) -> writes.forEach(write -> write.fix(table)));
+        shownWrites.forEach(record.unstable()::fix);
     }
 
     Execution read(TransactionConnection connection, Statement query) throws SQLException, TransactionLost {

@@ -493,7 +493,7 @@ final class RowWrite {
                 : Optional.empty();
     }
 
-    private static LockSet guardsOf(WritePlan plan, Set<String> written, Set<String> read) {
+    private LockSet guardsOf(WritePlan plan, Set<String> written, Set<String> read) {
         LockSet guards = new LockSet();
         Set<String> tables = new TreeSet<>(written); // in one order, so that guards don't deadlock each other
         tables.addAll(read);
@@ -501,6 +501,12 @@ final class RowWrite {
         for (String table : tables) {
             boolean changesSharedRows = written.contains(table) && !plan.isTemporary();
             guards.add(LockKey.ofContent(table), changesSharedRows ? LockMode.UPDATE : LockMode.SHARE);
+        }
+        for (String table : plan.effects().used()) { // it builds on what earlier triggers have written there
+            record.unstable()
+                    .table(table)
+                    .filter(UnstableWrites.Table::varies)
+                    .ifPresent(earlier -> guards.addAll(earlier.guards()));
         }
         return guards;
     }
@@ -689,10 +695,7 @@ final class RowWrite {
         int position = record.nextPosition();
         if (isGuarded) {
             Map<String, UnstableWrites.Table> tables = unstableTables(trial, effects.written(), attempt.tablesUsed());
-            Optional<UnstableWrites.FirstRun> first = Optional.of(trial.run())
-                    .filter(run -> !run.hasFailed())
-                    .map(run -> new UnstableWrites.FirstRun(ExpectedResult.of(run.result()), trial.knowsOwnRows()));
-            record.unstable().addGuarded(position, tables, first);
+            record.unstable().addGuarded(position, tables, firstRun(trial));
         }
         Set<String> limited = effects.passesOn()
                 ? record.noteReach(trial.plan(), trial.touched(), trial.run().connection())
@@ -705,8 +708,15 @@ final class RowWrite {
             if (!isGuarded) {
                 limited.forEach(name -> tables.computeIfPresent(name, (same, table) -> table.withoutGuards()));
             }
-            record.unstable().add(position, rows, tables);
+            boolean mayBeRedone = record.mayHaveRedoLogs(trial.run().connection());
+            record.unstable().add(position, rows, tables, mayBeRedone ? firstRun(trial) : Optional.empty());
         }
+    }
+
+    private static Optional<UnstableWrites.FirstRun> firstRun(Trial trial) {
+        return Optional.of(trial.run())
+                .filter(run -> !run.hasFailed())
+                .map(run -> new UnstableWrites.FirstRun(ExpectedResult.of(run.result()), trial.knowsOwnRows()));
     }
 
     private Map<String, UnstableWrites.Table> unstableTables(Trial trial, Set<String> written, Set<String> read)

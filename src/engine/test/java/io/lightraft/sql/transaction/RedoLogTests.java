@@ -1,0 +1,386 @@
+package io.lightraft.sql.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.LongRunning;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What a transaction has seen of its triggers' rows is committed, although others change what those have read. */
+@LongRunning
+class RedoLogTests {
+    private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+    private static final String POST = "INSERT INTO post(author, body) VALUES(1, 'news')";
+    private static final String INBOX = "CREATE TABLE inbox(id INTEGER PRIMARY KEY, who, post)";
+    private static final String FAN_OUT = onPost("INSERT INTO inbox(who, post) SELECT who, new.id FROM follower");
+    private static final String FOLLOWERS = "(SELECT count(*) FROM follower)";
+
+    /** @param shown a query of all that the writes change */
+    record Case(String name, List<String> schema, List<String> writes, String shown) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private ScriptedLeader leader;
+
+    @BeforeEach
+    void open(@TempDir Path directory) {
+        leader = new ScriptedLeader(directory.resolve("leader.sqlite"));
+        leader.create(
+                "CREATE TABLE gate(id INTEGER PRIMARY KEY, n)",
+                "CREATE TABLE follower(who)",
+                "CREATE TABLE post(id INTEGER PRIMARY KEY, author, body TEXT COLLATE NOCASE, reach)",
+                "INSERT INTO gate VALUES(1, 0)",
+                "INSERT INTO follower VALUES(10), (11)",
+                "INSERT INTO post VALUES(1, 1, 'first', 0), (2, 2, 'second', 0)");
+        leader.time.stop();
+    }
+
+    @AfterEach
+    void close() {
+        leader.close();
+    }
+
+    private static String onPost(String statements) {
+        return "CREATE TRIGGER posted AFTER INSERT ON post BEGIN " + statements + "; END";
+    }
+
+    private static Case post(String name, String shown, String... schema) {
+        return new Case(name, List.of(schema), List.of(POST), shown);
+    }
+
+    static Stream<Case> cases() {
+        String inbox = "SELECT * FROM inbox";
+        String wide =
+                IntStream.range(0, 250).mapToObj(i -> "c" + i + " DEFAULT " + i).collect(Collectors.joining(", "));
+        return Stream.of(
+                post("new rows", inbox, INBOX, FAN_OUT),
+                post("AUTOINCREMENT", inbox, INBOX.replace("KEY", "KEY AUTOINCREMENT"), FAN_OUT),
+                post(
+                        "a table without rowids",
+                        inbox,
+                        "CREATE TABLE inbox(who, post, PRIMARY KEY(who, post)) WITHOUT ROWID",
+                        FAN_OUT),
+                post(
+                        "a total in its own row",
+                        "SELECT * FROM post",
+                        onPost("UPDATE post SET reach = " + FOLLOWERS + " WHERE id = new.id")),
+                post(
+                        "a condition",
+                        inbox,
+                        INBOX,
+                        "CREATE TRIGGER few BEFORE INSERT ON post WHEN " + FOLLOWERS + " = 2"
+                                + " BEGIN INSERT INTO inbox(who) VALUES(new.author); END"),
+                post(
+                        "a check that would fail now",
+                        inbox,
+                        INBOX,
+                        FAN_OUT,
+                        "CREATE TRIGGER few BEFORE INSERT ON post BEGIN" + " SELECT RAISE(ROLLBACK, 'too many') WHERE "
+                                + FOLLOWERS + " > 2; END"),
+                post(
+                        "triggers of the new rows",
+                        "SELECT * FROM inbox, unread",
+                        INBOX,
+                        "CREATE TABLE unread(who INTEGER PRIMARY KEY, n)",
+                        "INSERT INTO unread VALUES(10, 5)",
+                        FAN_OUT,
+                        "CREATE TRIGGER counted AFTER INSERT ON inbox BEGIN"
+                                + " INSERT INTO unread VALUES(new.who, 1) ON CONFLICT DO UPDATE SET n = n + 1; END"),
+                post(
+                        "keys that are copied",
+                        "SELECT * FROM inbox, post",
+                        INBOX,
+                        onPost("INSERT INTO inbox(who) SELECT who FROM follower;"
+                                + " UPDATE post SET reach = last_insert_rowid() WHERE id = new.id")),
+                post(
+                        "new rows that are updated",
+                        inbox,
+                        INBOX,
+                        onPost("INSERT INTO inbox(who) SELECT who FROM follower; UPDATE inbox SET post = who + 1")),
+                post(
+                        "rows that are replaced, moved and deleted",
+                        "SELECT * FROM slot",
+                        "CREATE TABLE slot(id INTEGER PRIMARY KEY, k UNIQUE)",
+                        "INSERT INTO slot VALUES(1, 1), (2, 2), (3, 3), (4, 4)",
+                        onPost("REPLACE INTO slot VALUES(5, " + FOLLOWERS + "); UPDATE slot SET id = 9 WHERE k = 1;"
+                                + " DELETE FROM slot WHERE id > 3 AND k = 2 * " + FOLLOWERS)),
+                post(
+                        "unique values that change places",
+                        "SELECT * FROM slot",
+                        "CREATE TABLE slot(id INTEGER PRIMARY KEY, k UNIQUE)",
+                        "INSERT INTO slot VALUES(1, 1), (2, 2)",
+                        onPost("UPDATE slot SET k = -k WHERE k <= " + FOLLOWERS + "; UPDATE slot SET k = " + FOLLOWERS
+                                + " + 1 + k WHERE k < 0")),
+                post(
+                        "a parent that comes after its child",
+                        "SELECT * FROM tag, tagged",
+                        "CREATE TABLE tag(id INTEGER PRIMARY KEY)",
+                        "CREATE TABLE tagged(id INTEGER PRIMARY KEY, tag REFERENCES tag)",
+                        onPost(
+                                "INSERT INTO tagged SELECT who, who FROM follower; INSERT INTO tag SELECT who FROM follower")),
+                post(
+                        "values of all types",
+                        "SELECT typeof(v), hex(v), quote(v) FROM value",
+                        "CREATE TABLE value(v)",
+                        onPost("INSERT INTO value VALUES(" + FOLLOWERS + " / 3.0), (x''), (x'00ff'), (NULL), (9e999),"
+                                + " (CAST(x'ff00e2' AS TEXT)), ('[1]'), (json_array(1)), (-9223372036854775808), (2.0),"
+                                + " (random()), (strftime('%f'))")),
+                post(
+                        "many columns",
+                        "SELECT c0, c99, c100, c249 FROM wide",
+                        "CREATE TABLE wide(" + wide + ")",
+                        onPost("INSERT INTO wide(c0) SELECT who FROM follower; UPDATE wide SET c249 = c0")),
+                post(
+                        "quoted names",
+                        "SELECT * FROM [in \"box]",
+                        "CREATE TABLE [in \"box](\"Order\" TEXT PRIMARY KEY, \"new\", change, \"a'b\") WITHOUT ROWID",
+                        onPost(
+                                "INSERT INTO [in \"box] SELECT who, 1, 2, 3 FROM follower; UPDATE [in \"box] SET \"a'b\" = 4")),
+                withFullTextIndex("fts5(body)"),
+                withFullTextIndex("fts5(body, content = post, content_rowid = id)"),
+                withFullTextIndex("fts4(body)"),
+                new Case(
+                        "several writes, one of them undone",
+                        List.of(INBOX, FAN_OUT),
+                        List.of(POST, "SAVEPOINT s", POST, inbox, "ROLLBACK TO s", POST + " RETURNING id, body"),
+                        inbox),
+                new Case(
+                        "a write that builds on another's triggers",
+                        List.of(
+                                "CREATE TABLE digest(n)",
+                                onPost("INSERT INTO digest SELECT " + FOLLOWERS),
+                                "CREATE TABLE mail(id INTEGER PRIMARY KEY)",
+                                "CREATE TABLE sent(n)",
+                                "CREATE TRIGGER mailed AFTER INSERT ON mail"
+                                        + " BEGIN INSERT INTO sent SELECT sum(n) FROM digest; END"),
+                        List.of(POST, "INSERT INTO mail VALUES(1)"),
+                        "SELECT * FROM sent"),
+                new Case(
+                        "a DELETE with cascades",
+                        List.of(
+                                "CREATE TABLE reply(id INTEGER PRIMARY KEY, post REFERENCES post ON DELETE CASCADE)",
+                                "CREATE TABLE link(id INTEGER PRIMARY KEY, post REFERENCES post ON DELETE SET NULL)",
+                                "INSERT INTO reply VALUES(1, 1), (2, 1), (3, 2)",
+                                "INSERT INTO link VALUES(1, 1)",
+                                INBOX,
+                                "CREATE TRIGGER told AFTER DELETE ON reply"
+                                        + " BEGIN INSERT INTO inbox(who, post) SELECT who, old.id FROM follower; END"),
+                        List.of("DELETE FROM post WHERE id = 1"),
+                        "SELECT * FROM inbox, reply, link"),
+                new Case(
+                        "many rows",
+                        List.of(INBOX, FAN_OUT),
+                        List.of("WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT 20000)"
+                                + " INSERT INTO post(author) SELECT i FROM s"),
+                        "SELECT count(*), total(who * post), max(id) FROM inbox"),
+                new Case(
+                        "new primary keys",
+                        List.of(),
+                        List.of("UPDATE post SET id = id + 10 * " + FOLLOWERS),
+                        "SELECT * FROM post"),
+                new Case(
+                        "a view",
+                        List.of(
+                                "CREATE VIEW widest AS SELECT id, reach FROM post WHERE id = " + FOLLOWERS,
+                                "CREATE TRIGGER changed INSTEAD OF UPDATE ON widest"
+                                        + " BEGIN UPDATE post SET reach = new.reach WHERE id = old.id; END"),
+                        List.of("UPDATE widest SET reach = 7"),
+                        "SELECT * FROM post"),
+                new Case(
+                        "RETURNING what its triggers write",
+                        List.of(INBOX, FAN_OUT),
+                        List.of(POST, POST + " RETURNING (SELECT count(*) FROM inbox)"),
+                        inbox));
+    }
+
+    private static Case withFullTextIndex(String module) {
+        return new Case(
+                module,
+                List.of(
+                        INBOX,
+                        "CREATE VIRTUAL TABLE word USING " + module,
+                        "INSERT INTO word(rowid, body) SELECT id, body FROM post",
+                        onPost(
+                                "INSERT INTO inbox(who) SELECT who FROM follower;"
+                                        + " INSERT INTO word(rowid, body) VALUES(new.id, iif(new.body = 'NEWS', new.body, ''))"),
+                        "CREATE TRIGGER outdated BEFORE UPDATE OF body ON post"
+                                + " BEGIN DELETE FROM word WHERE rowid = old.id; END",
+                        "CREATE TRIGGER edited AFTER UPDATE OF body ON post BEGIN INSERT INTO word(rowid, body)"
+                                + " VALUES(new.id, new.body); INSERT INTO inbox(who) SELECT who FROM follower; END"),
+                List.of(POST, "UPDATE post SET body = 'old news' WHERE id = 1", POST),
+                "SELECT word.rowid, inbox.* FROM word, inbox WHERE word MATCH 'news' ORDER BY 1, 2");
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void afterAWaitForTheTransactionThatChangesIt(Case writes) {
+        Client other = addFollower(writes);
+        Client author = begin(writes);
+        String seen = author.rows(writes.shown);
+        String counts = author.rows("SELECT last_insert_rowid()");
+        CompletableFuture<String> waiting = leader.start(() -> author.ask("DELETE FROM gate"));
+
+        other.run("COMMIT");
+
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(author.rows("SELECT last_insert_rowid()")).isEqualTo(counts);
+        assertThat(author.rows(writes.shown)).isEqualTo(seen);
+        assertThat(author.run("COMMIT").rows(writes.shown)).isEqualTo(seen);
+        assertThat(author.rows("PRAGMA integrity_check")).isEqualTo("'ok'");
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void afterANestedTransactionThatChangesIt(Case writes) {
+        Client nested = addFollower(writes);
+        Client outer = begin(writes);
+        String seen = outer.rows(writes.shown);
+        CompletableFuture<String> commit = leader.start(() -> nested.ask("COMMIT"));
+
+        leader.advance(Duration.ofMillis(2_500)); // for the write lock, if it has that
+        leader.advance(Duration.ofMillis(1));
+        leader.advance(Duration.ofMillis(2_500));
+
+        assertThat(commit).isCompletedWithValue(Answer.OK);
+        assertThat(outer.run("COMMIT").rows(writes.shown)).isEqualTo(seen);
+    }
+
+    private Client addFollower(Case writes) {
+        leader.client("BEGIN IMMEDIATE")
+                .run(writes.schema.toArray(String[]::new))
+                .run("COMMIT");
+        return leader.client(BEGIN, "UPDATE gate SET n = 1", "INSERT INTO follower(rowid, who) VALUES(0, 5)");
+    }
+
+    private Client begin(Case writes) {
+        return leader.client(BEGIN).run(writes.writes.toArray(String[]::new));
+    }
+
+    @Test
+    void theTriggersRunAgainForLaterStatements() {
+        Client author = redone(post("", "SELECT * FROM inbox", INBOX, FAN_OUT));
+
+        author.run(POST, "COMMIT", POST);
+
+        assertThat(author.rows("SELECT post, count(*) FROM inbox GROUP BY 1")).isEqualTo("3:2 4:3 5:3");
+        assertThat(redoLogs()).isEqualTo(1);
+    }
+
+    @Test
+    void keysThatNobodyHasSeenStillFollowTheOrderOfCommits() {
+        Client author = redone(post(
+                "",
+                "SELECT * FROM post",
+                INBOX,
+                onPost("INSERT INTO inbox(who) SELECT who FROM follower; UPDATE inbox SET post = who WHERE who = 10;"
+                        + " UPDATE post SET reach = " + FOLLOWERS + " WHERE id = new.id")));
+
+        leader.client("INSERT INTO inbox(who) VALUES(99)");
+
+        assertThat(author.run("COMMIT").rows("SELECT id, who, post FROM inbox"))
+                .isEqualTo("1:99:null 2:10:10 3:11:null");
+    }
+
+    @Test
+    void keysThatHavePassedThoseOfAnotherTransactionStay() {
+        Client other = addFollower(post("", "", INBOX, FAN_OUT)).run("INSERT INTO inbox(who) VALUES(99)");
+        Client author = leader.client(BEGIN, POST);
+        String seen = author.rows("SELECT * FROM inbox");
+        CompletableFuture<String> waiting = leader.start(() -> author.ask("DELETE FROM gate"));
+        other.run("COMMIT");
+        waiting.join();
+
+        assertThat(author.run("COMMIT").rows("SELECT * FROM inbox")).isEqualTo("1:99:null " + seen);
+    }
+
+    @Test
+    void anUpdateByAnotherModeIsNotLost() {
+        Client author = redone(post(
+                "",
+                "SELECT * FROM score",
+                "CREATE TABLE score(k PRIMARY KEY, n) WITHOUT ROWID",
+                "INSERT INTO score VALUES(1, 0)",
+                onPost("UPDATE score SET n = n + " + FOLLOWERS)));
+
+        leader.client("UPDATE score SET n = n + 100");
+
+        assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
+        assertThat(leader.client().rows("SELECT n FROM score")).isEqualTo("100");
+    }
+
+    @Test
+    void aChildThatAnotherModeAddsIsNotDeletedWithoutItsTriggers() {
+        Client author = redone(
+                cases().filter(one -> one.name.contains("cascades")).findFirst().orElseThrow());
+
+        leader.client("INSERT INTO reply VALUES(4, 1)");
+
+        assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
+    }
+
+    @Test
+    void aFullTextIndexIsIntactAfterARollback() {
+        Case indexed = withFullTextIndex("fts5(body)");
+        Client author = redone(indexed).run(indexed.shown, "ROLLBACK");
+
+        author.run(BEGIN, POST);
+
+        assertThat(author.rows("SELECT rowid FROM word('news')")).isEqualTo("3");
+    }
+
+    @Test
+    void aWriteThatNobodyWaitsForStaysAsItIs() {
+        leader.client(INBOX, FAN_OUT);
+
+        leader.client(BEGIN, POST, "SELECT * FROM inbox", "COMMIT");
+
+        assertThat(redoLogs()).isZero();
+    }
+
+    @Test
+    void writesThatWouldReadTooMuchOfTheSchemaKeepTheirGuards() {
+        String longView = "CREATE VIEW long AS SELECT '" + "x".repeat(500_000) + "'";
+        Client author = redone(
+                new Case("", List.of(INBOX, FAN_OUT, longView), Collections.nCopies(8, POST), "SELECT * FROM inbox"));
+
+        assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
+    }
+
+    /** Returns a transaction that has waited for the one that adds a follower. */
+    private Client redone(Case writes) {
+        Client other = addFollower(writes);
+        Client author = begin(writes).run(writes.shown);
+        CompletableFuture<String> waiting = leader.start(() -> author.ask("DELETE FROM gate"));
+        other.run("COMMIT");
+        waiting.join();
+        return author;
+    }
+
+    private long redoLogs() {
+        return leader.log.entries().stream()
+                .map(entry -> CommandCodec.decode(entry.command()))
+                .filter(Command.Transaction.class::isInstance)
+                .flatMap(command -> StreamSupport.stream(
+                        ((Command.Transaction) command).statements().spliterator(), false))
+                .filter(statement -> statement.overlay().isPresent())
+                .count();
+    }
+}
