@@ -532,7 +532,9 @@ public final class WriteEffects {
                 return;
             }
             passesOn = true;
-            withNoticedRowids.add(change.table);
+            if (change.table.equals(target) || mayReadOwnRowid(text, change.table)) {
+                withNoticedRowids.add(change.table);
+            }
             withTriggers.add(change.table);
             if (tokens.hasSubquery(on, end) || tokens.find(on, end, "FROM") < end) {
                 triggersRead = true;
