@@ -851,7 +851,7 @@ public final class TransactionRecord {
         hashes.truncate(saved.hashes);
         replays = saved.replays;
         unstable.rollBack(saved.end.statements(), saved.unstable);
-        locker.releaseAfter(saved.locks);
+        locker.releaseAfter(saved.locks, unstable.guardsOfShownTables()); // what the client has seen must still stay
         reach.rollBack(saved.end.statements());
         definitions = saved.definitions;
         copies = saved.copies;

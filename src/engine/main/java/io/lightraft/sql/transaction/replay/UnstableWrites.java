@@ -290,6 +290,17 @@ public final class UnstableWrites {
                 .anyMatch(table -> write.isFixedIn(table) && dependOnRowidsIn(table));
     }
 
+    /** Returns the guards of the tables that a client has used. */
+    LockSet guardsOfShownTables() {
+        LockSet guards = new LockSet();
+        tablesOfTriggers.forEach((name, table) -> {
+            if (writes.values().stream().anyMatch(write -> write.isFixedIn(name))) {
+                guards.addAll(table.guards);
+            }
+        });
+        return guards;
+    }
+
     void clear() {
         rollBack(0, new Tables(Map.of(), Map.of()));
     }
