@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a transaction has seen of its triggers' rows is committed, although others change what those have read. */
 @LongRunning
@@ -116,12 +117,17 @@ class RedoLogTests {
                         INBOX,
                         onPost("INSERT INTO inbox(who) SELECT who FROM follower; UPDATE inbox SET post = who + 1")),
                 post(
-                        "rows that are replaced, moved and deleted",
+                        "rows that are replaced",
                         "SELECT * FROM slot",
                         "CREATE TABLE slot(id INTEGER PRIMARY KEY, k UNIQUE)",
-                        "INSERT INTO slot VALUES(1, 1), (2, 2), (3, 3), (4, 4)",
-                        onPost("REPLACE INTO slot VALUES(5, " + FOLLOWERS + "); UPDATE slot SET id = 9 WHERE k = 1;"
-                                + " DELETE FROM slot WHERE id > 3 AND k = 2 * " + FOLLOWERS)),
+                        "INSERT INTO slot VALUES(1, 1), (2, 2), (3, 3)",
+                        onPost("REPLACE INTO slot VALUES(1, " + FOLLOWERS + "); REPLACE INTO slot VALUES(4, 3)")),
+                post(
+                        "rows that are moved and deleted",
+                        "SELECT * FROM slot",
+                        "CREATE TABLE slot(id INTEGER PRIMARY KEY, k UNIQUE)",
+                        "INSERT INTO slot VALUES(1, 1), (2, 2), (3, 3)",
+                        onPost("UPDATE slot SET id = 9 WHERE k = 1; DELETE FROM slot WHERE k = " + FOLLOWERS)),
                 post(
                         "unique values that change places",
                         "SELECT * FROM slot",
@@ -218,9 +224,8 @@ class RedoLogTests {
                         INBOX,
                         "CREATE VIRTUAL TABLE word USING " + module,
                         "INSERT INTO word(rowid, body) SELECT id, body FROM post",
-                        onPost(
-                                "INSERT INTO inbox(who) SELECT who FROM follower;"
-                                        + " INSERT INTO word(rowid, body) VALUES(new.id, iif(new.body = 'NEWS', new.body, ''))"),
+                        onPost("INSERT INTO inbox(who) SELECT who FROM follower;"
+                                + " INSERT INTO word(rowid, body) VALUES(new.id, new.body)"),
                         "CREATE TRIGGER outdated BEFORE UPDATE OF body ON post"
                                 + " BEGIN DELETE FROM word WHERE rowid = old.id; END",
                         "CREATE TRIGGER edited AFTER UPDATE OF body ON post BEGIN INSERT INTO word(rowid, body)"
@@ -324,6 +329,64 @@ class RedoLogTests {
 
         assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
         assertThat(leader.client().rows("SELECT n FROM score")).isEqualTo("100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "REPLACE INTO inbox(who) SELECT who FROM follower",
+                "REPLACE INTO inbox VALUES(7, 7, 7); INSERT INTO inbox SELECT who - 9, who, 0 FROM follower",
+                "REPLACE INTO inbox SELECT who - 9, who, 0 FROM follower WHERE 1 ON CONFLICT DO UPDATE SET post = 1"
+            })
+    void aRowOfAnotherTransactionIsNotReplacedByMistake(String trigger) {
+        Client author = redone(post("", "SELECT * FROM inbox", INBOX, onPost(trigger)));
+
+        leader.client("INSERT INTO inbox(who) VALUES(99)");
+        author.ask("COMMIT");
+
+        assertThat(leader.client().rows("SELECT count(*) FROM inbox WHERE who = 99"))
+                .isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "new.author || 'x' = '1X' COLLATE NOCASE",
+                "new.body = 'NEWS'",
+                "trim(new.body) <> 'NEWS'",
+                "nullif(new.body, 'NEWS') IS NULL",
+                "new.id = '3'"
+            })
+    void aFullTextIndexGetsTheValuesOfTheFirstRun(String condition) {
+        Client other = addFollower(post(
+                "",
+                "",
+                "CREATE VIRTUAL TABLE word USING fts5(body)",
+                onPost("INSERT INTO word(rowid, body) VALUES(new.id, iif(" + condition + ", 'hit', 'miss'));"
+                        + " UPDATE post SET reach = (SELECT count(*) > 0 FROM follower) WHERE id = new.id")));
+        Client author = leader.client(BEGIN, POST, "SELECT * FROM post");
+        CompletableFuture<String> waiting = leader.start(() -> author.ask("DELETE FROM gate"));
+        other.run("COMMIT");
+        waiting.join();
+
+        assertThat(author.run("COMMIT").rows("SELECT body FROM word")).isEqualTo("'hit'");
+    }
+
+    @Test
+    void noValueIsStoredThatWasCopiedFromRowsWhichMayStillChange() {
+        Client author = redone(new Case(
+                "",
+                List.of(
+                        "CREATE TABLE cache(n)",
+                        "CREATE TABLE score(k PRIMARY KEY, n) WITHOUT ROWID",
+                        onPost("DELETE FROM cache; INSERT INTO score SELECT new.id, " + FOLLOWERS),
+                        "CREATE TABLE mail(n)",
+                        "CREATE TABLE sent(n)",
+                        "CREATE TRIGGER mailed AFTER INSERT ON mail BEGIN INSERT INTO sent SELECT n FROM score; END"),
+                List.of(POST, "SELECT k FROM score", "INSERT INTO mail VALUES(1)"),
+                "SELECT * FROM sent"));
+
+        assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
     }
 
     @Test

@@ -26,16 +26,13 @@ final class RedoPolicy {
 
     /** Call it for each write in their order. */
     void pass(int position, boolean isRedone) {
-        unstable.at(position).ifPresent(write -> {
-            if (!isRedone) {
-                addUnlessFixed(unstable.varyingAt(position), write, varying);
-            }
-            addUnlessFixed(write.plan().effects().numberedByTriggers(), write, floating);
-        });
-    }
-
-    private static void addUnlessFixed(Set<String> tables, WrittenRows write, Set<String> target) {
-        tables.stream().filter(table -> !write.isFixedIn(table)).forEach(target::add);
+        if (!isRedone) {
+            varying.addAll(unstable.uncheckedAt(position));
+        }
+        unstable.at(position)
+                .ifPresent(write -> write.plan().effects().numberedByTriggers().stream()
+                        .filter(table -> !write.isFixedIn(table))
+                        .forEach(floating::add));
     }
 
     boolean allows(WrittenRows write) {

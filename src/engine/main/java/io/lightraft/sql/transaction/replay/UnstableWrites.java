@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,9 +68,10 @@ public final class UnstableWrites {
     /**
      * A write whose triggers may leave other rows or values in some tables.
      *
+     * @param unhashed those of the tables in which even a fixed write may differ unnoticed
      * @param run empty if it can't be listed
      */
-    private record Varying(Set<String> tables, Optional<FirstRun> run) {}
+    private record Varying(Set<String> tables, Set<String> unhashed, Optional<FirstRun> run) {}
 
     private Map<String, Table> tablesOfTriggers = new HashMap<>();
     private Map<String, Table> guardedTables = new HashMap<>();
@@ -130,7 +132,10 @@ public final class UnstableWrites {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toUnmodifiableSet());
         if (!tables.isEmpty()) {
-            varying.put(position, new Varying(tables, run));
+            Set<String> unhashed = tables.stream()
+                    .filter(name -> !Objects.requireNonNull(ofTriggers.get(name)).isHashed)
+                    .collect(Collectors.toUnmodifiableSet());
+            varying.put(position, new Varying(tables, unhashed, run));
         }
     }
 
@@ -165,13 +170,25 @@ public final class UnstableWrites {
     }
 
     /** Returns the tables in which the triggers of the write at a position may leave other rows or values. */
-    Set<String> varyingAt(int position) {
+    private Set<String> varyingAt(int position) {
         Varying write = varying.get(position);
         return write == null ? Set.of() : write.tables;
     }
 
+    /** Returns those of them in which no replay would notice that. */
+    Set<String> uncheckedAt(int position) {
+        Varying write = varying.get(position);
+        if (write == null) {
+            return Set.of();
+        }
+        Set<String> tables = new HashSet<>(write.tables);
+        tables.removeIf(at(position).orElseThrow()::isFixedIn);
+        tables.addAll(write.unhashed);
+        return tables;
+    }
+
     /** Whether a client has used what the triggers of the write at a position may do differently. */
-    boolean hasShownTriggers(int position) {
+    private boolean hasShownTriggers(int position) {
         return varyingAt(position).stream().anyMatch(at(position).orElseThrow()::isFixedIn);
     }
 
@@ -221,8 +238,7 @@ public final class UnstableWrites {
         Set<String> used = new HashSet<>();
         for (int position : varying.descendingKeySet()) {
             WrittenRows write = at(position).orElseThrow();
-            boolean isBuiltOn =
-                    varyingAt(position).stream().anyMatch(table -> used.contains(table) && !write.isFixedIn(table));
+            boolean isBuiltOn = !Collections.disjoint(used, uncheckedAt(position));
             if (isBuiltOn || (untried.containsKey(position) && hasShownTriggers(position))) {
                 offer(position);
                 chosen.add(position);

@@ -104,9 +104,8 @@ public final class RedoLog {
             if (write != null
                     && schema.table(write.table).filter(TableShape::isVirtual).isPresent()) {
                 int start = text.tokens.get(step.start()).start();
-                Optional<RedoStep> repeated = schema.table(trigger.table())
-                        .filter(owner -> RedoStep.canRepeat(write, schema))
-                        .map(owner -> RedoStep.repeating(write, owner));
+                Optional<RedoStep> repeated =
+                        schema.table(trigger.table()).flatMap(owner -> RedoStep.repeating(write, owner, schema));
                 sql.append(trigger.sql(), copied, start).append(' ').append(addKind(repeated));
                 copied = start;
             }

@@ -5,6 +5,7 @@ import io.lightraft.sql.text.Tokens;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,7 +58,16 @@ record RedoStep(List<String> values, String redo) {
             String row = columns.isEmpty()
                     ? "(" + table.rowid() + ") VALUES(NULL)"
                     : list(columns, "") + " VALUES" + values.of("new", columns, "");
-            return values.with("INSERT OR " + resolution() + " INTO " + name() + row + ";");
+            String check = effects.numberedByTriggers().contains(table.name()) && floatingAfter.isEmpty()
+                    ? checksNewRowid(values)
+                    : "";
+            return values.with(check + "INSERT OR " + resolution() + " INTO " + name() + row + ";");
+        }
+
+        /** Another transaction may have taken a rowid that SQLite has chosen, and REPLACE must not delete its row. */
+        private String checksNewRowid(Values values) {
+            return "SELECT RAISE(ABORT, 'a rowid is taken') FROM " + name() + " WHERE " + table.rowid() + " = "
+                    + values.of("new." + table.rowid()) + "; ";
         }
 
         /** Sets no further columns, as SQLite would look for the children of a parent key. */
@@ -98,9 +108,9 @@ record RedoStep(List<String> values, String redo) {
                     + row + isSame + ");";
         }
 
-        /** No trigger reports the rows that REPLACE deletes, so it has to delete them again. */
+        /** No trigger reports the rows that REPLACE deletes, so it has to delete them again. Otherwise this log fails. */
         private String resolution() {
-            return effects.mayReplaceRowsOf(table.name()) ? "REPLACE" : "ABORT";
+            return effects.alwaysReplacesIn(table.name()) ? "REPLACE" : "ABORT";
         }
 
         private String name() {
@@ -126,35 +136,42 @@ record RedoStep(List<String> values, String redo) {
         }
     }
 
-    /** Whether a trigger's write to a virtual table does the same whenever it is given the same NEW and OLD. */
-    static boolean canRepeat(WriteText write, StatementPlanner schema) {
-        String sql = write.source.sql;
-        return schema.tablesNamedIn(write.queries()).isEmpty()
-                && !write.hidesTriggerRow()
-                && Collections.disjoint(write.tokens.names(0, write.tokens.size()), WritePlanner.COUNT_FUNCTIONS)
-                && !StatementPlanner.mayDrawRandomNumbers(sql)
-                && !StatementPlanner.mayConsumeJson(sql);
-    }
-
     /**
-     * Returns the step for such a write. A virtual table can't have triggers, so its rows can't be captured.
+     * Returns the step for a trigger's write to a virtual table, which can't have triggers that capture its rows. Empty
+     * unless the write does the same whenever it is given the values of NEW and OLD.
      *
      * @param owner the table that the trigger is on
      */
-    static RedoStep repeating(WriteText write, TableShape owner) {
+    static Optional<RedoStep> repeating(WriteText write, TableShape owner, StatementPlanner schema) {
+        if (dependsOnMoreThanItsRow(write, schema)) {
+            return Optional.empty();
+        }
         Tokens tokens = write.tokens;
         Values values = new Values();
         StringBuilder redo = new StringBuilder();
         int copied = 0;
         for (int at = 0; at < tokens.size(); at++) {
             if (write.source.isTriggerRow(at) && tokens.get(at + 1).isOther('.')) {
+                String column = tokens.name(at + 2);
+                if (owner.hasCollation(column) && !write.isWholeValue(at, at + 3)) {
+                    return Optional.empty(); // no expression has an implicit collation
+                }
                 String value = values.of(write.source.cut(at, at + 3).sql());
+                boolean hasAffinity = owner.rowidNames().contains(column);
                 redo.append(write.source.sql, copied, tokens.get(at).start())
-                        .append(owner.comparedLike(tokens.name(at + 2), value));
+                        .append(hasAffinity ? " CAST(" + value + " AS INTEGER)" : " " + value);
                 copied = tokens.get(at + 2).end();
             }
         }
-        return values.with(redo + write.source.sql.substring(copied) + ";");
+        return Optional.of(values.with(redo + write.source.sql.substring(copied) + ";"));
+    }
+
+    private static boolean dependsOnMoreThanItsRow(WriteText write, StatementPlanner schema) {
+        return !schema.tablesNamedIn(write.queries()).isEmpty()
+                || write.hidesTriggerRow()
+                || !Collections.disjoint(write.tokens.names(0, write.tokens.size()), WritePlanner.COUNT_FUNCTIONS)
+                || StatementPlanner.mayDrawRandomNumbers(write.source.sql)
+                || StatementPlanner.mayConsumeJson(write.source.sql);
     }
 
     /** Returns the statement by which a trigger reports a change of this kind. */

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -118,14 +119,12 @@ public final class TableShape {
         return collations.get(definition.columns().indexOf(term.column())).equalsIgnoreCase(term.collation());
     }
 
-    /** Returns an expression that is compared as a column of NEW or OLD is, in a trigger on this table. */
-    String comparedLike(String column, String value) {
-        for (int i = 0; i < collations.size() && !rowidNames.contains(column); i++) {
-            if (AsciiCase.lower(definition.columns().get(i).name()).equals(column)) {
-                return "(" + value + " COLLATE " + Token.quoted(collations.get(i)) + ")";
-            }
-        }
-        return " CAST(" + value + " AS INTEGER)";
+    /** Whether a column has another collation than BINARY. */
+    boolean hasCollation(String column) {
+        return IntStream.range(0, definition.columns().size())
+                .anyMatch(
+                        i -> AsciiCase.lower(definition.columns().get(i).name()).equals(column)
+                                && !collations.get(i).equalsIgnoreCase("BINARY"));
     }
 
     String ofRow(List<String> expressions) {

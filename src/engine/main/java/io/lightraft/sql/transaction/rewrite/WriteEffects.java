@@ -57,6 +57,9 @@ public final class WriteEffects {
     /** The tables in which it may meet rows that the update hook doesn't name. */
     private final Set<String> withUnnamedRows = new HashSet<>();
 
+    /** The tables in which an INSERT or UPDATE may meet a row without replacing it. */
+    private final Set<String> withKeptRows = new HashSet<>();
+
     private final Map<String, Set<String>> assigned = new HashMap<>();
     /** The tables whose writes get their OR from the statement that has set off their trigger. */
     private final Set<String> withInheritedResolution = new HashSet<>();
@@ -161,6 +164,11 @@ public final class WriteEffects {
     /** Returns the columns of a table that it may set. */
     Set<String> assignedIn(String table) {
         return assigned.getOrDefault(table, Set.of());
+    }
+
+    /** Whether each of its INSERTs and UPDATEs of a table replaces whatever row is in the way. */
+    boolean alwaysReplacesIn(String table) {
+        return withReplacedRows.contains(table) && !withKeptRows.contains(table);
     }
 
     boolean cascadesTo(String table) {
@@ -346,6 +354,9 @@ public final class WriteEffects {
             if (!columns.isEmpty()) {
                 add(new Change(write.table, Verb.UPDATE, columns, resolution, cause));
             }
+            if (write.upsert() < write.returning) {
+                withKeptRows.add(write.table);
+            }
             if (!inherited.isEmpty()) {
                 withInheritedResolution.add(write.table);
             }
@@ -451,6 +462,9 @@ public final class WriteEffects {
         private void addToTable(Change change, SchemaObject object, TableShape table) throws SQLException {
             boolean replaces = change.verb != Verb.DELETE
                     && (change.resolution.equals("replace") || object.resolvesConflictsBy("REPLACE"));
+            if (change.verb != Verb.DELETE && !change.resolution.equals("replace")) {
+                withKeptRows.add(change.table);
+            }
             if (replaces) {
                 withReplacedRows.add(change.table);
                 add(new Change(change.table, Verb.DELETE, Set.of(), "", change.cause));

@@ -152,6 +152,21 @@ final class WriteText {
         return start;
     }
 
+    /** Whether a range is all of a value in VALUES or SET. */
+    boolean isWholeValue(int from, int to) {
+        Token before = tokens.get(from - 1);
+        Token after = tokens.get(to);
+        if (verb == Verb.INSERT) {
+            return valueRows().contains(tokens.startOfGroup(from) - 1)
+                    && (before.isOther('(') || before.isOther(','))
+                    && (after.isOther(')') || after.isOther(','));
+        }
+        return tokens.startOfGroup(from) == 0
+                && before.isOther('=')
+                && (tokens.areAt(from - 3, "SET") || tokens.get(from - 3).isOther(','))
+                && (to == where() || after.isOther(','));
+    }
+
     /** Returns the columns that an INSERT has values for, in lower case. */
     List<String> columns(TableShape shape) {
         if (tokens.areAt(rows(), "DEFAULT")) {
