@@ -147,7 +147,7 @@ class RedoLogTests {
                         "SELECT typeof(v), hex(v), quote(v) FROM value",
                         "CREATE TABLE value(v)",
                         onPost("INSERT INTO value VALUES(" + FOLLOWERS + " / 3.0), (x''), (x'00ff'), (NULL), (9e999),"
-                                + " (CAST(x'ff00e2' AS TEXT)), ('[1]'), (json_array(1)), (-9223372036854775808), (2.0),"
+                                + " (CAST(x'ff00e2' AS TEXT)), ('[1]'), (json_array(1)), (-9223372036854775808), (2.0), (-1 * 0.0), (0.0),"
                                 + " (random()), (strftime('%f'))")),
                 post(
                         "many columns",
@@ -387,6 +387,31 @@ class RedoLogTests {
                 "SELECT * FROM sent"));
 
         assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT OR IGNORE INTO member VALUES(10)",
+                "INSERT INTO member VALUES(10)",
+                "DELETE FROM member WHERE who = 5",
+                "INSERT INTO badge VALUES(10)"
+            })
+    void aWriteWithoutEffectOrAForeignKeyAlsoUsesTheRows(String use) {
+        Client other = addFollower(post(
+                        "",
+                        "",
+                        "CREATE TABLE member(who INTEGER PRIMARY KEY)",
+                        "CREATE TABLE badge(who REFERENCES member)",
+                        onPost("INSERT INTO member SELECT who FROM follower")))
+                .run("DELETE FROM follower WHERE who = 10");
+        Client author = leader.client(BEGIN, POST);
+        author.ask(use);
+        CompletableFuture<String> waiting = leader.start(() -> author.ask("DELETE FROM gate"));
+        other.run("COMMIT");
+        waiting.join();
+
+        assertThat(author.run("COMMIT").rows("SELECT who FROM member")).isEqualTo("10 11");
     }
 
     @Test

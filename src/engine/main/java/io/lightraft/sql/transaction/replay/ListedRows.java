@@ -1,7 +1,7 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.transaction.rewrite.JsonRows;
+import io.lightraft.sql.transaction.rewrite.RowArrays;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,22 +37,22 @@ final class ListedRows {
         if (array.size() > 0 && array.size() + row.length + "[]".length() > Command.PART_BYTES && !spool(endArray())) {
             return false;
         }
-        mayHaveBlobs = mayHaveBlobs || JsonRows.mayHaveBlob(row);
+        mayHaveBlobs = mayHaveBlobs || RowArrays.mayHaveBlob(row);
         array.write(array.size() == 0 ? '[' : ',');
         array.writeBytes(row);
         return true;
     }
 
     /** Returns where a statement finds them. Empty if there are no rows, or the last array can't be spooled. */
-    Optional<JsonRows> finish() {
+    Optional<RowArrays> finish() {
         if (array.size() == 0) {
             return Optional.empty();
         }
         byte[] last = endArray();
         if (parts.isEmpty() && last.length <= MAX_INLINE_BYTES) {
-            return Optional.of(JsonRows.ofArray(last, mayHaveBlobs));
+            return Optional.of(RowArrays.ofArray(last, mayHaveBlobs));
         }
-        return spool(last) ? Optional.of(JsonRows.ofParts(command, mayHaveBlobs)) : Optional.empty();
+        return spool(last) ? Optional.of(RowArrays.ofParts(command, mayHaveBlobs)) : Optional.empty();
     }
 
     private byte[] endArray() {
@@ -63,10 +63,10 @@ final class ListedRows {
     }
 
     private boolean spool(byte[] json) {
-        if (json.length > (long) JsonRows.PARTS_PER_ARRAY * Command.PART_BYTES) {
+        if (json.length > (long) RowArrays.PARTS_PER_ARRAY * Command.PART_BYTES) {
             return false;
         }
-        int number = JsonRows.PARTS_PER_ARRAY * spooledArrays++;
+        int number = RowArrays.PARTS_PER_ARRAY * spooledArrays++;
         for (int from = 0; from < json.length; from += Command.PART_BYTES) {
             Optional<RowSpool.Slice> slice =
                     spool.add(Arrays.copyOfRange(json, from, Math.min(json.length, from + Command.PART_BYTES)));

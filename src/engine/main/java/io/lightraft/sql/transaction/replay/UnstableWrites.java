@@ -94,6 +94,7 @@ public final class UnstableWrites {
     private final Map<String, NavigableSet<Integer>> unfixed = new HashMap<>();
 
     private final Set<String> withUsedRowids = new HashSet<>();
+    private final Set<String> withInsertedRows = new HashSet<>();
 
     public boolean isEmpty() {
         return tablesOfTriggers.isEmpty() && guardedTables.isEmpty();
@@ -123,6 +124,7 @@ public final class UnstableWrites {
     public void add(int position, WrittenRows write, Map<String, Table> ofTriggers, Optional<FirstRun> run) {
         writes.put(position, write);
         withUsedRowids.addAll(write.plan().effects().dependsOnRowidsIn());
+        withInsertedRows.addAll(write.plan().effects().insertedByTriggers());
         ofTriggers.forEach((name, table) -> {
             tablesOfTriggers.merge(name, table, Table::and);
             unfixed.computeIfAbsent(name, first -> new TreeSet<>()).add(position);
@@ -198,6 +200,11 @@ public final class UnstableWrites {
         found.values()
                 .removeIf(write -> !write.plan().effects().numberedByTriggers().contains(table));
         return found;
+    }
+
+    /** Whether the triggers of any of them, even one that was rolled back, insert into a table. */
+    public boolean mayHaveInsertedInto(String table) {
+        return withInsertedRows.contains(table);
     }
 
     /** Notes that a client has used rowids in a table without pinning them. */

@@ -100,7 +100,7 @@ public final class ListedWrite {
 
     /** Returns the original, with the rows to list in its first results. A text that is not valid UTF-8 stays bytes. */
     public Statement returningRows() {
-        String results = JsonRows.encoded(columns.all()).stream()
+        String results = RowArrays.encoded(columns.all()).stream()
                 .map(array -> "iif(" + columns.areKnown() + ", CAST(" + array + " AS BLOB), NULL)")
                 .collect(Collectors.joining(", "));
         boolean hasReturning = write.returning < write.order();
@@ -116,7 +116,7 @@ public final class ListedWrite {
     /** Makes one JSON array of a row that {@link #returningRows} has returned. Empty if it can't be listed. */
     public Optional<byte[]> joined(List<@Nullable Object> returned) {
         ByteArrayOutputStream row = new ByteArrayOutputStream();
-        for (int result = 0; result * JsonRows.MAX_ARGUMENTS < columns.size(); result++) {
+        for (int result = 0; result * RowArrays.MAX_ARGUMENTS < columns.size(); result++) {
             if (!(returned.get(result) instanceof byte[] array)) {
                 return Optional.empty();
             }
@@ -128,7 +128,7 @@ public final class ListedWrite {
     }
 
     private static String decoded(int column, boolean mayBeBlob) {
-        return (mayBeBlob ? JsonRows.decoded("value", "[" + column + "]") : "value ->> " + column) + " AS "
+        return (mayBeBlob ? RowArrays.decoded("value", "[" + column + "]") : "value ->> " + column) + " AS "
                 + alias(column);
     }
 
@@ -137,7 +137,7 @@ public final class ListedWrite {
     }
 
     /** Returns the write, given the {@link #joined} rows in their order. */
-    public Statement of(JsonRows listed) {
+    public Statement of(RowArrays listed) {
         List<@Nullable Object> values = new ArrayList<>(given);
         values.add(listed.parameter());
         String results = IntStream.range(0, columns.size())

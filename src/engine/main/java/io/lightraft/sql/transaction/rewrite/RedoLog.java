@@ -158,7 +158,7 @@ public final class RedoLog {
     }
 
     /** Returns what takes the place of the write, given the captured changes and its result. */
-    public RecordedStatement of(RecordedStatement write, JsonRows changes, StatementResult answer) {
+    public RecordedStatement of(RecordedStatement write, RowArrays changes, StatementResult answer) {
         List<Trigger> triggers = new ArrayList<>();
         captured.stream().forEach(kind -> {
             String event = "INSTEAD OF INSERT ON " + SchemaOverlay.VIEW + " WHEN new.kind = " + kind;

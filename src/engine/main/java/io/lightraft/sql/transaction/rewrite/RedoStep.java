@@ -29,8 +29,8 @@ record RedoStep(List<String> values, String redo) {
                 reported.add(expression);
             }
             int index = reported.indexOf(expression);
-            int array = 1 + index / JsonRows.MAX_ARGUMENTS; // after the kind
-            return JsonRows.decoded("new.change", "[" + array + "][" + index % JsonRows.MAX_ARGUMENTS + "]");
+            int array = 1 + index / RowArrays.MAX_ARGUMENTS; // after the kind
+            return RowArrays.decoded("new.change", "[" + array + "][" + index % RowArrays.MAX_ARGUMENTS + "]");
         }
 
         /** Returns the row value for some columns of NEW or OLD. */
@@ -177,7 +177,7 @@ record RedoStep(List<String> values, String redo) {
     /** Returns the statement by which a trigger reports a change of this kind. */
     String report(int kind) {
         List<String> parts = new ArrayList<>(List.of(Integer.toString(kind)));
-        parts.addAll(JsonRows.encoded(values));
+        parts.addAll(RowArrays.encoded(values));
         return "SELECT %s(%s, CAST(json_array(%s) AS BLOB));"
                 .formatted(RedoCapture.NAME, parts.get(0), String.join(", ", parts));
     }

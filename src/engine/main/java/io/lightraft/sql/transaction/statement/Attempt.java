@@ -77,6 +77,8 @@ public final class Attempt {
     /** The tables in which a replay must repeat the writes before a position exactly, if the statement succeeds. */
     private final Map<String, Integer> shownWrites = new HashMap<>(0);
 
+    private LockSet guardsOfShownWrites = new LockSet();
+
     /** Whether it uses rows that a replay could write differently without anybody noticing. */
     private boolean needsChecks;
 
@@ -183,13 +185,21 @@ public final class Attempt {
         floating.stream()
                 .filter(name -> !record.unstable().numbering(name).isEmpty())
                 .forEach(record.unstable()::noteUsedRowids);
+        guardsOfShownWrites = guards;
         used.forEach(table -> shownWrites.put(table, record.nextPosition()));
         return Optional.empty();
     }
 
-    /** Like {@link #tablesUsed}, with the unstable tables whose keys it may read from their counters. */
+    /** Like {@link #tablesUsed}, with the unstable tables whose keys it may refer to, or read from their counters. */
     private Set<String> tablesShown() throws SQLException, TransactionEndedException {
         Set<String> tables = tablesUsed();
+        String target = request.text.head().countsRows() ? request.text.head().table() : null;
+        if (target != null && !request.text.head().verb().equals("DELETE")) {
+            planner().table(target).stream()
+                    .flatMap(table -> table.parents().stream())
+                    .filter(record.unstable()::mayHaveInsertedInto)
+                    .forEach(tables::add);
+        }
         if (tables.contains(WriteEffects.SEQUENCES)) {
             for (String name : record.unstable().tableNames()) {
                 if (planner()
@@ -530,12 +540,12 @@ public final class Attempt {
         return new Done(result);
     }
 
-    /** For a statement that has had no effect. */
+    /** For a statement that has had no effect. Even that may have told its client what the earlier triggers wrote. */
     void dropLocks() {
         if (record.locksRows()) {
             locks.drop();
+            locks.hold(guardsOfShownWrites);
             checks.clear();
-            shownWrites.clear();
         }
     }
 

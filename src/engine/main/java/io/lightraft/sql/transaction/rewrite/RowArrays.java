@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  *
  * @param arrays a query for the arrays in their order, with one parameter
  */
-public record JsonRows(String arrays, Object parameter, boolean mayHaveBlobs) {
+public record RowArrays(String arrays, Object parameter, boolean mayHaveBlobs) {
     /** The part numbers reserved for each JSON array, so that a large one can span several parts. */
     public static final int PARTS_PER_ARRAY = 64;
 
@@ -26,13 +26,13 @@ public record JsonRows(String arrays, Object parameter, boolean mayHaveBlobs) {
             FROM main.%1$s AS head WHERE number %% %2$d = 0 AND command = ? ORDER BY number\
             """.formatted(CommandParts.TABLE, PARTS_PER_ARRAY);
 
-    public static JsonRows ofArray(byte[] array, boolean mayHaveBlobs) {
-        return new JsonRows("SELECT ? AS bytes", array, mayHaveBlobs);
+    public static RowArrays ofArray(byte[] array, boolean mayHaveBlobs) {
+        return new RowArrays("SELECT ? AS bytes", array, mayHaveBlobs);
     }
 
     /** For arrays that are stored as the parts of a command. */
-    public static JsonRows ofParts(UUID command, boolean mayHaveBlobs) {
-        return new JsonRows(ARRAYS_OF_COMMAND, command.toString(), mayHaveBlobs);
+    public static RowArrays ofParts(UUID command, boolean mayHaveBlobs) {
+        return new RowArrays(ARRAYS_OF_COMMAND, command.toString(), mayHaveBlobs);
     }
 
     /** Whether a row may have a blob. Rows without any are read in half the time. */
@@ -58,15 +58,16 @@ public record JsonRows(String arrays, Object parameter, boolean mayHaveBlobs) {
             arrays.add(values.stream()
                     .skip(from)
                     .limit(MAX_ARGUMENTS)
-                    .map(JsonRows::encoded)
+                    .map(RowArrays::encoded)
                     .collect(Collectors.joining(", ", "json_array(", ")")));
         }
         return arrays;
     }
 
-    /** JSON has no blobs, so each becomes an array. A text that was computed as JSON must not become part of it. */
+    /** JSON has no blobs, so each becomes an array. A text that was computed as JSON must not become part of it, and SQLite would drop the sign of a zero. */
     private static String encoded(String value) {
-        return "CASE typeof(%1$s) WHEN 'blob' THEN json_array(hex(%1$s)) WHEN 'text' THEN %1$s || '' ELSE %1$s END"
+        return ("CASE typeof(%1$s) WHEN 'blob' THEN json_array(hex(%1$s)) WHEN 'text' THEN %1$s || ''"
+                        + " WHEN 'real' THEN iif(%1$s = 0 AND atan2(%1$s, -1) < 0, json('-0.0'), %1$s) ELSE %1$s END")
                 .formatted(value);
     }
 
