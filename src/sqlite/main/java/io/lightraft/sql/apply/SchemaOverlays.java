@@ -69,6 +69,8 @@ final class SchemaOverlays {
             continueAfter(changed.lastInsertRowid(), changed.rowsAffected());
         } else if (answer instanceof StatementResult.Rows rows) {
             continueAfter(rows.lastInsertRowid(), rows.rowsAffected());
+        } else {
+            throw new IllegalStateException("only a write that has succeeded can be stood in for: " + answer);
         }
         return answer;
     }
