@@ -79,14 +79,14 @@ final class SchemaOverlays {
         counts.continueAfterOwnWrites(new Counts(rowid, changes, changes));
     }
 
-    /** A new schema opens them anew, and would not see the writes that a full-text index still has in memory. */
+    /** A reload reopens them, and would miss the writes that a full-text index still has in memory. */
     private void flushVirtualTables() throws SQLException {
         counts.runSavepointStatement("SAVEPOINT _lightraft_overlay");
         counts.runSavepointStatement("RELEASE _lightraft_overlay");
     }
 
     /**
-     * Only after DDL does a rollback make SQLite open its virtual tables anew. A full-text index that has merely been read
+     * Only after DDL does a rollback make SQLite reopen its virtual tables. A full-text index that has only been read
      * since the reload would otherwise remember segments that are gone.
      */
     private void end() throws SQLException {
