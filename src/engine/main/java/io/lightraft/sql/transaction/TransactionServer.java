@@ -64,6 +64,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -149,7 +150,15 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             Watchdog watchdog,
             TransactionLimits limits,
             long minFreeBytes) {
-        this(replicator, machine, peers, watchdog, limits, minFreeBytes, TransactionTime.SYSTEM);
+        this(
+                replicator,
+                machine,
+                peers,
+                watchdog,
+                limits,
+                minFreeBytes,
+                TransactionTime.SYSTEM,
+                task -> DaemonThreads.create("shared-writer-" + machine.file().getFileName(), task));
         RepeatedTask.start(clock, () -> endOverdue(appenders), POLL_MILLIS, POLL_MILLIS);
     }
 
@@ -161,7 +170,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             Watchdog watchdog,
             TransactionLimits limits,
             long minFreeBytes,
-            TransactionTime time) {
+            TransactionTime time,
+            ThreadFactory writerThread) {
         this.time = time;
         stats = new TransactionStats(time);
         this.replicator = replicator;
@@ -172,14 +182,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         appenders = Executors.newCachedThreadPool(task -> thread(task, "long-commit-"));
         this.watchdog = watchdog;
         background = new BackgroundRequests(machine.analyzer(), watchdog);
-        connections = new TransactionConnections(machine, watchdog);
+        connections = new TransactionConnections(machine, watchdog, time);
         machine.onRowWritten(reservations::canBeLostIn, reservations::written);
         changes = new TableChanges(machine, () -> slots.taken() > 0);
         machine.beforeEachCommand(changes::willApply);
-        SharedWriter writer = new SharedWriter(
-                connections,
-                machine.writeGate(),
-                "shared-writer-" + machine.file().getFileName());
+        SharedWriter writer = new SharedWriter(connections, machine.writeGate(), writerThread);
         Supplier<GroupCheck> checks = () -> new GroupCheck(connections, reservations, stats, machine);
         services = new LeaderServices(
                 replicator,
@@ -388,11 +395,11 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 .filter(served -> served.transaction.state() instanceof Queued)
                 .count();
         // The COMMITs share one request for the lock, which is among the writers.
-        return writers + queuedForSharedWriter() + (int) Math.max(0, commits - 1);
+        return writers + services.writer().queueLength() + (int) Math.max(0, commits - 1);
     }
 
-    int queuedForSharedWriter() {
-        return services.writer().queueLength();
+    SharedWriter sharedWriter() {
+        return services.writer();
     }
 
     /** Describes the transactions for operators, without holding any of them up. */
@@ -507,7 +514,10 @@ public final class TransactionServer implements FileUser, AutoCloseable {
      */
     void endOverdue(Executor slowWork) {
         long now = time.nanoTime();
-        overdue.endAmong(open.values(), now, slowWork);
+        List<ServedTransaction> oldestFirst = open.values().stream()
+                .sorted(Comparator.comparingLong(served -> served.startNanos - now))
+                .toList();
+        overdue.endAmong(oldestFirst, now, slowWork);
         open.values().removeIf(served -> isForgettable(served, now));
         synchronized (answered) {
             Iterator<ServedTransaction> oldest = answered.values().iterator();

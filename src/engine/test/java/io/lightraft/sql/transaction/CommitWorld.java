@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.NodeRole;
@@ -93,8 +94,15 @@ final class CommitWorld
         watchdog = new Watchdog(cluster);
         readers = new ReaderPool(home, watchdog, 1);
         fates = new LocalTransactionFates(NodeId.of(0), readers);
-        server =
-                new TransactionServer(this, cluster, SingleNode.NO_PEERS, watchdog, TransactionLimits.DEFAULT, 0, this);
+        server = new TransactionServer(
+                this,
+                cluster,
+                SingleNode.NO_PEERS,
+                watchdog,
+                TransactionLimits.DEFAULT,
+                0,
+                this,
+                task -> DaemonThreads.create("shared-writer", task));
         commit(CommandCodec.encode(new Command.Write(List.of(Statement.of("CREATE TABLE t(x)")), Command.Mode.EACH)));
         deliver();
     }

@@ -12,6 +12,7 @@ import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.replay.RecordServices;
 import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.SharedPlans;
@@ -49,7 +50,7 @@ class CommittedReadTests {
         leader.create(
                 "CREATE TABLE own(v)", "CREATE TABLE quiet(v)", "CREATE TABLE busy(v)", "INSERT INTO quiet VALUES(1)");
         watchdog = new Watchdog(leader.machine);
-        connections = new TransactionConnections(leader.machine, watchdog);
+        connections = new TransactionConnections(leader.machine, watchdog, TransactionTime.SYSTEM);
         TableChanges changes = new TableChanges(leader.machine, () -> true);
         leader.machine.beforeEachCommand(changes::willApply);
         RowLocks locks = new RowLocks();

@@ -1,5 +1,7 @@
 package io.lightraft.sql.transaction;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lightraft.Seeds;
 import io.lightraft.sql.transaction.Script.Mode;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,25 +46,49 @@ class GeneratedTransactionTests {
     @ParameterizedTest
     @MethodSource("subjects")
     void readCommittedTransactionsLoseNoUpdateAndNeverConflict(Subject subject) throws SQLException {
-        playSeeds(subject, 25, seed -> Collections.nCopies(3 + (int) (seed % 3), Mode.READ_COMMITTED));
+        playSeeds(subject, 25, GeneratedTransactionTests::readCommittedSessions);
     }
 
     @ParameterizedTest
     @MethodSource("subjects")
     void noUpdateIsLostBesideOtherModes(Subject subject) throws SQLException {
-        playSeeds(
-                subject,
-                12,
-                seed -> List.of(
-                        Mode.READ_COMMITTED, Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.values()[(int) (seed % 4)]));
+        playSeeds(subject, 12, GeneratedTransactionTests::mixedSessions);
+    }
+
+    @Test
+    void theSameSeedGivesTheSameHistory() throws SQLException {
+        for (long seed : Seeds.upTo(100)) {
+            Subject subject = Subject.ALL.get((int) (seed % Subject.ALL.size()));
+            Script script = script(subject, seed % 3 == 0 ? mixedSessions(seed) : readCommittedSessions(seed), seed);
+
+            assertThat(historyOf(script)).as("%s, seed %d", subject, seed).isEqualTo(historyOf(script));
+        }
+    }
+
+    /** Messages name transactions by their random ids. */
+    private String historyOf(Script script) throws SQLException {
+        try (ScriptPlayer player = new ScriptPlayer(script, directory.resolve(UUID.randomUUID() + ".sqlite"))) {
+            player.play();
+            return String.join("\n", player.history()).replaceAll("\\p{XDigit}{8}-[-\\p{XDigit}]{27}", "ID");
+        }
+    }
+
+    static List<Mode> readCommittedSessions(long seed) {
+        return Collections.nCopies(3 + (int) (seed % 3), Mode.READ_COMMITTED);
+    }
+
+    private static List<Mode> mixedSessions(long seed) {
+        return List.of(Mode.READ_COMMITTED, Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.values()[(int) (seed % 4)]);
+    }
+
+    static Script script(Subject subject, List<Mode> sessions, long seed) {
+        Random random = new Random(new Random(seed).nextLong() + subject.name().hashCode());
+        return Script.generate(subject, sessions, TURNS, random);
     }
 
     private void playSeeds(Subject subject, int count, LongFunction<List<Mode>> sessions) throws SQLException {
         for (long seed : Seeds.upTo(count)) {
-            Random random =
-                    new Random(new Random(seed).nextLong() + subject.name().hashCode());
-            Script script = Script.generate(subject, sessions.apply(seed), TURNS, random);
-            Optional<Failure> failure = play(script);
+            Optional<Failure> failure = play(script(subject, sessions.apply(seed), seed));
             if (failure.isPresent()) {
                 Failure shown = Boolean.getBoolean("shrink") ? shrink(failure.get()) : failure.get();
                 System.out.printf(

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -129,6 +128,10 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         }
     }
 
+    boolean isAutoCommitWithRowLocks(int session) {
+        return open.get(session).start == Start.AUTO_COMMIT && !isSerializable(session);
+    }
+
     private boolean isSerializable(int session) {
         return setting.script.sessions().get(session) != Mode.READ_COMMITTED;
     }
@@ -142,23 +145,23 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         return run(exchange).commit(exchange.session, Answer.OK);
     }
 
-    /** Whether an auto-commit statement has that answer in this state, and changes nothing. */
-    boolean endsWithoutEffect(Exchange exchange) {
-        try {
-            return open.get(exchange.session).start == Start.AUTO_COMMIT
-                    && autoCommit(exchange).committed.equals(committed);
-        } catch (AssertionError otherAnswer) {
-            return false;
+    /**
+     * Like {@link #after}, for an auto-commit statement under READ COMMITTED whose commit had to wait.
+     *
+     * @param earlier the state on which the statement ran
+     */
+    Model afterRunOn(Model earlier, Exchange exchange) {
+        int session = exchange.session;
+        Effect effect = setting.reference.run(exchange.sql, earlier.committed, false);
+        if (exchange.endsTransaction()
+                || (exchange.answer.startsWith(VIOLATION) && !effect.answer().startsWith(VIOLATION))) {
+            return after(exchange);
         }
-    }
-
-    /** Runs an auto-commit statement under READ COMMITTED whose commit is still to come. Empty for other exchanges. */
-    Optional<Model> beforeCommitOf(Exchange exchange) {
-        boolean commitsLater = open.get(exchange.session).start == Start.AUTO_COMMIT
-                && setting.script.sessions().get(exchange.session) == Mode.READ_COMMITTED
-                && !exchange.endsTransaction()
-                && !exchange.answer.startsWith(Answer.FAILED);
-        return commitsLater ? Optional.of(run(exchange)) : Optional.empty();
+        Open transaction = open.get(session).noting(exchange);
+        Model ran = new Model(setting, earlier.committed, Map.of(session, transaction), keys).run(exchange);
+        return new Model(setting, committed, open, ran.keys)
+                .with(session, ran.open.get(session))
+                .after(new Exchange(session, Sql.of("COMMIT"), Answer.OK));
     }
 
     /** One that has only read may have seen an earlier state, which {@link SerializabilityTests} checks. */

@@ -13,6 +13,7 @@ import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.statement.Finding;
 import io.lightraft.sql.transaction.statement.Outcome;
 import io.lightraft.sql.transaction.statement.Rehearsal;
@@ -173,7 +174,7 @@ class RehearsalTests {
         Duration minute = Duration.ofMinutes(1);
         try (ScriptedLeader leader = leader("leader");
                 Watchdog watchdog = new Watchdog(leader.machine, () -> 0)) {
-            TransactionConnections pool = new TransactionConnections(leader.machine, watchdog);
+            TransactionConnections pool = new TransactionConnections(leader.machine, watchdog, TransactionTime.SYSTEM);
             for (String sql : SUCCEEDING) {
                 boolean isPlain = !sql.contains("'name'");
                 assertThat(isRehearsed(pool, sql, minute, Long.MAX_VALUE))

@@ -10,8 +10,9 @@ import java.util.Random;
  * Generated turns of several sessions. Any part of a script is a script too, as a turn that doesn't fit is skipped.
  *
  * @param sessions the mode of each
+ * @param seed for the {@link Scheduler}
  */
-record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns) {
+record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, long seed) {
 
     enum Mode {
         READ_COMMITTED("BEGIN ISOLATION LEVEL READ COMMITTED"),
@@ -79,7 +80,7 @@ record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns) {
                 turns.add(new Send(session, random.nextInt(4) == 0 ? Start.AUTO_COMMIT : start, sql));
             }
         }
-        return new Script(schema, sessions, turns);
+        return new Script(schema, sessions, turns, random.nextLong());
     }
 
     /** Whether nothing but a deadlock or a new term may end a transaction. Other modes ignore row locks. */
@@ -90,6 +91,6 @@ record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns) {
     Script without(int from, int to) {
         List<Turn> rest = new ArrayList<>(turns);
         rest.subList(from, Math.min(to, rest.size())).clear();
-        return new Script(schema, sessions, rest);
+        return new Script(schema, sessions, rest, seed);
     }
 }

@@ -2,7 +2,10 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.transaction.Model.Exchange;
+import io.lightraft.sql.transaction.Reference.RowId;
 import io.lightraft.sql.transaction.Script.End;
 import io.lightraft.sql.transaction.Script.Event;
 import io.lightraft.sql.transaction.Script.Mode;
@@ -11,6 +14,7 @@ import io.lightraft.sql.transaction.Script.Start;
 import io.lightraft.sql.transaction.Script.Turn;
 import io.lightraft.sql.transaction.Subject.Definition;
 import io.lightraft.sql.transaction.Subject.Sql;
+import io.lightraft.sql.transaction.report.TransactionReport;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,50 +23,66 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/**
- * Plays a {@link Script} on a leader whose clock stands still, and checks every answer against the {@link Model}. Requests
- * that wake up together race, so their answers must fit the model in some order. It keeps all states that fit so far.
- */
+/** Plays a {@link Script} under a {@link Scheduler}, and checks each answer against the {@link Model} as it comes. */
 final class ScriptPlayer implements AutoCloseable {
 
     static final String WAITS = " => waits";
 
     private record Request(Sql sql, CompletableFuture<String> answer) {}
 
+    /** An auto-commit statement that has run on that state, and waits for its commit. */
+    private record Run(UUID transaction, Model state) {}
+
     private final Script script;
     private final ScriptedLeader leader;
+    private final Scheduler scheduler;
     private final Reference reference;
     private final List<Client> clients = new ArrayList<>();
     private final Map<Integer, Request> unanswered = new LinkedHashMap<>();
-    private final Map<Integer, List<Model>> statesWhileWaiting = new HashMap<>();
+    private final Map<Integer, Run> uncommitted = new HashMap<>();
+
+    /** For the sessions that check what their write's triggers did: the rows that were committed at that write. */
+    private final Map<Integer, Map<RowId, String>> checking = new HashMap<>();
 
     private final List<String> history = new ArrayList<>();
-    private List<Model> models;
+    private Model model;
     private long passes;
+
+    /** The state at the last comparison of all tables. */
+    private int comparedEntries;
+
+    private Map<RowId, String> comparedRows = Map.of();
 
     ScriptPlayer(Script script, Path file) throws SQLException {
         this.script = script;
         reference =
                 new Reference(script.schema().stream().map(Definition::plain).toList());
-        models = List.of(Model.of(script, reference));
+        model = Model.of(script, reference);
         leader = new ScriptedLeader(file);
-        leader.time.stop();
         script.schema().forEach(definition -> history.add("setup: " + definition.sent()));
         leader.client("BEGIN IMMEDIATE")
                 .run(script.schema().stream().map(Definition::sent).toArray(String[]::new))
                 .run("COMMIT");
         for (Mode mode : script.sessions()) {
             Client client = new Client(clients.size() % 2 == 0 ? leader.database : leader.follower);
+            String name = nameOf(clients.size());
+            client.session.usedBy(() -> name);
             if (mode == Mode.READ_COMMITTED) {
                 client.run("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED");
             }
             clients.add(client.waitAtMost(Duration.ofMinutes(10)));
         }
         history.add("# the sessions' modes, also for auto-commit: " + script.sessions());
+        scheduler = new Scheduler(leader, script.seed());
+    }
+
+    private static String nameOf(int session) {
+        return Integer.toString(session);
     }
 
     /** What was sent and answered, in the notation of a {@link Schedule}. */
@@ -95,20 +115,21 @@ final class ScriptPlayer implements AutoCloseable {
             send(end.session(), Sql.of(end.sql()));
         } else if (turn == Event.NEW_TERM) {
             history.add("leader: .reelect");
-            update(Model::allowingConflicts);
+            model = model.allowingConflicts();
             leader.log.beginNextTerm();
-            leader.server.endOverdue(Runnable::run);
-            leader.settle();
-            collect();
+            scheduler.endOverdue();
+            settle();
         } else if (turn == Event.GROUP_COMMIT && isQuiet()) {
             commitTogether();
         } else if (turn == Event.EMPTY_ENTRY && isQuiet()) {
             history.add("# an empty entry is applied");
-            leader.park();
+            leader.log.propose(CommandCodec.encode(Command.Write.EMPTY), Duration.ZERO);
+            settle();
         } else if (turn == Event.EMPTY_ENTRY && script.isFreeOfConflicts()) {
             history.add("leader: .advance 0.1s"); // idle transactions then give up their guards
-            leader.advance(Duration.ofMillis(100));
-            collect();
+            leader.time.advance(Duration.ofMillis(100));
+            scheduler.endOverdue();
+            settle();
         }
     }
 
@@ -128,164 +149,144 @@ final class ScriptPlayer implements AutoCloseable {
         if (start != Start.AUTO_COMMIT) {
             prepare(session, mode.begin);
         }
-        update(model -> model.begin(session, start));
+        model = model.begin(session, start);
         return true;
     }
 
+    /** Runs a statement that the model doesn't know, and that waits for nobody. */
     private void prepare(int session, String sql) {
         history.add(session + ": " + sql);
-        clients.get(session).run(sql);
+        CompletableFuture<Client> done =
+                scheduler.start(nameOf(session), () -> clients.get(session).run(sql));
+        while (!done.isDone()) {
+            assertThat(scheduler.step()).as("%s waits for nobody", sql).isTrue();
+        }
+        done.join();
     }
 
     private void send(int session, Sql sql) {
-        Request request =
-                new Request(sql, leader.start(() -> clients.get(session).askBriefly(sql.sent())));
-        history.add(session + ": " + sql + (request.answer.isDone() ? " => " + request.answer.join() : WAITS));
-        List<Integer> earlier = List.copyOf(unanswered.keySet());
-        unanswered.put(session, request);
-        collect(earlier);
-        if (idleTransactions().contains(session)) {
-            sql.next().ifPresent(check -> send(session, check));
-        }
+        start(session, sql);
+        settle();
+    }
+
+    private void start(int session, Sql sql) {
+        history.add(session + ": " + sql + WAITS);
+        unanswered.put(
+                session,
+                new Request(
+                        sql,
+                        scheduler.start(
+                                nameOf(session), () -> clients.get(session).askBriefly(sql.sent()))));
     }
 
     private void commitTogether() {
         history.add("# these commit together: " + idleTransactions());
-        leader.log.pauseLocks(true);
-        for (int session : idleTransactions()) {
-            history.add(session + ": COMMIT");
-            unanswered.put(
-                    session,
-                    new Request(
-                            Sql.of("COMMIT"),
-                            leader.enqueue(() -> clients.get(session).askBriefly("COMMIT"))));
-        }
-        leader.log.pauseLocks(false);
-        leader.awaitUntil(() -> unanswered.values().stream().allMatch(request -> request.answer.isDone()));
-        collect();
+        idleTransactions().forEach(session -> start(session, Sql.of("COMMIT")));
+        settle();
     }
 
-    private void collect() {
-        collect(List.copyOf(unanswered.keySet()));
-    }
-
-    /** @param unreported the sessions whose answers are not in the history yet */
-    private void collect(List<Integer> unreported) {
-        List<Exchange> answered = new ArrayList<>();
-        unanswered.forEach((session, request) -> {
-            if (request.answer.isDone()) {
-                answered.add(new Exchange(session, request.sql, request.answer.join()));
+    /** Lets the requests run until each is answered, or waits for a client that is doing nothing. */
+    private void settle() {
+        int requests = unanswered.size();
+        int victims = 0;
+        do {
+            notePasses();
+            for (Optional<Exchange> next = nextAnswer(); next.isPresent(); next = nextAnswer()) {
+                victims += next.get().isDeadlock() ? 1 : 0;
+                accept(next.get());
             }
-        });
-        answered.stream()
-                .filter(exchange -> unreported.contains(exchange.session()))
-                .forEach(exchange -> history.add(exchange.session() + ": => " + exchange.answer()));
-        if (script.isFreeOfConflicts() && !answered.isEmpty()) {
-            assertThat(answered.stream().filter(Exchange::isDeadlock).count())
+            List.copyOf(unanswered.keySet()).forEach(this::noteRun);
+        } while (scheduler.step());
+        compareContent();
+        if (script.isFreeOfConflicts() && victims > 0) {
+            assertThat(victims)
                     .as("victims of a deadlock, which needs a waiter that survives")
-                    .isLessThan(unanswered.size());
-        }
-        answered.forEach(exchange -> unanswered.remove(exchange.session()));
-        boolean isUndisturbed =
-                answered.size() == 1 && !unreported.contains(answered.get(0).session());
-        answered.replaceAll(exchange -> isUndisturbed ? exchange : unlessOvertaken(exchange));
-        check(answered);
-        statesWhileWaiting.keySet().retainAll(unanswered.keySet());
-        for (int session : unanswered.keySet()) {
-            statesWhileWaiting
-                    .computeIfAbsent(session, first -> new ArrayList<>())
-                    .addAll(models);
-        }
-
-        for (Exchange exchange : answered) {
-            Client client = clients.get(exchange.session());
-            if (exchange.endsTransaction() && client.isInTransaction()) {
-                history.add(exchange.session() + ": ROLLBACK");
-                leader.start(() -> client.ask("ROLLBACK")).join();
-                collect();
-            }
+                    .isLessThan(requests);
         }
     }
 
-    /** A COMMIT between a write and its check changes what its triggers do. The model doesn't follow that. */
-    private Exchange unlessOvertaken(Exchange exchange) {
-        return exchange.sql().check().isPresent()
-                        && !exchange.endsTransaction()
-                        && clients.get(exchange.session()).isInTransaction()
-                ? new Exchange(exchange.session(), Sql.of("ROLLBACK"), Answer.OK)
-                : exchange;
-    }
-
-    private void check(List<Exchange> answered) {
+    private void notePasses() {
         long passesNow = leader.server.rowLocks().passes();
         if (passesNow > passes) {
             passes = passesNow;
             history.add("# a guard or a lock on unknown rows has given way");
-            update(Model::allowingConflicts);
-        }
-        String content = reference.content(leader.client()::askBriefly);
-        List<Model> fitting = new ArrayList<>();
-        List<AssertionError> mismatches = new ArrayList<>();
-        models.forEach(model -> tryEveryOrder(model, answered, content, fitting, mismatches));
-        if (fitting.isEmpty()) {
-            List<Exchange> late =
-                    answered.stream().map(this::unlessAnsweredEarlier).toList();
-            models.forEach(model -> tryEveryOrder(model, late, content, fitting, mismatches));
-        }
-        if (fitting.isEmpty()) {
-            mismatches.stream().skip(1).limit(5).forEach(mismatches.get(0)::addSuppressed);
-            throw mismatches.get(0);
-        }
-        models = fitting;
-    }
-
-    /** An auto-commit write without effect may have run at any time while it waited, and then waited for the write lock. */
-    private Exchange unlessAnsweredEarlier(Exchange exchange) {
-        boolean fitsEarlier = statesWhileWaiting.getOrDefault(exchange.session(), List.of()).stream()
-                .anyMatch(model -> model.endsWithoutEffect(exchange));
-        return fitsEarlier ? new Exchange(exchange.session(), Sql.of("ROLLBACK"), Answer.OK) : exchange;
-    }
-
-    private static void tryEveryOrder(
-            Model model, List<Exchange> left, String content, List<Model> fitting, List<AssertionError> mismatches) {
-        if (left.isEmpty()) {
-            try {
-                Model last = model.showing(content);
-                if (!fitting.contains(last)) {
-                    fitting.add(last);
-                }
-            } catch (AssertionError mismatch) {
-                mismatches.add(mismatch);
-            }
-        }
-        for (Exchange next : left) {
-            List<Exchange> rest =
-                    left.stream().filter(other -> !other.equals(next)).toList();
-            try {
-                tryEveryOrder(model.after(next), rest, content, fitting, mismatches);
-            } catch (AssertionError mismatch) {
-                mismatches.add(mismatch);
-            }
-            try {
-                if (!rest
-                        .isEmpty()) { // it may have read before their commits, and waited for the write lock after that
-                    List<Exchange> withCommit = new ArrayList<>(rest);
-                    withCommit.add(new Exchange(next.session(), Sql.of("COMMIT"), Answer.OK));
-                    model.beforeCommitOf(next)
-                            .ifPresent(ran -> tryEveryOrder(ran, withCommit, content, fitting, mismatches));
-                }
-            } catch (AssertionError mismatch) {
-                mismatches.add(mismatch);
-            }
+            model = model.allowingConflicts();
         }
     }
 
-    private void update(UnaryOperator<Model> change) {
-        models = models.stream().map(change).toList();
+    private Optional<Exchange> nextAnswer() {
+        return unanswered.entrySet().stream()
+                .filter(request -> request.getValue().answer.isDone())
+                .findFirst()
+                .map(request -> new Exchange(
+                        request.getKey(),
+                        request.getValue().sql,
+                        request.getValue().answer.join()));
+    }
+
+    /** Others may commit between an auto-commit statement and its own commit. A retry is another transaction. */
+    private void noteRun(int session) {
+        if (!model.isAutoCommitWithRowLocks(session)) {
+            return;
+        }
+        Optional<TransactionReport.Transaction> open = scheduler.transactionOf(nameOf(session));
+        Run known = uncommitted.get(session);
+        if (known != null
+                && open.filter(one -> !one.id().equals(known.transaction)).isPresent()) {
+            uncommitted.remove(session);
+        }
+        open.filter(one -> one.state() == TransactionReport.State.COMMITTING)
+                .ifPresent(one -> uncommitted.putIfAbsent(session, new Run(one.id(), model)));
+    }
+
+    private void accept(Exchange exchange) {
+        int session = exchange.session();
+        unanswered.remove(session);
+        noteAnswer(exchange);
+        Run run = uncommitted.remove(session);
+        Map<RowId, String> committedAtWrite = checking.remove(session);
+        // A COMMIT between a write and its check changes what its triggers do. The model doesn't follow that.
+        boolean isOvertaken = committedAtWrite != null && !committedAtWrite.equals(model.committed());
+        if (isOvertaken) {
+            model = model.after(new Exchange(session, Sql.of("ROLLBACK"), Answer.OK));
+        } else {
+            model = run == null ? model.after(exchange) : model.afterRunOn(run.state, exchange);
+        }
+        if (!scheduler.isAnswerDue()) {
+            compareContent();
+        }
+        if (!clients.get(session).isInTransaction()) {
+            return;
+        }
+        if (isOvertaken || exchange.endsTransaction()) {
+            prepare(session, "ROLLBACK");
+        } else if (exchange.sql().next().isPresent()) {
+            checking.put(session, model.committed());
+            start(session, exchange.sql().next().get());
+        }
+    }
+
+    private void noteAnswer(Exchange exchange) {
+        int last = history.size() - 1;
+        String request = exchange.session() + ": " + exchange.sql();
+        if (history.get(last).equals(request + WAITS)) {
+            history.set(last, request + " => " + exchange.answer());
+        } else {
+            history.add(exchange.session() + ": => " + exchange.answer());
+        }
+    }
+
+    private void compareContent() {
+        if (comparedEntries != leader.log.appliedCount() || !comparedRows.equals(model.committed())) {
+            model = model.showing(reference.content(leader.client()::askBriefly));
+            comparedEntries = leader.log.appliedCount();
+            comparedRows = model.committed();
+        }
     }
 
     @Override
     public void close() throws SQLException {
+        scheduler.close();
         leader.close();
         reference.close();
     }

@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.common.DaemonThreads;
 import io.lightraft.common.NodeId;
 import io.lightraft.node.api.state.StateMachine;
 import io.lightraft.raft.api.ConfState;
@@ -58,6 +59,9 @@ final class ScriptedLeader implements AutoCloseable {
     private final Semaphore changes = new Semaphore(0);
     final ScriptedTime time = new ScriptedTime(changes::release);
 
+    /** Is taken while the shared writer's thread must not start. */
+    private final Semaphore writerMayStart = new Semaphore(1);
+
     /** The requests from {@link #start} that have no answer yet. */
     private final List<Request> started = new ArrayList<>();
 
@@ -78,9 +82,23 @@ final class ScriptedLeader implements AutoCloseable {
                 .join();
         watchdog = new Watchdog(machine, () -> nativeBytes.getAsLong());
         readers = new ReaderPool(machine, watchdog, 2);
-        server = new TransactionServer(log, machine, SingleNode.NO_PEERS, watchdog, limits, 0, time);
+        server = new TransactionServer(
+                log, machine, SingleNode.NO_PEERS, watchdog, limits, 0, time, this::newWriterThread);
         database = engine(NodeId.of(0), new RequestLog(Duration.ZERO));
         follower = follower(new RequestLog(Duration.ZERO));
+    }
+
+    private Thread newWriterThread(Runnable loop) {
+        return DaemonThreads.create("shared-writer", () -> {
+            writerMayStart.acquireUninterruptibly();
+            loop.run();
+        });
+    }
+
+    /** Stops its own threads before its first transaction, so that a {@link Scheduler} can do their work. */
+    void stopThreads() {
+        writerMayStart.acquireUninterruptibly();
+        log.stopThread();
     }
 
     /** Returns another {@link #follower}, whose requests go into that log. */
@@ -214,7 +232,8 @@ final class ScriptedLeader implements AutoCloseable {
                 .filter(one -> one.state() != TransactionReport.State.COMMITTING || one.waitsFor() != null)
                 .count();
         // The shared writer, too, lets another take the lock before it wakes those whose statements it has run.
-        boolean noTurnIsOver = countWaits(WaitReason.SHARED_WRITER) <= server.queuedForSharedWriter();
+        boolean noTurnIsOver =
+                countWaits(WaitReason.SHARED_WRITER) <= server.sharedWriter().queueLength();
         return (server.stats().isLocked() && noTurnIsOver && open + log.waitingWrites() == started.size())
                 || countWaits(WaitReason.ROW_LOCK) == started.size();
     }
@@ -263,6 +282,7 @@ final class ScriptedLeader implements AutoCloseable {
     @Override
     public void close() {
         committers.shutdownNow();
+        writerMayStart.release();
         server.close();
         log.close();
         readers.close();

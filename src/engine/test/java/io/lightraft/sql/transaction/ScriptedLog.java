@@ -12,7 +12,6 @@ import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
-import io.lightraft.sql.transaction.protocol.TransactionTime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
 
     private final SqliteStateMachine machine;
     private final List<ReplicaStatus.MemberStatus> unreachable = new CopyOnWriteArrayList<>();
-    private final TransactionTime time;
+    private final ScriptedTime time;
     private final Runnable onChange;
     private final Log numbering;
     private final ExecutorService loop = Executors.newSingleThreadExecutor();
@@ -66,7 +65,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     private volatile boolean deposed;
 
     /** @param onChange runs after entries were appended */
-    ScriptedLog(SqliteStateMachine machine, TransactionTime time, Runnable onChange) {
+    ScriptedLog(SqliteStateMachine machine, ScriptedTime time, Runnable onChange) {
         this.time = time;
         this.machine = machine;
         this.onChange = onChange;
@@ -144,7 +143,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     }
 
     private synchronized CompletableFuture<List<StatementResult>> append(byte[] command) {
-        CompletableFuture<List<StatementResult>> result = new CompletableFuture<>();
+        CompletableFuture<List<StatementResult>> result = time.newFuture();
         entries.add(numbering.entry(command));
         results.add(result);
         advanceLater();
@@ -173,6 +172,17 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         onChange.run();
     }
 
+    /** After {@link #stopThread}: applies one entry, or else serves those who wait for the lock. False if neither is due. */
+    boolean step() {
+        int next = appliedCount();
+        if (unappliedCount() > 0) {
+            apply(List.of(entries.get(next)), List.of(results.get(next)));
+            return true;
+        }
+        int waiting = waiters.size();
+        return grantLock() || waiters.size() < waiting;
+    }
+
     private void apply(List<CommittedEntry> batch, List<CompletableFuture<List<StatementResult>>> waiting) {
         try {
             List<List<StatementResult>> done = machine.apply(batch);
@@ -187,7 +197,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         }
     }
 
-    private void grantLock() {
+    private boolean grantLock() {
         CompletableFuture<WriteLock<List<StatementResult>>> request;
         Lock granted = new Lock();
         synchronized (this) {
@@ -196,19 +206,19 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
                 propose(write.command, Duration.ZERO).thenAccept(write.answer::complete);
             }
             if (locksPaused || isLocked() || unappliedCount() > 0 || waiters.isEmpty()) {
-                return;
+                return false;
             }
             request = ((LockRequest) waiters.remove()).answer;
             holder = granted;
         }
         request.complete(granted);
+        return true;
     }
 
     @Override
     public synchronized CompletableFuture<List<StatementResult>> propose(byte[] command, Duration timeout) {
         if (isLocked()) {
-            WaitingWrite write =
-                    new WaitingWrite(command, RequestDeadline.in(timeout, time), new CompletableFuture<>());
+            WaitingWrite write = new WaitingWrite(command, RequestDeadline.in(timeout, time), time.newFuture());
             waiters.add(write);
             advanceLater();
             return write.answer;
@@ -324,9 +334,13 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
         }
     }
 
-    /** Waits for the entries that are being applied, as the caller closes the database next. */
     @Override
     public void close() {
+        stopThread();
+    }
+
+    /** Waits for the entries that are being applied, as the caller may close the database next. */
+    void stopThread() {
         synchronized (this) {
             loop.shutdown();
         }

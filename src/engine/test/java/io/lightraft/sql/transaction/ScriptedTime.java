@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** A leader's clock that shows which threads wait on it. It follows the system's until a test stops it. Thread-safe. */
@@ -17,9 +18,18 @@ final class ScriptedTime implements TransactionTime {
     /** One call of {@link #await}. */
     record Wait(CompletableFuture<?> awaited, long deadlineNanos, CompletableFuture<Void> expired) {}
 
+    /** Decides when a thread that waits may continue. */
+    interface Turns {
+        void yieldUntil(CompletableFuture<?> woken) throws InterruptedException;
+
+        long nextSeed();
+    }
+
     private final Runnable onWait;
     private final Map<Thread, Wait> waits = new ConcurrentHashMap<>();
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
+
+    private volatile Optional<Turns> turns = Optional.empty();
 
     ScriptedTime(Runnable onWait) {
         this.onWait = onWait;
@@ -28,6 +38,25 @@ final class ScriptedTime implements TransactionTime {
     /** From now on, time passes only through {@link #advance}. */
     void stop() {
         stoppedAt = OptionalLong.of(nanoTime());
+    }
+
+    /** Stops the clock, and leaves all waits and random numbers to a {@link Scheduler}. */
+    void handTo(Turns scheduler) {
+        stop();
+        turns = Optional.of(scheduler);
+    }
+
+    /** Returns a future whose callers wait on this clock once a {@link Scheduler} has it, as it must know all waits. */
+    <T> CompletableFuture<T> newFuture() {
+        return new CompletableFuture<>() {
+            @Override
+            public T get(long timeout, TimeUnit unit)
+                    throws InterruptedException, ExecutionException, TimeoutException {
+                return turns.isPresent()
+                        ? await(thenApply(value -> value), unit.toNanos(timeout))
+                        : super.get(timeout, unit);
+            }
+        };
     }
 
     void advance(Duration duration) {
@@ -58,7 +87,20 @@ final class ScriptedTime implements TransactionTime {
 
     @Override
     public void pause(long nanos) {
-        SYSTEM.pause(nanos);
+        if (turns.isEmpty()) {
+            SYSTEM.pause(nanos);
+            return;
+        }
+        try {
+            turns.get().yieldUntil(CompletableFuture.completedFuture(null));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public long nextSeed() {
+        return turns.map(Turns::nextSeed).orElseGet(SYSTEM::nextSeed);
     }
 
     @Override
@@ -72,7 +114,11 @@ final class ScriptedTime implements TransactionTime {
             if (stoppedAt.isEmpty()) {
                 return SYSTEM.await(future, nanos);
             }
-            CompletableFuture.anyOf(future, wait.expired).get();
+            CompletableFuture<?> woken = CompletableFuture.anyOf(future, wait.expired);
+            if (turns.isPresent() && !woken.isDone()) {
+                turns.get().yieldUntil(woken);
+            }
+            woken.get();
             return SYSTEM.await(future, 0);
         } finally {
             waits.remove(Thread.currentThread());

@@ -61,7 +61,7 @@ public final class GroupCheck {
     /** Under older rules, or if the schema has keys that only the apply worker's COMMIT checks. */
     private final boolean oneByOne;
 
-    private final WorkLimit limit = WorkLimit.ofCpu(MAX_STEPS);
+    private final WorkLimit limit;
     private final List<Passed> passed = new ArrayList<>();
     private @Nullable TransactionConnection connection;
     private long bytes;
@@ -74,6 +74,7 @@ public final class GroupCheck {
         this.connections = connections;
         this.reservations = reservations;
         this.stats = stats;
+        limit = WorkLimit.ofCpu(MAX_STEPS, connections.time());
         base = machine.lastSqlIndex();
         oneByOne = !machine.allowsGroupCommit();
     }

@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction.connection;
 
-import io.lightraft.common.DaemonThreads;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.connection.WriteGate;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -155,10 +155,10 @@ public final class SharedWriter implements AutoCloseable {
 
     private @Nullable Contents contents;
 
-    public SharedWriter(TransactionConnections connections, WriteGate gate, String name) {
+    public SharedWriter(TransactionConnections connections, WriteGate gate, ThreadFactory threads) {
         this.connections = connections;
         this.gate = gate;
-        thread = DaemonThreads.create(name, this::loop);
+        thread = threads.newThread(this::loop);
         gate.onWanted(this::leaveIfWanted);
     }
 
@@ -231,6 +231,25 @@ public final class SharedWriter implements AutoCloseable {
     public void runHereOrFirst(Runnable task) {
         if (!tryRunHere(afterParking(task))) {
             runFirst(task);
+        }
+    }
+
+    /**
+     * Runs the next waiting task on this thread, for a test that holds the writer's own thread back. Returns false if
+     * there is none, or somebody else writes.
+     */
+    public boolean runNextHere() {
+        turn.lock();
+        try {
+            if (queue.isEmpty() || !(entered || gate.tryEnter())) {
+                return false;
+            }
+            entered = true;
+            runNext();
+            announceFinished();
+            return true;
+        } finally {
+            turn.unlock();
         }
     }
 

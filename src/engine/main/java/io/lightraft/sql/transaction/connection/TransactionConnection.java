@@ -12,6 +12,7 @@ import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.ClusterLimits;
 import io.lightraft.sql.connection.PageCache;
@@ -26,6 +27,7 @@ import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.rewrite.FreeRowFilter;
 import io.lightraft.sql.transaction.rewrite.RedoCapture;
 import io.lightraft.sql.watchdog.LengthLimit;
@@ -75,6 +77,7 @@ public final class TransactionConnection {
     private final int generation;
 
     private final SqliteStateMachine machine;
+    private final TransactionTime time;
     private final WriteConnection writer;
     private final CommandExecutor executor;
     private final ClusterLimits limits;
@@ -111,7 +114,8 @@ public final class TransactionConnection {
     /** Set after a schema change or a failure, so that the pool closes it. */
     private volatile boolean unfitForReuse;
 
-    TransactionConnection(SqliteStateMachine machine, Watchdog watchdog) throws SQLException {
+    TransactionConnection(SqliteStateMachine machine, Watchdog watchdog, TransactionTime time) throws SQLException {
+        this.time = time;
         this.machine = machine;
         gate = machine.writeGate();
         generation = gate.generation();
@@ -176,7 +180,7 @@ public final class TransactionConnection {
         beganAsWriter = writes;
         writing = writes;
         if (writes) {
-            writesSinceNanos = System.nanoTime();
+            writesSinceNanos = time.nanoTime();
         }
     }
 
@@ -244,7 +248,7 @@ public final class TransactionConnection {
             writer.execute(UPGRADE);
             useCache(PageCache.LARGE);
             writing = true;
-            writesSinceNanos = System.nanoTime();
+            writesSinceNanos = time.nanoTime();
             return true;
         } catch (SQLException e) {
             if (SqlErrors.isPrimary(e, SqlErrors.BUSY)) {
@@ -547,14 +551,20 @@ public final class TransactionConnection {
         SqliteConnections.loadSchema(sqlite());
     }
 
+    /** Gives a statement the current time, and a seed of its own. */
+    public RecordedStatement now(Statement statement) {
+        return new RecordedStatement(
+                statement, new RecordedStatement.Moment(System.currentTimeMillis(), time.nextSeed()));
+    }
+
     /** Starts to measure the work of the statements that follow. */
     public WorkLimit measureWork() {
-        return new WorkLimit(steps::get, WorkLimit.UNLIMITED);
+        return new WorkLimit(steps::get, WorkLimit.UNLIMITED, time);
     }
 
     /** Makes the statements that follow throw SQLITE_INTERRUPT once they have taken this many steps together. */
     public WorkLimit limitWork(long maxSteps) {
-        stopWhen(new WorkLimit(steps::get, maxSteps));
+        stopWhen(new WorkLimit(steps::get, maxSteps, time));
         return workLimit;
     }
 
@@ -590,7 +600,7 @@ public final class TransactionConnection {
             writer.rollback();
             if (mayBeLarge()) {
                 // Other writers wait meanwhile, so it takes only a small part of the time that they have waited.
-                WriteAheadLog.discardRolledBack(writer, Duration.ofNanos((System.nanoTime() - writesSinceNanos) / 10));
+                WriteAheadLog.discardRolledBack(writer, Duration.ofNanos((time.nanoTime() - writesSinceNanos) / 10));
             }
             writing = false;
         } catch (SQLException e) {
@@ -605,7 +615,7 @@ public final class TransactionConnection {
     }
 
     private boolean mayBeLarge() {
-        return writing && System.nanoTime() - writesSinceNanos > LARGE_NANOS;
+        return writing && time.nanoTime() - writesSinceNanos > LARGE_NANOS;
     }
 
     /**

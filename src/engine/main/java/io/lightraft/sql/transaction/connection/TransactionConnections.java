@@ -9,6 +9,7 @@ import io.lightraft.sql.connection.PageCache;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.watchdog.Watchdog;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -34,6 +35,7 @@ public final class TransactionConnections {
 
     private final SqliteStateMachine machine;
     private final Watchdog watchdog;
+    private final TransactionTime time;
     /** Most recently used first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
@@ -43,9 +45,14 @@ public final class TransactionConnections {
     private int lent;
     private volatile @Nullable Ending closedFor;
 
-    public TransactionConnections(SqliteStateMachine machine, Watchdog watchdog) {
+    public TransactionConnections(SqliteStateMachine machine, Watchdog watchdog, TransactionTime time) {
+        this.time = time;
         this.watchdog = watchdog;
         this.machine = machine;
+    }
+
+    public TransactionTime time() {
+        return time;
     }
 
     /** Lends a connection whose first statement takes a snapshot. */
@@ -82,7 +89,7 @@ public final class TransactionConnections {
                 if (mayBeRefused && !OpenFiles.OF_PROCESS.tryTake(DESCRIPTORS)) {
                     throw EndReason.TOO_MANY_FILES.exception();
                 }
-                connection = new TransactionConnection(machine, watchdog);
+                connection = new TransactionConnection(machine, watchdog, time);
             }
             connection.keepFewStatements(isOneOfMany);
             connection.begin(session, writes);

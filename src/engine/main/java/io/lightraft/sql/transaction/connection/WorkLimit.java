@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction.connection;
 
+import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.watchdog.StatementWatch;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -24,7 +25,7 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
 
     private static final ThreadLocal<RecentCpuTime> RECENT = ThreadLocal.withInitial(RecentCpuTime::new);
 
-    public static final WorkLimit NONE = ofCpu(UNLIMITED);
+    public static final WorkLimit NONE = ofCpu(UNLIMITED, TransactionTime.SYSTEM);
 
     /** Others wait for the work, so it also ends after this many times its limit, however little CPU it has had. */
     private static final int MAX_SLOWDOWN = 5;
@@ -34,19 +35,25 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
     private final long maxSteps;
     private volatile BooleanSupplier isCancelled = () -> false;
     private final long threadId = Thread.currentThread().getId();
-    private final long startNanos = System.nanoTime();
-    private final long startCpuNanos = RECENT.get().at(startNanos);
+    private final TransactionTime time;
+    private final long startNanos;
+    private final long startCpuNanos = RECENT.get().at(System.nanoTime());
 
-    /** @param steps counts the steps of a connection */
-    WorkLimit(LongSupplier steps, long maxSteps) {
+    /**
+     * @param steps counts the steps of a connection
+     * @param time while it stands still, only the steps count
+     */
+    WorkLimit(LongSupplier steps, long maxSteps, TransactionTime time) {
+        this.time = time;
+        startNanos = time.nanoTime();
         this.steps = steps;
         this.maxSteps = maxSteps;
         startSteps = steps.getAsLong();
     }
 
     /** Limits work that is not all on one connection, by its CPU time alone. */
-    public static WorkLimit ofCpu(long maxSteps) {
-        return new WorkLimit(() -> 0, maxSteps);
+    public static WorkLimit ofCpu(long maxSteps, TransactionTime time) {
+        return new WorkLimit(() -> 0, maxSteps, time);
     }
 
     /** Returns the CPU time of a thread, or the elapsed time where the JVM doesn't measure that. */
@@ -71,7 +78,7 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
     }
 
     private long usedNanos() {
-        long elapsed = System.nanoTime() - startNanos;
+        long elapsed = time.nanoTime() - startNanos;
         return elapsed < PRECISION_NANOS ? elapsed : Math.min(elapsed, cpuNanos(threadId) - startCpuNanos);
     }
 
@@ -79,12 +86,13 @@ public final class WorkLimit implements StatementWatch.TimeLimit {
         long nanos = maxSteps * NANOS_PER_STEP;
         return isCancelled.getAsBoolean()
                 || steps.getAsLong() - startSteps > maxSteps
-                || (System.nanoTime() - startNanos > nanos && usedNanos() > nanos);
+                || (time.nanoTime() - startNanos > nanos && usedNanos() > nanos);
     }
 
     @Override
     public boolean isExceeded(long watchedMillis) {
-        return TimeUnit.MILLISECONDS.toNanos(watchedMillis) / MAX_SLOWDOWN > maxSteps * NANOS_PER_STEP || isExceeded();
+        long elapsed = Math.min(TimeUnit.MILLISECONDS.toNanos(watchedMillis), time.nanoTime() - startNanos);
+        return elapsed / MAX_SLOWDOWN > maxSteps * NANOS_PER_STEP || isExceeded();
     }
 
     /**

@@ -27,7 +27,6 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Nesting;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
-import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
@@ -358,7 +357,7 @@ public final class RequestRunner {
     private TransactionReply nextPage(Statement query, boolean hasSnapshot)
             throws SQLException, TransactionLost, TransactionEndedException {
         LeaderTransaction.Action<TransactionReply> read = connection -> {
-            StatementResult page = connection.readPage(Execution.now(query));
+            StatementResult page = connection.readPage(connection.now(query));
             if (hasSnapshot && page instanceof StatementResult.Rows) {
                 transaction.record().makeUnreplayable(); // the result is too large for a replay
             }

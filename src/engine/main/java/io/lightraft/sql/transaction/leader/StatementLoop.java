@@ -337,7 +337,7 @@ final class StatementLoop {
     }
 
     private void takeTurn(SharedWriter.Turn turn) throws SQLException, TransactionLost, TransactionEndedException {
-        WorkLimit limit = WorkLimit.ofCpu(TURN_STEPS);
+        WorkLimit limit = WorkLimit.ofCpu(TURN_STEPS, leader.time());
         Workspace workspace = workspaceOf(turn);
         do {
             accept(attempt(workspace));

@@ -2,11 +2,12 @@ package io.lightraft.sql.transaction.protocol;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
-/** The clock of transactions, which a test can move forward by hours. */
+/** The clock and the random numbers of transactions. A test can move the clock by hours, or repeat a run exactly. */
 public interface TransactionTime {
 
     TransactionTime SYSTEM = new TransactionTime() {
@@ -31,6 +32,11 @@ public interface TransactionTime {
     long nanoTime();
 
     void pause(long nanos);
+
+    /** Returns a seed for the random numbers of a statement. */
+    default long nextSeed() {
+        return ThreadLocalRandom.current().nextLong();
+    }
 
     /** Waits for a future, like {@link CompletableFuture#get(long, TimeUnit)}. */
     <T> T await(CompletableFuture<T> future, long nanos)

@@ -529,7 +529,11 @@ public final class Attempt {
 
     /** The parts of a statement share its time, but not its random numbers. */
     RecordedStatement now(Statement statement) {
-        return Execution.at(clockMillis, statement);
+        return new RecordedStatement(statement, new RecordedStatement.Moment(clockMillis, nextSeed()));
+    }
+
+    long nextSeed() {
+        return record.services().connections().time().nextSeed();
     }
 
     /** Ends the statement. If it has failed, it keeps no lock. */

@@ -45,7 +45,7 @@ public record CommittedRead(TransactionRecord record, Statement query, SqlText t
     private Outcome runAndRecord(TransactionConnection reader) throws SQLException, TransactionLost {
         TableSet inputs = record.analysis(text).reads();
         reader.limitWork(ReplayBudget.STEPS);
-        Execution run = record.read(reader, Execution.now(query));
+        Execution run = record.read(reader, reader.now(query));
         boolean isSameSchema = record.fitsGeneration(reader) && !reader.isOutdated();
         // Checked again, as an entry may have been applied before the read took its snapshot.
         if (run.hasFailed() || !isSameSchema || !record.areUnchanged(inputs)) {
@@ -90,6 +90,6 @@ public record CommittedRead(TransactionRecord record, Statement query, SqlText t
 
     static StatementResult read(TransactionRecord record, TransactionConnection reader, Statement query)
             throws SQLException, TransactionLost {
-        return record.read(reader, Execution.now(query)).result();
+        return record.read(reader, reader.now(query)).result();
     }
 }

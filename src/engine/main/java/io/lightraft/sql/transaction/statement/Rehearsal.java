@@ -15,7 +15,6 @@ import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.connection.WorkLimit;
-import io.lightraft.sql.transaction.replay.Execution;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -119,7 +118,7 @@ public record Rehearsal(SqlText text, TransactionConnection reader, Duration wor
 
     /** Runs a query that selects how many bytes the statement writes, or NULL if it would fail. */
     private boolean fitsDisk(String query) throws SQLException, TransactionLost {
-        return reader.read(Execution.now(Statement.of(query))) instanceof StatementResult.Rows answer
+        return reader.read(reader.now(Statement.of(query))) instanceof StatementResult.Rows answer
                 && answer.rows().get(0).get(0) instanceof Double bytes
                 && COPIES_ON_DISK * bytes <= spareBytes.getAsLong();
     }

@@ -42,7 +42,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an INSERT, UPDATE or DELETE by its {@link WritePlan}, locks what it has touched, and records it. */
@@ -202,9 +201,7 @@ final class RowWrite {
             return runGuarded(plan, statement, returned.otherwise());
         }
         StatementResult result = attempt.probe(
-                workspace.with(attempt.neededSteps()),
-                returned.probe().bind(values),
-                ThreadLocalRandom.current().nextLong());
+                workspace.with(attempt.neededSteps()), returned.probe().bind(values), attempt.nextSeed());
         if (!(result instanceof StatementResult.Rows changed) || changed.rows().isEmpty()) {
             return runForResult(plan, statement);
         } else if (!fitInLog(changed) || !changed.rows().stream().allMatch(SqlFragment::areExact)) {

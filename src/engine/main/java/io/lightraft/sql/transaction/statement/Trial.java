@@ -28,7 +28,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +99,7 @@ record Trial(
     static Trial run(Attempt attempt, TransactionConnection connection, WritePlan plan, Form form)
             throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = attempt.record;
-        long seed = ThreadLocalRandom.current().nextLong();
+        long seed = attempt.nextSeed();
         Optional<List<RowId>> ownRows = probe(attempt, connection, plan, form, seed);
         long emptiedRows = WrittenRows.before(plan, record.planner(connection), RowSource.of(connection));
         TouchedRows touched = new TouchedRows(
