@@ -1,27 +1,55 @@
 package io.lightraft;
 
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
 
-/** The seeds that a randomized test runs: 4 % of them in {@code ./mvnw verify}, all of them with {@code -Pthorough}. */
+/**
+ * The seeds that a randomized test runs. {@code .ci/run} sets {@code SEEDS_PERCENT} and {@code SEEDS_COMMIT} for all
+ * tests, so that each commit tries other seeds, and a run can be repeated.
+ */
 public final class Seeds {
+
+    private static final int DEFAULT_PERCENT = 2;
+
+    /** Few enough that a test can cast a seed to an int. */
+    private static final int HASH_DIGITS = 7;
 
     private Seeds() {}
 
-    /** Returns a new seed on each run, or the one in {@code -Dseed}. The test must print it if it fails. */
+    /** Returns the seed in {@code -Dseed}, the commit's, or else a new one. The test must print it if it fails. */
     public static long fresh() {
-        return Long.getLong("seed", new Random().nextLong());
+        return Long.getLong("seed", variable("SEEDS_COMMIT").map(Seeds::firstOf).orElseGet(new Random()::nextLong));
     }
 
     /**
-     * Returns the seeds from 1 to {@code all}, or the first 4 % of them. {@code -Dseeds.percent} chooses another share,
-     * and {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE} other seeds.
+     * Returns a share of {@code all} consecutive seeds: 2 % by default, and all with {@code -Pthorough}. They begin at
+     * 1, or where the commit says. {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE} names others.
      */
     public static long[] upTo(int all) {
-        int percent = Integer.getInteger("seeds.percent", Boolean.getBoolean("thorough") ? 100 : 4);
-        int last = (all * percent + 99) / 100;
-        String[] range = System.getProperty("seeds", "1-" + last).split("-");
-        return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
+        String named = System.getProperty("seeds");
+        if (named != null) {
+            String[] range = named.split("-");
+            return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
+                    .toArray();
+        }
+        int percent = variable("SEEDS_PERCENT")
+                .map(Integer::valueOf)
+                .orElse(Boolean.getBoolean("thorough") ? 100 : DEFAULT_PERCENT);
+        return share(all, Integer.getInteger("seeds.percent", percent), variable("SEEDS_COMMIT"));
+    }
+
+    static long[] share(int all, int percent, Optional<String> commit) {
+        long first = commit.map(Seeds::firstOf).orElse(1L);
+        return LongStream.range(first, first + ((long) all * percent + 99) / 100)
                 .toArray();
+    }
+
+    private static long firstOf(String commit) {
+        return 1 + Long.parseLong(commit.substring(0, HASH_DIGITS), 16);
+    }
+
+    private static Optional<String> variable(String name) {
+        return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty());
     }
 }
