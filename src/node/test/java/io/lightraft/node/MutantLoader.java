@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +21,44 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Loads a second copy of the project with a bug planted in it. One source file is changed and compiled in memory. This
  * loader also loads all other classes of the project, so the bug is invisible outside it.
  */
 public final class MutantLoader extends ClassLoader {
+
+    /** A kind of run of the {@link Simulation}. */
+    enum Episode {
+        PLAIN("episode"),
+        WITH_POISON("episodeWithPoison"),
+        WITH_LEASES("episodeWithLeases");
+
+        private final String method;
+
+        Episode(String method) {
+            this.method = method;
+        }
+
+        private void run(ClassLoader loader, long seed) {
+            try {
+                Class<?> simulation = loader.loadClass(Simulation.class.getName());
+                ReflectionSupport.invokeMethod(simulation.getMethod(method, long.class), null, seed);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    /** A test without parameters or setup. */
+    record Script(String testClass, String method) {
+
+        void run(ClassLoader loader) throws ReflectiveOperationException {
+            Class<?> tests = loader.loadClass(testClass);
+            ReflectionSupport.invokeMethod(tests.getDeclaredMethod(method), ReflectionSupport.newInstance(tests));
+        }
+    }
 
     private static final String PROJECT = "io.lightraft.";
 
@@ -79,32 +110,22 @@ public final class MutantLoader extends ClassLoader {
         }
     }
 
-    /** Runs an episode of the simulation with the bug. Throws an {@link AssertionError} if the bug is caught. */
-    void episode(long seed) {
-        episode("episode", seed);
-    }
-
-    /** Like {@link #episode(long)}, but with commands that no node can apply. */
-    void episodeWithPoison(long seed) {
-        episode("episodeWithPoison", seed);
-    }
-
-    /** Like {@link #episode(long)}, but with read leases. */
-    void episodeWithLeases(long seed) {
-        episode("episodeWithLeases", seed);
-    }
-
-    private void episode(String kind, long seed) {
-        try {
-            loadClass(Simulation.class.getName()).getMethod(kind, long.class).invoke(null, seed);
-        } catch (InvocationTargetException thrown) {
-            if (thrown.getCause() instanceof Error error) {
-                throw error;
+    /** Asserts that an episode fails with the bug, and passes without it. Returns that failure. */
+    AssertionError assertCaught(String bug, Episode episode, int maxSeed) {
+        for (long seed = 1; seed <= maxSeed; seed++) {
+            try {
+                episode.run(this, seed);
+            } catch (AssertionError caught) {
+                episode.run(getParent(), seed);
+                System.out.printf(
+                        "%s: caught by seed %d: %s%n",
+                        bug,
+                        seed,
+                        String.valueOf(caught.getMessage()).lines().findFirst().orElse(""));
+                return caught;
             }
-            throw new IllegalStateException(thrown.getCause());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
         }
+        throw new AssertionError("no seed up to " + maxSeed + " catches " + bug);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.lightraft.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Method;
+import io.lightraft.node.MutantLoader.Episode;
+import io.lightraft.node.MutantLoader.Script;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -12,12 +12,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Shows that the tests find bugs: the simulation must catch each planted one, or a script if it shows too rarely. */
 class PlantedBugTests {
-
-    private record Script(String testClass, String method) {}
 
     /** Only one episode in about a thousand shows these bugs, so any change of the traces could hide them. */
     private static final Map<PlantedBug, Script> SCRIPTS = Map.of(
@@ -45,12 +42,10 @@ class PlantedBugTests {
     @MethodSource("scripted")
     void isCaughtByItsScript(PlantedBug bug) throws ReflectiveOperationException {
         Script script = SCRIPTS.get(bug);
-        Class<?> tests =
-                MutantLoader.of(bug.source, bug.original, bug.replacement).loadClass(script.testClass);
-        Method test = tests.getDeclaredMethod(script.method);
+        MutantLoader mutant = MutantLoader.of(bug.source, bug.original, bug.replacement);
 
-        assertThatThrownBy(() -> ReflectionSupport.invokeMethod(test, ReflectionSupport.newInstance(tests)))
-                .isInstanceOf(AssertionError.class);
+        script.run(getClass().getClassLoader());
+        assertThatThrownBy(() -> script.run(mutant)).isInstanceOf(AssertionError.class);
     }
 
     @Tag("thorough")
@@ -59,26 +54,8 @@ class PlantedBugTests {
     @Execution(ExecutionMode.CONCURRENT)
     void isCaught(PlantedBug bug) {
         MutantLoader mutant = MutantLoader.of(bug.source, bug.original, bug.replacement);
-        assertThat(seedsUntilCaught(mutant, bug))
-                .as("seeds until %s is caught", bug)
-                .isPositive();
-    }
 
-    private static int seedsUntilCaught(MutantLoader mutant, PlantedBug bug) {
-        long start = System.nanoTime();
-        for (int seed = 1; seed <= MAX_SEEDS; seed++) {
-            try {
-                mutant.episode(seed);
-            } catch (AssertionError caught) {
-                String words =
-                        String.valueOf(caught.getMessage()).lines().findFirst().orElse("");
-                System.out.printf(
-                        "%s: caught by seed %d of at most %d, after %d ms: %s%n",
-                        bug, seed, MAX_SEEDS, (System.nanoTime() - start) / 1_000_000, words);
-                return seed;
-            }
-        }
-        return 0;
+        mutant.assertCaught(bug.name(), Episode.PLAIN, MAX_SEEDS);
     }
 
     /** Over ten times what any bug needs, so that other traces find it too. */

@@ -1,13 +1,13 @@
 package io.lightraft.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Method;
-import java.util.stream.LongStream;
+import io.lightraft.node.MutantLoader.Episode;
+import io.lightraft.node.MutantLoader.Script;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Shows that each rule of read leases is needed, and that the tests would notice its loss. */
 class PlantedLeaseBugTests {
@@ -24,11 +24,11 @@ class PlantedLeaseBugTests {
     @ParameterizedTest
     @EnumSource
     void causesAStaleReadInItsScript(PlantedLeaseBug bug) throws ReflectiveOperationException {
-        Class<?> tests = mutant(bug).loadClass(LeaseSafetyTests.class.getName());
-        Method script = tests.getDeclaredMethod(bug.script);
+        Script script = new Script(LeaseSafetyTests.class.getName(), bug.script);
+        MutantLoader mutant = mutant(bug);
 
-        assertThatThrownBy(() -> ReflectionSupport.invokeMethod(script, ReflectionSupport.newInstance(tests)))
-                .hasMessageContaining(StaleReadChecker.STALE);
+        script.run(getClass().getClassLoader());
+        assertThatThrownBy(() -> script.run(mutant)).hasMessageContaining(StaleReadChecker.STALE);
     }
 
     @Tag("thorough")
@@ -37,7 +37,7 @@ class PlantedLeaseBugTests {
     void isAlsoFoundByRandomFaults(PlantedLeaseBug bug) {
         MutantLoader mutant = mutant(bug);
 
-        assertThatThrownBy(() -> LongStream.rangeClosed(1, MAX_SEEDS).forEach(mutant::episodeWithLeases))
+        assertThat(mutant.assertCaught(bug.name(), Episode.WITH_LEASES, MAX_SEEDS))
                 .hasMessageContaining(StaleReadChecker.STALE);
     }
 

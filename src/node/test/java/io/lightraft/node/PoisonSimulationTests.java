@@ -56,18 +56,7 @@ class PoisonSimulationTests {
                 "node/poison/PoisonEntry.java",
                 "} else if (isGivenUp() && membersNotGivenUp().isEmpty()) {",
                 "} else if (isGivenUp() && membersNotGivenUp().size() <= 1) {");
-        assertThat(LongStream.rangeClosed(1, 1000).anyMatch(seed -> isCaught(mutant, seed)))
-                .isTrue();
-    }
 
-    private static boolean isCaught(MutantLoader mutant, long seed) {
-        try {
-            mutant.episodeWithPoison(seed);
-            return false;
-        } catch (AssertionError found) {
-            System.out.println(
-                    String.valueOf(found.getMessage()).lines().findFirst().orElse(""));
-            return true;
-        }
+        mutant.assertCaught("giving up too early", MutantLoader.Episode.WITH_POISON, 1000);
     }
 }

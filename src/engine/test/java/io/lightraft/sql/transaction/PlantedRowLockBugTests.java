@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.LongRunning;
 import io.lightraft.node.MutantLoader;
-import io.lightraft.sql.transaction.Script.Mode;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Shows that the scripts of {@link GeneratedTransactionTests} find bugs, without a case that was written for them. */
 @LongRunning
 class PlantedRowLockBugTests {
+
+    private static final int MAX_SEEDS = 100;
 
     @ParameterizedTest
     @EnumSource
@@ -29,44 +29,45 @@ class PlantedRowLockBugTests {
     @Tag("thorough")
     @ParameterizedTest
     @EnumSource
-    void isCaught(PlantedRowLockBug bug, @TempDir Path directory) throws ReflectiveOperationException {
-        Optional<?> failure = (Optional<?>) MutantLoader.of(bug.source, bug.original, bug.replacement)
-                .loadClass(Search.class.getName())
-                .getMethod("firstFailure", String.class, Path.class)
-                .invoke(null, bug.subject, directory);
+    void isCaught(PlantedRowLockBug bug, @TempDir Path directory) throws ReflectiveOperationException, SQLException {
+        Method play = MutantLoader.of(bug.source, bug.original, bug.replacement)
+                .loadClass(Player.class.getName())
+                .getMethod("failureOf", String.class, long.class, Path.class);
 
-        assertThat(failure).as("a script that fails with %s", bug).isPresent();
-        System.out.printf(
-                "%s: caught by %.300s%n", bug, failure.orElseThrow().toString().replace('\n', ' '));
+        for (long seed = 1; seed <= MAX_SEEDS; seed++) {
+            Optional<?> failure =
+                    (Optional<?>) play.invoke(null, bug.subject, seed, directory.resolve(seed + ".sqlite"));
+            if (failure.isPresent()) {
+                assertThat(Player.failureOf(bug.subject, seed, directory.resolve("sound.sqlite")))
+                        .as("seed %d without the bug", seed)
+                        .isEmpty();
+                System.out.printf(
+                        "%s: caught by seed %d: %.300s%n",
+                        bug, seed, failure.get().toString().replace('\n', ' '));
+                return;
+            }
+        }
+        throw new AssertionError("no seed up to " + MAX_SEEDS + " catches " + bug);
     }
 
-    /** Is loaded together with the bug. */
-    public static final class Search {
+    /** Is loaded once more together with each bug. */
+    public static final class Player {
 
-        /** Requests that wake up together race, so a script that finds a bug may miss it the next time. */
-        private static final int SEEDS = 100;
+        private Player() {}
 
-        private static final int TURNS = 150;
-
-        private Search() {}
-
-        public static Optional<String> firstFailure(String name, Path directory) throws SQLException {
+        public static Optional<String> failureOf(String name, long seed, Path file) throws SQLException {
             Subject subject = Subject.ALL.stream()
                     .filter(one -> one.name().equals(name))
                     .findFirst()
                     .orElseThrow();
-            for (long seed = 1; seed <= SEEDS; seed++) {
-                // The first ones are the scripts that pass without a bug.
-                Random random = new Random(new Random(seed).nextLong() + name.hashCode());
-                Script script = Script.generate(
-                        subject, Collections.nCopies(3 + (int) (seed % 3), Mode.READ_COMMITTED), TURNS, random);
-                try (ScriptPlayer player = new ScriptPlayer(script, directory.resolve(seed + ".sqlite"))) {
-                    player.play();
-                } catch (AssertionError found) {
-                    return Optional.of("seed " + seed + ": " + found.getMessage());
-                }
+            Script script = GeneratedTransactionTests.script(
+                    subject, GeneratedTransactionTests.readCommittedSessions(seed), seed);
+            try (ScriptPlayer player = new ScriptPlayer(script, file)) {
+                player.play();
+                return Optional.empty();
+            } catch (AssertionError found) {
+                return Optional.of(String.valueOf(found.getMessage()));
             }
-            return Optional.empty();
         }
     }
 }

@@ -6,7 +6,9 @@ import io.lightraft.LongRunning;
 import io.lightraft.node.MutantLoader;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Constants;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,12 +20,15 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
-/** Shows that the tests of transactions find bugs: each planted bug must fail the test named for it. */
+/** Shows that the tests of transactions find bugs: each planted bug must fail the test named for it, which passes without. */
 @LongRunning
 class PlantedTransactionBugTests {
 
     /** A planted race shows only if the test's threads overlap, which a busy machine may prevent in one run. */
     private static final int MAX_RUNS = 5;
+
+    /** Several bugs may name the same test. */
+    private static final Map<Method, List<Throwable>> FAILURES_WITHOUT_BUG = new HashMap<>();
 
     @ParameterizedTest
     @EnumSource
@@ -37,6 +42,11 @@ class PlantedTransactionBugTests {
     @EnumSource
     void isCaught(PlantedTransactionBug bug) throws ClassNotFoundException {
         Method test = test(MutantLoader.of(bug.source, bug.original, bug.replacement), bug);
+
+        assertThat(FAILURES_WITHOUT_BUG.computeIfAbsent(
+                        test(getClass().getClassLoader(), bug), PlantedTransactionBugTests::run))
+                .as("failures of %s without the bug", test)
+                .isEmpty();
 
         List<Throwable> failures = List.of();
         for (int runs = 0; runs < MAX_RUNS && failures.isEmpty(); runs++) {
