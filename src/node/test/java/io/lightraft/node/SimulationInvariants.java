@@ -7,8 +7,10 @@ import io.lightraft.raft.api.Entry;
 import io.lightraft.raft.api.HardState;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks the invariants that must hold across all nodes at every moment (Raft, figure 3). Every check compares with all
@@ -36,6 +38,7 @@ final class SimulationInvariants {
 
     private final Map<Long, Outcome> outcomes = new HashMap<>();
     private final Map<Long, StateMachine.AppliedPosition> standings = new HashMap<>();
+    private final Set<Long> onlyVoters = new HashSet<>();
     private final Map<List<Object>, Long> proposals = new HashMap<>();
     private long committed;
 
@@ -119,6 +122,13 @@ final class SimulationInvariants {
     void stands(long node, StateMachine.AppliedPosition applied) {
         StateMachine.AppliedPosition other = standings.putIfAbsent(applied.index(), applied);
         check(other == null || other.equals(applied), "a state is a mixture", node, applied, other);
+        if (applied.confState().voters().equals(List.of(node))) {
+            onlyVoters.add(node);
+        }
+    }
+
+    boolean hasBeenTheOnlyVoter(long node) {
+        return onlyVoters.contains(node);
     }
 
     /** Whether any node ever applied this index, even if it has lost its state since. */

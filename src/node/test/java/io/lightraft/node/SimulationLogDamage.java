@@ -16,9 +16,10 @@ final class SimulationLogDamage {
     }
 
     void beforeStart(long node, SimulatedFiles files) {
-        // With a second bad machine, no copy of an entry may be left.
+        // With a second bad machine, or after it has committed alone, no copy of an entry may be left.
         boolean othersAreSound = !world.plan.emptied() && !world.poison.isThere();
-        if (node == victim && othersAreSound && random.nextInt(4) > 0 && files.flipBitOfLastBatch(random)) {
+        boolean hasCopies = othersAreSound && !world.invariants.hasBeenTheOnlyVoter(node);
+        if (node == victim && hasCopies && random.nextInt(4) > 0 && files.flipBitOfLastBatch(random)) {
             world.tally.count(SimulationTally.Kind.LOG_BITS_FLIPPED, 1);
         }
     }
