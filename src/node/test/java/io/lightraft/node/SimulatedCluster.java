@@ -169,6 +169,7 @@ public final class SimulatedCluster {
 
         /** Whether the disk hangs, so that writes never complete. */
         public boolean diskHangs;
+        public boolean applyHangs;
 
         /** How many ticks a write takes. One write covers all that was queued when it began. 0 means no delay. */
         public int writeTicks;
@@ -371,7 +372,7 @@ public final class SimulatedCluster {
                     }
                 }
             }
-            while (!applies.isEmpty() && random.nextInt(3) > 0) {
+            while (!applyHangs && !applies.isEmpty() && random.nextInt(3) > 0) {
                 Message.StorageApply apply = applies.remove(0);
                 core.applied(apply.entries().stream().map(this::applyOne).toList(), apply.responses());
             }

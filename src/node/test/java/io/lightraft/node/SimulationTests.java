@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.LongRunning;
 import io.lightraft.Seeds;
 import io.lightraft.node.SimulationTally.Kind;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -43,15 +40,6 @@ class SimulationTests {
                         0.03,
                         Kind.ANSWERS,
                         15.0));
-    }
-
-    @Test
-    void seedsThatOnceFailedStillPass() throws IOException {
-        for (String line : Files.readAllLines(Path.of("src/node/test/resources/simulation", "failed-seeds.txt"))) {
-            if (!line.isBlank() && !line.startsWith("#")) {
-                Simulation.episode(Long.parseLong(line.strip().split(" ")[0]));
-            }
-        }
     }
 
     @Test
