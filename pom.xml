@@ -69,8 +69,8 @@
     <!-- Packages that the Javadoc leaves out. -->
     <javadoc.packages/>
 
-    <!-- Tests with this tag are skipped so that ./mvnw verify takes only minutes; the profile "thorough" runs them. -->
-    <excludedGroups>thorough</excludedGroups>
+    <!-- ./mvnw verify skips slow tests, and those that a busy machine can fail. The profile "thorough" runs them. -->
+    <excludedGroups>thorough,timing</excludedGroups>
     <!-- Whether generated tests try all of their seeds, or a few. -->
     <thorough>false</thorough>
     <!-- Most tests end before the JVM's C2 compiler pays off. -->

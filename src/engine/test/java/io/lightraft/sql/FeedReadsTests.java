@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -275,6 +276,7 @@ class FeedReadsTests {
         assertThat(node.database.changes().waitingReaders()).isZero();
     }
 
+    @Tag("timing")
     @Test
     void aWaitIsNeitherASlowStatementNorARunningOne() {
         UserLimits one = new UserLimits("ann", 0, 1, new AtomicInteger());

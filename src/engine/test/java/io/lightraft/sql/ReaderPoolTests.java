@@ -132,6 +132,7 @@ class ReaderPoolTests {
         assertThat(most[0] - before).isLessThan(200L << 20);
     }
 
+    @Tag("timing")
     @Test
     void interruptsTheStatementAtTheDeadlineAndGoesOn() throws IOException {
         RecordingSink sink = new RecordingSink();

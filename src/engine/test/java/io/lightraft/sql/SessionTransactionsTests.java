@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,6 +192,7 @@ class SessionTransactionsTests {
         }
     }
 
+    @Tag("timing")
     @Test
     void theFateOfACommitIsUnknownWhenItsLeaderIsFrozenUntilTheDeadline() {
         write(Leader.FROZEN);
@@ -223,6 +225,7 @@ class SessionTransactionsTests {
         assertThat(rows()).isEqualTo("[[1]]");
     }
 
+    @Tag("timing")
     @Test
     void whoIsInterruptedDoesNotWaitForALeaderThatIsFrozen() {
         write(Leader.FROZEN);
@@ -254,6 +257,7 @@ class SessionTransactionsTests {
         assertThat(rows()).isEqualTo("[[0]]");
     }
 
+    @Tag("timing")
     @Test
     void aCommitOfWhatWasOnlyReadNeedsNoLeader() {
         run("BEGIN", LONG);
@@ -264,6 +268,7 @@ class SessionTransactionsTests {
         assertThat(since(startNanos)).as("its deadline is further away").isLessThan(LONG.dividedBy(2));
     }
 
+    @Tag("timing")
     @Test
     void aCommitBehindAStaleSnapshotIsAnsweredAtOnce() {
         run("BEGIN", LONG);
@@ -276,6 +281,7 @@ class SessionTransactionsTests {
         assertThat(rows()).isEqualTo("[[1]]");
     }
 
+    @Tag("timing")
     @Test
     void aRollbackDoesNotWaitForALeaderThatIsFrozen() throws Exception {
         Duration closeTimeout = Duration.ofSeconds(2);
@@ -291,6 +297,7 @@ class SessionTransactionsTests {
         assertThat(session.isInTransaction()).isFalse();
     }
 
+    @Tag("timing")
     @Test
     void aStatementWhoseLeaderIsFrozenEndsTheTransactionAndItsRollbackIsImmediate() throws Exception {
         assertThat(Fastest.of(TIMEOUT, () -> {
@@ -307,6 +314,7 @@ class SessionTransactionsTests {
                 .isLessThan(TIMEOUT);
     }
 
+    @Tag("timing")
     @Test
     void aStatementOfANodeThatIsCutOffIsAnsweredAtItsDeadlineHoweverLongItMayWork() throws Exception {
         write(Leader.FROZEN);

@@ -223,6 +223,7 @@ class StuckReaderTests {
         assertThat(lines).hasSize(9002).endsWith("row [9000, {}]", "failed 1 malformed JSON");
     }
 
+    @Tag("timing")
     @Test
     void interruptsALoopOfSlowInstructions() throws IOException {
         long start = System.nanoTime();

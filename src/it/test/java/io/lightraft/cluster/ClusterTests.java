@@ -94,6 +94,7 @@ class ClusterTests {
         }
     }
 
+    @Tag("timing")
     @Test
     void withoutAQuorumReadsAndWritesFailInTimeAndSayWhy() throws Exception {
         int last = cluster.awaitLeader();
@@ -249,6 +250,7 @@ class ClusterTests {
         assertThat(output.getAll().lines()).allMatch(line -> line.matches("\\S+ INFO  node=[012] .*"));
     }
 
+    @Tag("timing")
     @Test
     void aNodeThatCanDoNothingMoreForAnybodyStopsAtOnce(CapturedOutput output) throws Exception {
         int last = cluster.awaitLeader();

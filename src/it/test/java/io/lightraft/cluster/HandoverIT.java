@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -93,7 +94,9 @@ class HandoverIT {
 
     @Test
     void aLeaderThatIsStoppedHandsOverBeforeAnybodyMissesIt() throws Exception {
-        measure((leader, follower) -> cluster.terminate(leader));
+        measure((leader, follower) -> assertThat(cluster.terminate(leader))
+                .as("the time that it takes to stop")
+                .isLessThan(Duration.ofSeconds(8)));
         print("SIGTERM to the leader");
 
         assertThat(medianMillis()).isLessThan(ELECTION_TIMEOUT_MILLIS / 2);

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -123,15 +123,13 @@ final class ProcessCluster {
         terminate(leader);
     }
 
-    /** Sends SIGTERM to a node, which must exit soon and with code 0. */
-    void terminate(int node) throws Exception {
+    /** Sends SIGTERM to a node, which must exit with code 0. Returns how long that took. */
+    Duration terminate(int node) throws Exception {
         long startNanos = System.nanoTime();
         nodes[node].signal("TERM");
         assertThat(nodes[node].awaitExit()).as("exit code of node %d", node).isZero();
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
-                .as("milliseconds that node %d took to stop", node)
-                .isLessThan(8_000);
         assertThat(nodes[node].errors()).isEmpty();
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     /**

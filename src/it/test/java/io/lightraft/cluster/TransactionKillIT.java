@@ -115,6 +115,7 @@ class TransactionKillIT {
         assertTold();
     }
 
+    @Tag("timing")
     @Test
     void theLeaderIsFrozen() throws Exception {
         cluster.node(leader).signal("STOP");

@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node with a full disk refuses writes that it could not store, and recovers by itself once there is space. */
@@ -190,6 +191,7 @@ class DiskFullTests {
         assertThat(failures).isEmpty();
     }
 
+    @Tag("timing")
     @Test
     void aNodeThatWaitsForRoomStopsWhenItIsTold() throws Exception {
         SimulatedFiles files = new SimulatedFiles();

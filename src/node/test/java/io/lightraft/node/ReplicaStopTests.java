@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A replica that stops, by itself or on request, leaves no caller waiting. */
@@ -63,6 +64,7 @@ class ReplicaStopTests {
         assertThat(failures).hasSize(1);
     }
 
+    @Tag("timing")
     @Test
     void closingDoesNotWaitForABacklogOfCommittedEntries() throws Exception {
         try (Replica<Long> replica = start()) {
@@ -85,6 +87,7 @@ class ReplicaStopTests {
         assertThat(failures).isEmpty();
     }
 
+    @Tag("timing")
     @Test
     void closingGivesUpWhatTakesForEverToApply() throws Exception {
         Replica<Long> replica = start();

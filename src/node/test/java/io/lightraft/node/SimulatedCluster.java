@@ -169,6 +169,7 @@ public final class SimulatedCluster {
 
         /** Whether the disk hangs, so that writes never complete. */
         public boolean diskHangs;
+
         public boolean applyHangs;
 
         /** How many ticks a write takes. One write covers all that was queued when it began. 0 means no delay. */

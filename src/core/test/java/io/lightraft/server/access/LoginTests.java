@@ -236,6 +236,7 @@ class LoginTests {
         }
     }
 
+    @Tag("timing")
     @Test
     void manyRequestsWithOnePasswordCostOneHash() {
         Users users = TestUsers.of("first password", Users.BCRYPT_COST);

@@ -7,6 +7,7 @@ import io.lightraft.common.tls.Tls;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EncryptedSessionTests extends ListenerTestSupport {
@@ -29,6 +30,7 @@ class EncryptedSessionTests extends ListenerTestSupport {
         }
     }
 
+    @Tag("timing")
     @Test
     void aStopWaitsForNobodyWhoIsSilent() throws Exception {
         try (NcClient silent = NcClient.connect(listener.port(), tls.context().getSocketFactory())) {

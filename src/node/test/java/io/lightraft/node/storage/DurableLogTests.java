@@ -297,8 +297,8 @@ class DurableLogTests {
         }
     }
 
+    @Tag("timing")
     @Test
-    @Tag("thorough")
     void aMillionEntriesAreReopenedWithinSeconds() {
         try (DurableLog log = open(DurableLogOptions.DEFAULTS)) {
             for (int from = 1; from < 1_000_000; from += 10_000) {

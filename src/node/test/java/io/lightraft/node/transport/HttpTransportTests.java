@@ -39,6 +39,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -376,6 +377,7 @@ class HttpTransportTests {
         }
     }
 
+    @Tag("timing")
     @Test
     void closeEndsWithinASecondAndLeavesNoThread() {
         CountDownLatch release = new CountDownLatch(1);

@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class PeerLifeTests {
         await().during(Duration.ofMillis(300)).until(() -> !one.events.contains("dead 2"));
     }
 
+    @Tag("timing")
     @Test
     void aRestartedPeerIsFoundAtOnce() throws Exception {
         connectBoth();

@@ -110,6 +110,7 @@ class LightraftProcessTests {
     }
 
     /** A supervisor kills the process after ten seconds. */
+    @Tag("timing")
     @Test
     void aStopTakesLessThanTenSecondsWhateverRuns() throws Exception {
         String forEver = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n";
