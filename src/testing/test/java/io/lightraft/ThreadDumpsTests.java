@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ThreadDumpsTests {
@@ -16,6 +17,7 @@ class ThreadDumpsTests {
                 .isFalse();
     }
 
+    @Tag("thorough")
     @Test
     void aDumpHasNamesAndStacks() {
         assertThat(ThreadDumps.dump())

@@ -12,6 +12,7 @@ import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
@@ -131,6 +132,7 @@ class LostAnswerTests {
         assertThat(node.requests.get(2)).contains("BEGIN", "VALUES(4)");
     }
 
+    @Tag("thorough")
     @Test
     @Timeout(30)
     void theDeadlineHoldsWhileARequestIsSentToo() throws Exception {

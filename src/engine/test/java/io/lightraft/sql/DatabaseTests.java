@@ -19,6 +19,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -463,6 +464,7 @@ class DatabaseTests {
         assertThat(sink.lines).containsExactly("failed 25 the statement has 1 parameter but 0 values were given");
     }
 
+    @Tag("thorough")
     @Test
     void refusesTextThatCannotBeStoredAndStatementsThatAreTooLong() throws IOException {
         assertThatThrownBy(() -> run("INSERT INTO t VALUES('\uD800')")).isInstanceOf(ReplicaException.Rejected.class);

@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -61,6 +62,7 @@ class DumpTests {
         }
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("dumps")
     void loadsWhole(Way way, String name, String dump) throws Exception {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -238,6 +239,7 @@ class IndexBuildsTests {
         assertThat(rows("PRAGMA integrity_check")).containsExactly("ok");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({
         "BEGIN ISOLATION LEVEL READ COMMITTED, INDEX",

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -230,6 +231,7 @@ class LocalTransactionsTests {
     }
 
     /** A lock right after BEGIN makes the leader run all statements of the second node's transactions. */
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void answersAsTheLeaderAndPlainSqliteDo(long seed) throws IOException, SQLException {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class RefusalTests {
         return String.join(" / ", sink.lines);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
         ATTACH 'x.db' AS y                                       | -10 ATTACH is not available
@@ -98,6 +100,7 @@ class RefusalTests {
         assertThat(run("SELECT a, b FROM t")).isEqualTo("columns [a, b] / row [1, x] / end");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
         INSERT INTO s VALUES(9223372036854775807, 'm')         | changed 1 9223372036854775807

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class StatisticsTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void analyzeInALargeDatabaseStoresWhatSqliteWouldAndEndsNoTransaction() throws IOException {
         makeDatabaseLarge();
@@ -118,6 +120,7 @@ class StatisticsTests {
         assertThat(run(plan)).contains("of_a");
     }
 
+    @Tag("thorough")
     @Test
     void theLeaderUpdatesStatisticsOnceATableIsLarge() throws IOException {
         node.database.upkeep().updateStatistics();

@@ -102,6 +102,7 @@ class StuckReaderTests {
                         lines -> blockedCalls.get() > before);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"SELECT \"JSON_PATCH\"/**/(a, a) FROM t", "SELECT p FROM outer_view"})
     void answersAtTheDeadlineAndReportsTheQuery(String sql) throws IOException {
@@ -128,6 +129,7 @@ class StuckReaderTests {
         assertThat(answer("SELECT a FROM t", LONG)).contains("row [old]");
     }
 
+    @Tag("thorough")
     @Test
     void replacesTheFileAndKeepsItsNewWritesWhenTheQueryEnds() throws IOException {
         stuckQuery();
@@ -254,6 +256,7 @@ class StuckReaderTests {
         assertThat(sink.lines).singleElement().asString().contains("memory grew");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"hex(a)", "a || 'x'", "a", "*"})
     void limitsTheLengthOfValuesWhenAQueryHoldsMany(String column) throws IOException {

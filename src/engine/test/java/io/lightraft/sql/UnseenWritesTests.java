@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -56,6 +57,7 @@ class UnseenWritesTests {
         peer.close();
     }
 
+    @Tag("thorough")
     @Test
     void itDoesNotWaitForAWriteThatNobodyHasSeen() {
         assertThat(value("small")).isEqualTo(7L);

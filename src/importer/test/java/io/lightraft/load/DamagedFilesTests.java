@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Corrupts random bytes of a database, as a disk might. Either the load is refused, or no later write stops a node. */
 @Tag("thorough")
-@Tag("generated")
 class DamagedFilesTests {
 
     private static final String[] DATABASE = {

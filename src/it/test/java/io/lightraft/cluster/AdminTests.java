@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -90,6 +91,7 @@ class AdminTests {
         });
     }
 
+    @Tag("thorough")
     @Test
     void theOpenApiDocumentHasEachCallAndTellsItsAnswer() throws Exception {
         awaitAllVoters();

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Generated sequences of statements give the same results on a cluster as on plain SQLite. */
 @Tag("thorough")
-@Tag("generated")
 @LongRunning
 class ClusterDifferentialTests {
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +127,7 @@ class ConcurrentTransactionTests {
         assertThat(rows(a)).isEqualTo("1:11 2:21");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"BEGIN", "BEGIN CONCURRENT"})
     void aFirstReadSeesTheCountsOfItsOwnSession(String begin) throws IOException {
@@ -140,6 +142,7 @@ class ConcurrentTransactionTests {
         assertThat(a.ask("SELECT * FROM counts")).contains("| 2/2 ");
     }
 
+    @Tag("thorough")
     @Test
     void aLongReportIsNotRepeatedUnderTheLock() throws IOException {
         a.ask("BEGIN");
@@ -177,6 +180,7 @@ class ConcurrentTransactionTests {
         assertThat(a.ask("SELECT v FROM t FOR SHARE")).contains("readonly database", "FOR UPDATE counts as a write");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -230,6 +234,7 @@ class ConcurrentTransactionTests {
         assertThat(a.ask("COMMIT")).contains("transactionIdleContendedMs", "begin=concurrent");
     }
 
+    @Tag("thorough")
     @Test
     void aParkedTransactionEndsWithItsLeader() throws IOException {
         a.ask("BEGIN CONCURRENT");

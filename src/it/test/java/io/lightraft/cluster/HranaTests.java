@@ -74,6 +74,7 @@ class HranaTests {
         return new JsonMapper().valueToTree(value);
     }
 
+    @Tag("thorough")
     @Test
     void valuesComeBackAsTheyWereSent() throws Exception {
         for (Object value : List.of(Long.MIN_VALUE, 0.5, 1.0, "さ\0\"", new byte[0], new byte[] {(byte) 0xDE, 1, 2})) {
@@ -271,6 +272,7 @@ class HranaTests {
         assertThat(rows()).isEqualTo("a");
     }
 
+    @Tag("thorough")
     @Test
     void aTransactionWhoseLeaderIsGoneSaysThatNothingWasDone() throws Exception {
         int leader = cluster.awaitLeader();
@@ -286,6 +288,7 @@ class HranaTests {
         assertThat(client.run(other, "SELECT v FROM " + t).get("rows")).hasSize(1);
     }
 
+    @Tag("thorough")
     @Test
     void aStreamWhoseNodeIsGoneSaysThatNothingWasDone() throws Exception {
         int node = (cluster.awaitLeader() + 1) % ClusterFiles.NODES;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -312,6 +313,7 @@ class JdbcLeaderMoveTests {
         assertThat(value(connection, "SELECT last_insert_rowid()")).isEqualTo("-30");
     }
 
+    @Tag("thorough")
     @Test
     void leavesAFrozenLeaderOnceAnotherNodeLeads() throws Exception {
         Connection connection = connect(follower, leader);

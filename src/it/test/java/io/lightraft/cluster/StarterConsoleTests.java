@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +105,7 @@ class StarterConsoleTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void findsAMissingIndexInTheTotalOfAllInstances() throws IOException {
         String scan = "UPDATE orders SET paid = ? WHERE customer = ?";
@@ -132,6 +134,7 @@ class StarterConsoleTests {
         browser.assertNothingViolatedThePolicy();
     }
 
+    @Tag("thorough")
     @Test
     void findsABlockerByItsApplicationsNameAndEndsIt() throws Exception {
         String waits = "[aria-label='Waiting for other transactions']";

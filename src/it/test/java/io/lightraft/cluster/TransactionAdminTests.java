@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -308,6 +309,7 @@ class TransactionAdminTests {
     }
 
     /** Runs last, as it uses up the metric's labels. */
+    @Tag("thorough")
     @Test
     @Order(Integer.MAX_VALUE)
     void theMetricOfConflictsHasABoundedNumberOfSeries() throws IOException {

@@ -292,6 +292,7 @@ class TransactionTests {
         assertThat(values(b)).isEqualTo("1,1");
     }
 
+    @Tag("thorough")
     @Test
     void anErrorIsUndoneByRollingBackToAnEarlierSavepoint() throws Exception {
         a.ask(".bail auto");
@@ -317,6 +318,7 @@ class TransactionTests {
         assertThat(cells(a.ask("SELECT count(*) FROM child"))).isEqualTo("0");
     }
 
+    @Tag("thorough")
     @Test
     void writersWaitInLineAndFailAsBusyAtTheirDeadline() throws Exception {
         a.ask("BEGIN IMMEDIATE");

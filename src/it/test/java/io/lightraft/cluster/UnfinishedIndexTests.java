@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class UnfinishedIndexTests {
 
     private static final String INDEX = "CREATE UNIQUE INDEX i ON t(a)";
 
+    @Tag("thorough")
     @Test
     void theLeaderFinishesAnIndexThatWasBackedUpHalfBuilt(@TempDir Path directory) throws Exception {
         Path backup = directory.resolve("backup.db");

@@ -16,11 +16,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * To add a case, add a file to {@code src/it/test/resources/compatibility}; see {@link Case}. Put it in {@code both} if it
  * can be piped into {@code nc} and also posted as one string. {@code -Dcompatibility.case=PART} runs only some cases.
  */
-@Tag("generated")
+@Tag("thorough")
 @LongRunning
 class CompatibilityTests {
-
-    private static final boolean THOROUGH = Boolean.getBoolean("thorough");
 
     @TempDir
     static Path directory;
@@ -28,33 +26,25 @@ class CompatibilityTests {
     private static Comparison comparison;
 
     static Stream<Case> piped() {
-        return wanted(0, Stream.concat(Case.in("nc"), THOROUGH ? Stream.of(LongInputs.dump()) : Stream.of()));
+        return wanted(Stream.concat(Case.in("nc"), Stream.of(LongInputs.dump())));
     }
 
     static Stream<Case> posted() {
-        return wanted(1, Case.in("http"));
+        return wanted(Case.in("http"));
     }
 
     static Stream<Case> loaded() {
-        return wanted(0, Stream.of())
+        return wanted(Stream.of())
                 .filter(input -> input.name().contains("dump") && input.errors().isEmpty())
                 .filter(input -> !input.name().contains("rollback")); // a load refuses these
     }
 
-    /**
-     * Returns the inputs for one way of sending. The quick build sends a quarter of the common inputs each way, and no
-     * long ones.
-     *
-     * @param part which quarter
-     * @param own the inputs that are sent only this way
-     */
-    private static Stream<Case> wanted(int part, Stream<Case> own) {
+    /** Returns the inputs for one way of sending: the common ones, and those that are sent only this way. */
+    private static Stream<Case> wanted(Stream<Case> own) {
         String named = System.getProperty("compatibility.case", "");
-        Stream<Case> all = THOROUGH
-                ? Stream.of(Case.in("both"), LongInputs.statements(), Case.realDatabases())
-                        .flatMap(cases -> cases)
-                : Case.in("both").filter(input -> Math.floorMod(input.name().hashCode(), 4) == part);
-        return Stream.concat(all, own).filter(input -> input.name().contains(named));
+        return Stream.of(Case.in("both"), LongInputs.statements(), Case.realDatabases(), own)
+                .flatMap(cases -> cases)
+                .filter(input -> input.name().contains(named));
     }
 
     @BeforeAll

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -106,6 +107,7 @@ class BrokenConnectionTests {
         }
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nothingRunsOutsideOfATransactionThatIsLost(boolean begunBySql) throws Exception {
@@ -205,6 +207,7 @@ class BrokenConnectionTests {
     }
 
     /** The last attempt sent nothing, but the first one did. */
+    @Tag("thorough")
     @Test
     void aWriteWithAKeyIsUnknownWhenNobodyIsLeftToAsk() throws Exception {
         connection.close();

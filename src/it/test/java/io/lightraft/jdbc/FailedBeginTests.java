@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ class FailedBeginTests {
 
     private static final String LIMITS = "[limits]\ntransactionIdleContendedMs = 20000";
 
+    @Tag("thorough")
     @Test
     void autoCommitWorksAfterBeginTimedOutWaitingForTheLock(@TempDir Path directory) throws Exception {
         try (OneNode node = new OneNode(directory, "", LIMITS);

@@ -262,6 +262,7 @@ class IsolationPropertyTests {
         }
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @EnumSource
     void aQueryTimeoutEndsAWaitForARowAndTheTransactionContinues(Way way) throws Exception {

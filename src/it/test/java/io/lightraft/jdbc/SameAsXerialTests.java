@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -124,6 +125,7 @@ class SameAsXerialTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void valuesAreReadTheSameWay() throws Exception {
         Map<String, Read> reads = new LinkedHashMap<>();

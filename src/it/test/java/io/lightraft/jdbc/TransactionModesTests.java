@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -200,12 +201,14 @@ class TransactionModesTests {
         assertThat(committed("SELECT sum(n) FROM account")).isEqualTo(6);
     }
 
+    @Tag("thorough")
     @Test
     void transactionsOnAHotRowLearnToQueue() throws Exception {
         assertThat(incrementInParallel("concurrent", "SELECT n FROM account WHERE id = 1", false))
                 .isLessThan(40);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"auto", "concurrent", "deferred"})
     void forUpdatePreventsConflicts(String begin) throws Exception {
@@ -213,6 +216,7 @@ class TransactionModesTests {
                 .isZero();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({"auto, FOR UPDATE, 10", "concurrent, FOR UPDATE, 10", "auto, '', 40", "concurrent, '', 40"})
     void nestingTransactionsOnAHotRowLearnToTakeTurns(String begin, String clause, int limit) throws Exception {
@@ -239,6 +243,7 @@ class TransactionModesTests {
         assertThat(run(connection, "SELECT id FROM account FOR UPDATE")).isOne();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({
         "auto, SELECT n FROM account",

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.lightraft.LongRunning;
+import io.lightraft.Seeds;
 import io.lightraft.linearizability.Result;
 import io.lightraft.linearizability.Verdict;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,8 +56,7 @@ class NemesisIT {
     private final boolean transfersOnly = Boolean.getBoolean("nemesis.transfersOnly");
     private final int pooledTellers = transfersOnly ? 8 : 2;
     private final int nodes = Integer.getInteger("nemesis.nodes", minutes == 0 ? 3 : 5);
-    private final long seed =
-            Long.getLong("nemesis.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+    private final long seed = Long.getLong("nemesis.seed", Math.floorMod(Seeds.fresh(), 1_000_000));
     private final Duration duration = minutes == 0 ? Duration.ofSeconds(SHORT_SECONDS) : Duration.ofMinutes(minutes);
     private final int epochs = (int) (duration.toMillis() / EPOCH_MILLIS) + 12;
     private final List<String> log = new CopyOnWriteArrayList<>();

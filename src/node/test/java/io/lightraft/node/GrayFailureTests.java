@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Simulates machines that half work, with the default timings. Progress must resume while the fault lasts. Each episode
  * ends with the checks of {@link Simulation}: all nodes converge, and the clients' history is linearizable.
  */
-@Tag("generated")
 class GrayFailureTests {
 
     private static final int SECOND = 50;

@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -161,6 +162,7 @@ class LeaseSafetyTests {
         cluster.write(c);
     }
 
+    @Tag("thorough")
     @Test
     void theRemainingVotersKnowOfALeaseThatOnlyFormerVotersHaveConfirmed() {
         LeasedCluster five = new LeasedCluster(5);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * Runs the episodes of {@link SimulationTests} with read leases and a clock for each node. {@link LeaseSafetyTests} has
  * the executions that need too many coincidences for random faults.
  */
-@Tag("generated")
+@Tag("thorough")
 class LeaseSimulationTests {
 
     @Test

@@ -11,11 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A read point reflects every write that was acknowledged anywhere before it was asked for (thesis §6.4). */
-@Tag("generated")
 class LinearizableReadTests {
 
     @Test

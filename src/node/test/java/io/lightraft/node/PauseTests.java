@@ -7,13 +7,11 @@ import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.NodeRole;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a pause (a long garbage collection, SIGSTOP, a suspended machine) a process trusts nothing it knew. */
-@Tag("generated")
 class PauseTests {
 
     private static final int PAUSE = 3 * SimulatedCluster.ELECTION_TIMEOUT_TICKS;

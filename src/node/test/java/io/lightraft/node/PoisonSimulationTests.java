@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * Runs the episodes of {@link SimulationTests} with poison commands, which crash all or some of the processes that
  * apply them, or run out of memory. Acknowledged writes must survive, and the cluster must keep working.
  */
-@Tag("generated")
+@Tag("thorough")
 class PoisonSimulationTests {
 
     @Test
@@ -49,7 +49,6 @@ class PoisonSimulationTests {
      * {@code EntryAttemptsTests} covers the rest: a promise to give up an entry outlives the process, and a node that
      * lost power makes no such promise.
      */
-    @Tag("thorough")
     @Test
     void findsANodeThatDoesNotWaitForAllOthers() {
         MutantLoader mutant = MutantLoader.of(

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's answer to a write matches the write's real fate, whatever happens to the cluster meanwhile. */
-@Tag("generated")
 class ProposalFateTests {
 
     private static final long LONG = 100_000;
@@ -124,6 +123,7 @@ class ProposalFateTests {
         assertThat(appliedAfterRemoval).isPositive();
     }
 
+    @Tag("thorough")
     @Test
     void writesPastTheLimitAreRefusedAsBusyAndNotDone() {
         SimulatedCluster cluster = new SimulatedCluster(3, 5);
@@ -137,6 +137,7 @@ class ProposalFateTests {
         assertThat(leader.state).hasSize(20_000).doesNotContain("w20000");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void everyAnswerIsTrueUnderLossDuplicationDelayPartitionsAndCrashes(int size) {

@@ -75,6 +75,7 @@ class ReplicaTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aNodeFarBehindIsCaughtUpByALeaderWhoseMemoryHoldsNextToNothing() throws Exception {
         DurableLogOptions tiny = new DurableLogOptions(256 << 10, 4096, 8192, 64 << 20);

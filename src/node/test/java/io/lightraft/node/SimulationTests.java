@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs whole clusters under faults, each determined by its seed. {@link Seeds} explains how to run other seeds. */
-@Tag("generated")
+@Tag("thorough")
 @LongRunning
 class SimulationTests {
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +137,7 @@ class WriteLockTests {
         assertThat(old.state).containsExactly("newer");
     }
 
+    @Tag("thorough")
     @Test
     void aLeaderThatIsElectedAgainCommitsWhatItAppendedAlone() throws Exception {
         ThreadedCluster.Node old = cluster.leader();

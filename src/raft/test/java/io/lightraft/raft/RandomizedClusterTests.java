@@ -10,7 +10,6 @@ import io.lightraft.raft.api.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * crashes, compaction, transfers. The properties of figure 3 must hold after each step. When the faults end, the
  * cluster must agree on everything that was acknowledged. The seed is the name of the test.
  */
-@Tag("generated")
 class RandomizedClusterTests {
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +81,7 @@ class ApplicationsTests {
                 });
     }
 
+    @Tag("thorough")
     @Test
     void aSliceOfATestKeepsTheNodesDataSource() {
         application.run(context -> {
@@ -125,6 +127,7 @@ class ApplicationsTests {
         });
     }
 
+    @Tag("thorough")
     @Test
     void migrationsForPostgresqlRunIfThePropertySaysSo() {
         application
@@ -144,6 +147,7 @@ class ApplicationsTests {
                 });
     }
 
+    @Tag("thorough")
     @Test
     void transactionsAreConcurrentIfThePropertySaysSoExceptInMigrations() {
         application.withPropertyValues("lightraft.jdbc.begin=concurrent").run(context -> {

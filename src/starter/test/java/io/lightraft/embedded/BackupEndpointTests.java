@@ -45,6 +45,7 @@ class BackupEndpointTests {
     static class Application {}
 
     /** {@code curl -C -} resumes a download, but the rest would come from a different backup. */
+    @Tag("thorough")
     @Test
     void aDownloadThatIsResumedBeginsAnew(@TempDir Path directory) throws Exception {
         try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Application.class)

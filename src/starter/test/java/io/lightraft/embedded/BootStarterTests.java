@@ -131,6 +131,7 @@ class BootStarterTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void setsDefaultsForAWrapperOfTheNodesDataSource() {
         application
@@ -158,6 +159,7 @@ class BootStarterTests {
         }
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({
         "hibernate.hbm2ddl.auto, update, true, true",

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.io.ClassPathResource;
@@ -60,6 +61,7 @@ class ConsoleAccessTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void withAPasswordTheyNeedTheNodesLoginAlsoAfterARestart() throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "correct horse");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,7 @@ class SmallQueryTests {
         assertThat(run(connection, sql, 3)).containsExactly("count(*)=3");
     }
 
+    @Tag("thorough")
     @Test
     void everyInstanceSeesAWriteAsSoonAsAnotherHasItsAnswer(@TempDir Path directory) throws Exception {
         List<String> addresses =

@@ -17,6 +17,7 @@ import java.sql.ResultSet;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -29,6 +30,7 @@ class TransactionsEndpointTests {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
+    @Tag("thorough")
     @Test
     void answersOperationsWithTheServersFields(@TempDir Path directory) throws Exception {
         try (ConfigurableApplicationContext application = new SpringApplicationBuilder(

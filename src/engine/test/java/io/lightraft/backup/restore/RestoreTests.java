@@ -28,6 +28,7 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ class RestoreTests {
     }
 
     /** A restore must be right no matter where leaders change, pieces end and copies are made. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void anyMomentGivesWhatTheClusterHadThen(long seed) throws IOException {

@@ -15,10 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("generated")
 class RetentionTests {
 
     private static final long BEGINNING = Instant.parse("2026-11-01T00:00:00Z").toEpochMilli();

@@ -27,6 +27,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -180,6 +181,7 @@ class PlaceTests {
         assertThat(names("")).containsExactly("a");
     }
 
+    @Tag("thorough")
     @Test
     void takesBodiesOfAnySizeWithoutKnowingIt() throws IOException {
         for (int bytes : new int[] {1, 1 << 16, (1 << 16) + 1, 1 << 20, (1 << 20) + 1, kind.large}) {

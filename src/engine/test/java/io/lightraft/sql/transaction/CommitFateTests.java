@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * that forgets the transaction, a new leader with or without the entry, a database that has forgotten the key, and a
  * node that is cut off.
  */
-@Tag("generated")
 class CommitFateTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(200);
@@ -61,10 +60,11 @@ class CommitFateTests {
     }
 
     /** Its COMMIT may also wait in vain for the write lock. */
+    @Tag("thorough")
     @Test
     void alsoForAConcurrentTransaction() {
         concurrent = true;
-        takeAllWays(7, Boolean.getBoolean("thorough") ? 3 : 2);
+        takeAllWays(7, 3);
     }
 
     @Test

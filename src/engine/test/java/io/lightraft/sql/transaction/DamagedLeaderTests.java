@@ -8,6 +8,7 @@ import io.lightraft.node.api.state.StateDamage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +31,7 @@ class DamagedLeaderTests {
                         .map(sql -> Arguments.of(begin, sql)));
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0}; {1}")
     @MethodSource("statements")
     void theTransactionMayBeRetriedAndTheDamageIsFound(String begin, String sql) throws IOException {

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A request gets plain SQLite's answers and leaves its rows, whichever way it runs. */
-@Tag("generated")
 class EveryWayTests {
 
     private static final int REQUESTS = 40;
@@ -93,6 +92,7 @@ class EveryWayTests {
 
     private final Map<Way, ScriptedLeader> clusters = new LinkedHashMap<>();
 
+    @Tag("thorough")
     @Test
     void everyWayGivesTheAnswersAndRowsOfPlainSqlite() throws Exception {
         for (long seed : Seeds.upTo(25)) {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated transactions that are parked after every statement, so that replays leave writes out, and plain SQLite. */
-@Tag("generated")
 class GeneratedPartialReplayTests {
 
     private static final int TRANSACTIONS = 100;
@@ -26,6 +25,7 @@ class GeneratedPartialReplayTests {
     @TempDir
     Path directory;
 
+    @Tag("thorough")
     @Test
     void everyAnswerIsThatOfPlainSqlite() throws SQLException {
         for (long seed : Seeds.upTo(40)) {

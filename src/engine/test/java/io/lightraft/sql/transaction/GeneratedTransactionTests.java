@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Generated transactions of all modes keep the promises of the {@link Model}. {@code -Dsubject=upserts} selects one
  * {@link Subject}, and {@code -Dshrink=true} reduces a failing script to the turns that it needs.
  */
-@Tag("generated")
+@Tag("thorough")
 class GeneratedTransactionTests {
 
     private static final int TURNS = 150;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +117,7 @@ class GuardedWriteTests {
                 .map(sql -> Named.of(sql.substring(0, Math.min(sql.length(), 120)), sql));
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("writes")
     void afterAWaitForTheTransactionThatChangesThem(String write) {
@@ -130,6 +132,7 @@ class GuardedWriteTests {
         assertThat(batch.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("writes")
     void afterANestedTransactionThatChangesThem(String write) {
@@ -145,6 +148,7 @@ class GuardedWriteTests {
         assertThat(outer.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -163,6 +167,7 @@ class GuardedWriteTests {
                 .isEqualTo("[1:15]");
     }
 
+    @Tag("thorough")
     @Test
     void theRandomNumbersThatItHasReturnedAreCommitted() {
         Client client = leader.client(BEGIN);
@@ -171,6 +176,7 @@ class GuardedWriteTests {
         assertThat(client.run("COMMIT").rows("SELECT n FROM copy")).isEqualTo(returned);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -197,6 +203,7 @@ class GuardedWriteTests {
         assertThat(purge.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
     }
 
+    @Tag("thorough")
     @Test
     void anIdleHolderOfTheWriteLockLetsAWaitingCommitPassItsGuard() {
         Client other = leader.client(BEGIN, "UPDATE item SET n = 0 WHERE id = 1");
@@ -270,6 +277,7 @@ class GuardedWriteTests {
                 .ask("COMMIT");
     }
 
+    @Tag("thorough")
     @Test
     void aPurgeOfATableWithoutRowidsPassesTheHolderOfAnotherRowAndKeepsItsOwn() {
         leader.client("INSERT INTO pair SELECT id, 'done', n FROM item");

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class HeavyWriteTests {
         assertThat(owner.ask("COMMIT")).startsWith(Answer.FAILED + SqlErrors.BUSY_SNAPSHOT);
     }
 
+    @Tag("thorough")
     @Test
     void idleTransactionsDoNotKeepThemOut() {
         for (int i = 0; i < 256; i++) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class LargeAutoCommitTests {
                 .isEqualTo("0 71");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({"UPDATE, 0", "UPDATE OR ROLLBACK, 0", "UPDATE OR FAIL, 8999", "UPDATE OR IGNORE, 10099"})
     void aFailureKeepsWhatItKeepsInSqlite(String verb, String kept) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class LargeResultTests {
                 .isTrue();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"BEGIN", "BEGIN CONCURRENT", "BEGIN IMMEDIATE", "SAVEPOINT s"})
     void everyRowArrivesOnAnyNodeAndTheTransactionCanThenWrite(String begin) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class LargeTransactionTests {
         leader.close();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -60,6 +62,7 @@ class LargeTransactionTests {
         assertThat(batch.run("COMMIT").rows("SELECT n FROM item WHERE id = 0")).isEqualTo("9");
     }
 
+    @Tag("thorough")
     @Test
     void afterFillingATemporaryTableRowByRowItWaitsForARowAndCommits() {
         Client holder = leader.client(BEGIN, "UPDATE item SET n = 8 WHERE id = 1");
@@ -77,6 +80,7 @@ class LargeTransactionTests {
         assertThat(batch.run("COMMIT").rows("SELECT max(n), min(n) FROM item")).isEqualTo("408:400");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(ints = {3_000, 9_000, ROWS})
     void aLargeInsertKeepsItsKeysIfANestedTransactionGeneratesOneInItsTable(int rows) {
@@ -95,6 +99,7 @@ class LargeTransactionTests {
                 .isEqualTo("%d:%d:%d".formatted(rows + 1, rows, rows + 1));
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -162,6 +167,7 @@ class LargeTransactionTests {
         assertThat(purge.run("COMMIT").rows("SELECT id FROM item")).isEqualTo("0");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             VIRTUAL TABLE t USING fts5(v)         | UPDATE t SET v = 'new' WHERE t MATCH 'old'

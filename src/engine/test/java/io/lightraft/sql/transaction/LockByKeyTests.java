@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class LockByKeyTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aCommitBetweenTheReadAndTheLockIsNotLost() {
         List<CompletableFuture<Void>> workers = Stream.of(LOCK, SLOW_LOCK, SLOW_LOCK)

@@ -16,6 +16,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +129,7 @@ class LoneTransactionTests {
         return new Statement(sql, Arrays.asList(values), Map.of());
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -181,6 +183,7 @@ class LoneTransactionTests {
         softly.assertAll();
     }
 
+    @Tag("thorough")
     @Test
     void keysAreUsedAgainAfterARollbackToASavepoint() {
         create("CREATE TABLE t(id INTEGER PRIMARY KEY AUTOINCREMENT, v)");

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class ReadCommittedStatementsTests {
         plain.close();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -152,6 +154,7 @@ class ReadCommittedStatementsTests {
         commitAndCompareRows();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -196,6 +199,7 @@ class ReadCommittedStatementsTests {
         theseNeedNoDatabaseLock(statements);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {"ranked", "main.ranked", "(ranked)", "team, 'Ranked'", "team JOIN ranked", "places", "words"})
@@ -255,6 +259,7 @@ class ReadCommittedStatementsTests {
         commitAndCompareRows();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -314,6 +319,7 @@ class ReadCommittedStatementsTests {
         assertThat(client.rows("SELECT team FROM player WHERE id = 5")).isEqualTo("5");
     }
 
+    @Tag("thorough")
     @Test
     void randomTransactionsGiveTheAnswersAndRowsOfPlainSqlite() {
         for (int seed = 0; seed < Integer.getInteger("transactions", 100); seed++) {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -234,6 +235,7 @@ class RedoLogTests {
                 "SELECT word.rowid, inbox.* FROM word, inbox WHERE word MATCH 'news' ORDER BY 1, 2");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("cases")
     void afterAWaitForTheTransactionThatChangesIt(Case writes) {
@@ -252,6 +254,7 @@ class RedoLogTests {
         assertThat(author.rows("PRAGMA integrity_check")).isEqualTo("'ok'");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("cases")
     void afterANestedTransactionThatChangesIt(Case writes) {
@@ -414,6 +417,7 @@ class RedoLogTests {
         assertThat(author.run("COMMIT").rows("SELECT who FROM member")).isEqualTo("10 11");
     }
 
+    @Tag("thorough")
     @Test
     void aChildThatAnotherModeAddsIsNotDeletedWithoutItsTriggers() {
         Client author = redone(

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class RehearsalTests {
         return leader;
     }
 
+    @Tag("thorough")
     @Test
     void answersAndSchemaAreThoseOfATrialWithTheLock() {
         try (ScriptedLeader rehearsing = leader("rehearsing");

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,16 +41,19 @@ class RowLockTests {
     @TempDir
     Path directory;
 
+    @Tag("thorough")
     @Test
     void waitsAndLocks() throws IOException {
         play("row-locks.txt");
     }
 
+    @Tag("thorough")
     @Test
     void replays() throws IOException {
         play("row-lock-replays.txt");
     }
 
+    @Tag("thorough")
     @Test
     void reachOfTriggers() throws IOException {
         play("trigger-reach.txt");
@@ -60,6 +64,7 @@ class RowLockTests {
         play("rows-found-in-replays.txt");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"", " WITHOUT ROWID"})
     void cascadesIntoTablesWithoutRowids(String kindOfParent) throws IOException {
@@ -68,21 +73,25 @@ class RowLockTests {
                 .toList());
     }
 
+    @Tag("thorough")
     @Test
     void besideOtherModes() throws IOException {
         play("row-locks-beside-other-modes.txt");
     }
 
+    @Tag("thorough")
     @Test
     void besideSchemaChanges() throws IOException {
         play("schema-changes.txt");
     }
 
+    @Tag("thorough")
     @Test
     void withTemporaryTables() throws IOException {
         play("temporary-tables.txt");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"INTEGER PRIMARY KEY", "INTEGER PRIMARY KEY AUTOINCREMENT"})
     void keysOfTriggers(String key) throws IOException {
@@ -246,6 +255,7 @@ class RowLockTests {
         }
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(ints = {1, 100, MANY})
     void aCascadeToTooManyRowsWithoutRowidLocksTheirTable(int parents) {
@@ -266,6 +276,7 @@ class RowLockTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aLargeWriteWaitsForTheHoldersOfItsRows() {
         try (ScriptedLeader leader = leaderWith(MANY)) {

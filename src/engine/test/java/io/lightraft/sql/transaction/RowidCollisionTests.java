@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A trigger writes a notice for each follower, and their number changes before its COMMIT. The {@link Model} has no such
  * triggers, as it expects a COMMIT to store what its statements wrote.
  */
-@Tag("generated")
 class RowidCollisionTests {
 
     private static final int TURNS = 200;

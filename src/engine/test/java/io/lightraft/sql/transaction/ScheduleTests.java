@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ class ScheduleTests {
         return Schedule.read("write-lock.txt");
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void reasonsForTheWriteLock(Schedule schedule) {
@@ -33,6 +35,7 @@ class ScheduleTests {
         return Schedule.read("lock-reasons.txt");
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void endsOfTransactions(Schedule schedule) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -125,6 +126,7 @@ class SchemaChangeTests {
     @TempDir
     Path directory;
 
+    @Tag("thorough")
     @ParameterizedTest
     @EnumSource
     void aChangeWaitsForThoseWhoUseItsTablesAndEndsNobody(Way way) {

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated transactions of all kinds, interleaved, must be equivalent to plain SQLite running them in log order. */
-@Tag("generated")
 class SerializabilityTests {
 
     private static final int TURNS = 400;
@@ -31,6 +30,7 @@ class SerializabilityTests {
     private final List<String> commits = new ArrayList<>();
     private int waits;
 
+    @Tag("thorough")
     @Test
     void everyAnswerAndAllContentAreThoseOfTheSerialOrder() throws SQLException {
         long[] seeds = Seeds.upTo(100);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ class SlowReplayTests {
     }
 
     /** The next statement replays in a group's check, on the shared writer, or for the write lock. */
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({
         "many_steps, COMMIT",

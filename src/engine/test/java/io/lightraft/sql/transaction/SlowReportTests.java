@@ -16,6 +16,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class SlowReportTests {
         return leader.log.lockRequests() - before;
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -135,6 +137,7 @@ class SlowReportTests {
         assertThat(compare(new Statement(query, List.of(10L), Map.of()))).isZero();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -163,6 +166,7 @@ class SlowReportTests {
         assertThat(client.ask("INSERT INTO player(team) VALUES(4)")).contains("FOREIGN KEY");
     }
 
+    @Tag("thorough")
     @Test
     void whatAReportHasSeenOfATriggerStaysAsItIs() {
         client.run("UPDATE note SET body = 'z' WHERE id = 1");

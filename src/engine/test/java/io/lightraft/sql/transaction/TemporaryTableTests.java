@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,7 @@ class TemporaryTableTests {
                                 Map.of("n", 2L, "rows", 1L))));
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("copies")
     void aCopyHasTheColumnsAndRowsThatPlainSqliteGivesIt(Statement create) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class DerivedTablesTests {
                 "SELECT doc.id FROM f LEFT JOIN doc ON doc.rowid = f.rowid WHERE f MATCH '" + word + "' ORDER BY 1");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -77,6 +79,7 @@ class DerivedTablesTests {
         assertThat(db.rows("SELECT id FROM audit")).isEqualTo("1 2 4 2");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             INT PRIMARY KEY     | fts5(body)
@@ -152,6 +155,7 @@ class DerivedTablesTests {
     }
 
     /** Each case has the statements that are run after the entry, and the table to warn of. */
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             CREATE TRIGGER newer AFTER INSERT ON line BEGIN UPDATE invoice SET lines = lines + 1; END | invoice
@@ -209,6 +213,7 @@ class DerivedTablesTests {
         assertThat(db.load(script)).anyMatch(line -> line.startsWith("WARNING: table line may be out of date"));
     }
 
+    @Tag("thorough")
     @Test
     void aCounterInARowThatWasNotWrittenSinceComesBackWithoutAWarning() throws IOException {
         long wrong = zeroThePriceOfALine("version = version + 1");

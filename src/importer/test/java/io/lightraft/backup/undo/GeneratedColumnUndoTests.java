@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Undoes generated wrong UPDATEs among other writes to the same rows. Each value comes back unless it was written since,
  * and the indexes and totals describe exactly the rows that result.
  */
-@Tag("generated")
 class GeneratedColumnUndoTests {
 
     private static final int ROUNDS = 4;
@@ -64,6 +63,7 @@ class GeneratedColumnUndoTests {
         return Seeds.upTo(20);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void restoresEachValueThatWasNotWrittenSince(long seed) throws IOException {

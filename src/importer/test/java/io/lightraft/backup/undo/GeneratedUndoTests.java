@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Undoes generated wrong statements among other writes: every later write stays, and old rows are back or listed. */
-@Tag("generated")
 class GeneratedUndoTests {
 
     private static final int ROUNDS = 4;
@@ -65,6 +64,7 @@ class GeneratedUndoTests {
         return Seeds.upTo(50);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void keepsLaterWritesAndRestoresOrListsOldRows(long seed) throws IOException {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class UndoTests {
                 "INSERT INTO purchase VALUES(10, 1), (20, 2), (30, 3)");
     }
 
+    @Tag("thorough")
     @Test
     void restoresCascadesAndSkipsReusedKeysWithTheirChildren() throws IOException {
         createShop();
@@ -346,6 +348,7 @@ class UndoTests {
         assertThat(db.rows("SELECT id FROM purchase")).isEqualTo("10 20 30 60");
     }
 
+    @Tag("thorough")
     @Test
     void findsAndUndoesHeavyAndLongWrites() throws IOException {
         db.run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)", NUMBERS + "INSERT INTO t SELECT i, i FROM n");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,6 +209,7 @@ class ChangeReaderTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aConsumerWhoseNameWasRemovedGetsAReset() throws SQLException {
         try (ChangeReader reader = feed.consumer(name, table)) {

@@ -27,6 +27,7 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,7 @@ class HibernateTests {
     }
 
     /** The generator fetches ids in a nested transaction, inside a Java lock that the other writers wait for. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"auto", "concurrent"})
     void theDefaultIdGeneratorWorksAfterAWriteInManyThreads(String begin) throws Exception {

@@ -19,6 +19,7 @@ import org.hibernate.SessionFactory;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +105,7 @@ class UuidTests {
         }
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({"uuid, text", "text, text", "char(36), text", "varchar(36), text", "blob, blob", "binary(16), blob"})
     void anEmptyColumnGoesByItsTypeAndNewTablesFollow(String type, String form) throws SQLException {

@@ -101,6 +101,7 @@ class ConcurrentSequenceTests {
                 .containsExactly("1default", "2drawn", "3other", "4default again");
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -166,6 +167,7 @@ class ConcurrentSequenceTests {
         assertThat(value(second, "currval('a')")).isEqualTo(2);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -243,6 +245,7 @@ class ConcurrentSequenceTests {
     }
 
     /** Under READ COMMITTED most values are drawn outside the transaction, and in a serializable one none is. */
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void bothWaysOfDrawingCountAlike(long seed) throws SQLException {

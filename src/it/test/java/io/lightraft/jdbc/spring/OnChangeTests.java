@@ -39,6 +39,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -355,6 +356,7 @@ class OnChangeTests {
         });
     }
 
+    @Tag("thorough")
     @Test
     void aTransactionalListenerHasOneEffectPerChange() {
         hasOneEffectPerChangeDespiteFailures(application(Ledger.class), 1L);
@@ -365,6 +367,7 @@ class OnChangeTests {
         hasOneEffectPerChangeDespiteFailures(application(BatchLedger.class));
     }
 
+    @Tag("thorough")
     @Test
     void jpasTransactionsServeAsWell() {
         hasOneEffectPerChangeDespiteFailures(application(JpaLedger.class).withUserConfiguration(Jpa.class), 1L);
@@ -419,6 +422,7 @@ class OnChangeTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aNewNameBeginsWithOneResetOnRequest() {
         run("INSERT INTO $t(id) VALUES(1)");
@@ -446,6 +450,7 @@ class OnChangeTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aNamedListenerThatMissedChangesStopsUntilItsNameIsRemoved() throws Exception {
         application(Index.class).run(context -> assertThat(context).hasNotFailed());
@@ -553,6 +558,7 @@ class OnChangeTests {
                         .hasMessageContainingAll(listener.getSimpleName() + ".on", phrase));
     }
 
+    @Tag("thorough")
     @Test
     void theRoleReadIsEnoughForAnUnnamedListenerOfAWatchedTable(@TempDir Path directory) throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "secret-of-admin");

@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import okhttp3.tls.HeldCertificate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,11 +85,13 @@ class TlsTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void whoHasACertificateOfTheAuthorityIsTrusted() throws Exception {
         meet(issued("one", UnaryOperator.identity()), issued("two", HeldCertificate.Builder::rsa2048));
     }
 
+    @Tag("thorough")
     @Test
     void aKeyOfAnyUsualKindBelongsToItsCertificate() throws Exception {
         Tls node = Tls.of(Authority.selfSigned(directory, "Ed25519"));

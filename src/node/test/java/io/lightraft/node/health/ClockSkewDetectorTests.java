@@ -6,6 +6,7 @@ import io.lightraft.node.SimulatedCluster;
 import io.lightraft.node.SimulatedCluster.Node;
 import io.lightraft.node.api.Fault;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ class ClockSkewDetectorTests {
                 .allSatisfy(node -> assertThat(node.status().clocks()).isNull());
     }
 
+    @Tag("thorough")
     @Test
     void severalMessagesThatOnePauseDelaysAreNoSkew() {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);
@@ -50,6 +52,7 @@ class ClockSkewDetectorTests {
         assertThat(slow.status().clocks()).isNull();
     }
 
+    @Tag("thorough")
     @Test
     void aDelayedMessageIsNoSkew() {
         SimulatedCluster cluster = new SimulatedCluster(3, 1);

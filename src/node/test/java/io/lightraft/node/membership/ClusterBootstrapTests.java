@@ -22,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes with empty disks begin a cluster, or are admitted to the existing one, and no acknowledged write is lost. */
-@Tag("generated")
 class ClusterBootstrapTests {
 
     private static final int TIMEOUT = SimulatedCluster.ELECTION_TIMEOUT_TICKS;
@@ -408,6 +407,7 @@ class ClusterBootstrapTests {
     }
 
     /** Disks are emptied one after another, while frames get lost and nodes crash: no acknowledged write is lost. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void noAcknowledgedWriteIsLostWhileOneDiskAfterAnotherIsEmptied(int size) {

@@ -19,12 +19,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Simulates a power loss at any moment, on a file system that loses what was not synced. */
-@Tag("generated")
 class DurableLogCrashTests {
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.lightraft.node.storage");

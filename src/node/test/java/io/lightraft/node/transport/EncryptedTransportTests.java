@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ class EncryptedTransportTests {
     @TempDir
     Path directory;
 
+    @Tag("thorough")
     @Test
     void carriesFramesInOrderBetweenNodesWithOneSecret() throws Exception {
         try (TestNode one = TestNode.create(1, directory, Tls.of(SECRET, HowTo.SERVER));

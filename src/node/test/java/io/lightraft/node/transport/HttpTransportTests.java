@@ -68,6 +68,7 @@ class HttpTransportTests {
     }
 
     /** Refusing a peer as unknown is logged as a configuration mistake, and costs a pause of a second. */
+    @Tag("thorough")
     @Test
     void aPeerThatComesWhileTheTransportStartsIsPutOffAndNotCalledUnknown() throws Exception {
         TransportConfig config = TransportConfig.of("test", 1, "test", UUID.randomUUID(), 1000);
@@ -96,6 +97,7 @@ class HttpTransportTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void framesOfALaneArriveInOrder() {
         connectBoth();
@@ -251,6 +253,7 @@ class HttpTransportTests {
                 .isLessThan(20_000);
     }
 
+    @Tag("thorough")
     @Test
     void anIdleStreamStandsForLongerThanEveryTimeout() {
         connectBoth();

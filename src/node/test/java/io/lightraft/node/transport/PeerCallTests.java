@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -62,6 +63,7 @@ class PeerCallTests {
         asked.close();
     }
 
+    @Tag("thorough")
     @Test
     void eachCallGetsItsAnswerThoughMoreWaitThanThePortHasThreadsFor() throws Exception {
         CountDownLatch arrived = new CountDownLatch(RpcListener.CALL_SESSIONS + 1);
@@ -83,6 +85,7 @@ class PeerCallTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void bothWaysGiveTheSameAnswerWhateverItsSize() throws Exception {
         asked.answers = (from, json) -> bytes("x".repeat(Integer.parseInt(text(json))));
@@ -147,6 +150,7 @@ class PeerCallTests {
         assertThatIOException().isThrownBy(() -> call("[]", Duration.ofMillis(50)));
     }
 
+    @Tag("thorough")
     @Test
     void aCallThatItsHandlerCannotReadIsRefused() {
         asked.answers = (from, json) -> {

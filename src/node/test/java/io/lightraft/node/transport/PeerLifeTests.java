@@ -205,6 +205,7 @@ class PeerLifeTests {
                 .anyMatch(line -> line.contains(": 502"));
     }
 
+    @Tag("thorough")
     @Test
     void aRefusalThatComesAfterTheTimeoutLeavesNoConnectionOpen() throws Exception {
         int timeoutMillis = 50;

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +108,7 @@ class RaftStreamServletTests {
                 .hasSize(2);
     }
 
+    @Tag("thorough")
     @Test
     void refusesAnotherVersionOfTheProtocol() throws IOException {
         try (RawStream stream = new RawStream(node.port())) {
@@ -277,6 +279,7 @@ class RaftStreamServletTests {
         assertThat(request("POST /raft;x=1/stream HTTP/1.1")).isEqualTo(400);
     }
 
+    @Tag("thorough")
     @Test
     void aHandlerThatFailsEndsTheStreamOnly() throws IOException {
         node.onFrame(frame -> {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import okhttp3.Headers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class WebhookTests {
                         Sink.Failed.class, failed -> assertThat(failed.pause()).hasDays(1));
     }
 
+    @Tag("thorough")
     @Test
     void goneEndsTheDeliveryAndTooLargeShrinksTheBatch() throws IOException {
         assertThatThrownBy(() -> post(410, "3", /* retriesAll= */ false)).isInstanceOf(Refusal.class);

@@ -30,6 +30,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,6 +127,7 @@ class RecoverCommandTests {
     }
 
     /** An administrator runs the command as root, while the node runs as its own user. */
+    @Tag("thorough")
     @Test
     void whatRootWritesBelongsToTheUserWhoseDataItIs() throws Exception {
         UserPrincipal user =

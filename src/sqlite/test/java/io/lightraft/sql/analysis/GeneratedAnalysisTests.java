@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class GeneratedAnalysisTests {
     private int changedAnswers;
     private int independentQueries;
 
+    @Tag("thorough")
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
     void aWriteThatChangesAnAnswerIntersectsItsQuery(long seed, @TempDir Path directory) throws SQLException {

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No result may depend on where batches begin and end, nor on restarts between them. */
-@Tag("generated")
 class BatchIndependenceTests {
 
     private static final List<String> SETUP = List.of(
@@ -54,6 +53,7 @@ class BatchIndependenceTests {
         return Seeds.upTo(30);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void givesTheSameResultsAndTheSameDataInAnyBatches(long seed) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteConnection;
@@ -142,6 +143,7 @@ class ContentHashTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void writesGoOnWhileTheContentAsOfAnEntryIsHashed() throws Exception {
         Map<Long, String> told = new ConcurrentHashMap<>();

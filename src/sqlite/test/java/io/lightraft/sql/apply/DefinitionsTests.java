@@ -102,6 +102,7 @@ class DefinitionsTests {
     }
 
     /** This is how a dump writes virtual tables. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -133,6 +134,7 @@ class DefinitionsTests {
     }
 
     /** SQLite complains about these rows, but a follower must be able to get the database anyway. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * batches, and are restarted and moved to copies of their files along the way. Results, error messages and data must
  * all be the same.
  */
-@Tag("generated")
 class DifferentialTests {
 
     private static final int COMMANDS = 90;
@@ -36,6 +35,7 @@ class DifferentialTests {
         return Seeds.upTo(36);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void meansTheSameAsPlainSqliteOnEveryNode(long seed) throws SQLException, IOException {

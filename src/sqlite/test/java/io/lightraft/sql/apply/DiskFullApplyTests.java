@@ -99,6 +99,7 @@ class DiskFullApplyTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aFileIsOnlyRewrittenWhereTheNewOneHasRoom() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(directory.resolve("small"), 40)) {

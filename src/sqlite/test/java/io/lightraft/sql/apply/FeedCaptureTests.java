@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -200,6 +201,7 @@ class FeedCaptureTests {
                         + Sha256.hex("x".repeat(2_000_000)).substring(0, 8) + ").");
     }
 
+    @Tag("thorough")
     @Test
     void keepsTheFirstVersionOfRowsThatDoNotFitTheHeap() {
         succeed("DELETE FROM t", fill(300, "i || printf('%.*c', 30000, 'x')"));

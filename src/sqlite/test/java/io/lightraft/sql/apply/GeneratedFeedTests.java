@@ -36,7 +36,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Over generated schemas and statements, the feed rebuilds the tables, and is the same on every node. */
-@Tag("generated")
 class GeneratedFeedTests {
 
     private static final int ENTRIES = 120;
@@ -59,6 +58,7 @@ class GeneratedFeedTests {
         return Seeds.upTo(5);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void rebuildsTheTablesAndIsTheSameInAnyBatches(long seed) throws Exception {

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Nodes apply the same entries, but each has its own history: restarts, copies from other nodes, rewritten files,
  * checkpoints, concurrent transactions, different batches. None of that may affect a result.
  */
-@Tag("generated")
 class HistoryTests {
 
     private static final int NODES = 3;
@@ -38,6 +37,7 @@ class HistoryTests {
         return Seeds.upTo(10);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void nothingThatANodeWentThroughShowsInItsData(long seed) throws SQLException, IOException {

@@ -32,6 +32,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,6 +158,7 @@ class IndexBuildRunnerTests {
         return LongStream.of(Seeds.upTo(200));
     }
 
+    @Tag("thorough")
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void endsAsInPlainSqlite(long seed) throws Exception {
@@ -277,6 +279,7 @@ class IndexBuildRunnerTests {
         return Integer.parseInt(read(count).get(0));
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"a", "a COLLATE NOCASE DESC"})
     void stopsExactlyAtEveryKindOfValue(String term) throws Exception {
@@ -312,6 +315,7 @@ class IndexBuildRunnerTests {
         assertThat(runToEnd(index, 2)).isEqualTo(FINISHED);
     }
 
+    @Tag("thorough")
     @Test
     void changesEachPageOfTheIndexAboutOnceIfTheKeysAreInRandomOrder() throws Exception {
         String index = "CREATE INDEX i ON t(a)";
@@ -380,6 +384,7 @@ class IndexBuildRunnerTests {
         assertIndexesAreRight();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"t(a)", "t(-a)", "t(a COLLATE NOCASE)", "t(a) WHERE a > 1", "u(a)"})
     void theHelpersOfADroppedIndexDontHarmTheNextOfItsName(String definition) throws Exception {

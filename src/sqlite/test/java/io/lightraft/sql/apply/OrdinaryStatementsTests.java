@@ -54,6 +54,7 @@ class OrdinaryStatementsTests {
         nodes.close();
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
         INSERT INTO t VALUES(?100000, 1)                       | has 100000 parameters but 0 values were given
@@ -128,6 +129,7 @@ class OrdinaryStatementsTests {
     }
 
     /** These definitions date from when they were still accepted. They may break full-text search, but nothing else. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {

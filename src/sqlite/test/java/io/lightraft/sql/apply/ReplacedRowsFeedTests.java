@@ -131,7 +131,7 @@ class ReplacedRowsFeedTests {
         return Seeds.upTo(10);
     }
 
-    @Tag("generated")
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void replayingTheFeedGivesTheTable(long seed) {

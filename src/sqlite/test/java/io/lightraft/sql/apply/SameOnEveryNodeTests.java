@@ -129,6 +129,7 @@ class SameOnEveryNodeTests {
     }
 
     /** Each script ends with the write under test. # stands for the largest rowid, which no statement spells out. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -186,6 +187,7 @@ class SameOnEveryNodeTests {
     }
 
     /** The tables have the largest rowid already, as those of a loaded file may. */
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -293,6 +295,7 @@ class SameOnEveryNodeTests {
     }
 
     /** The limit for values is never less than the longest definition in the schema. */
+    @Tag("thorough")
     @Test
     void theLimitForValuesGoesByTheDefinitionsThatThereAreNow() throws Exception {
         nodes.run("CREATE TABLE t(a)", "CREATE VIEW v AS SELECT '" + "x".repeat(3_000_000) + "' AS a");

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ class ShortcutTests {
                 .noneMatch(StatementResult.Failed.class::isInstance);
     }
 
+    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -105,6 +107,7 @@ class ShortcutTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void generatedTransactionsGiveTheResultsThatTheLeaderSaw() throws SQLException {
         long seed = System.nanoTime();
@@ -115,6 +118,7 @@ class ShortcutTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aWriteNearItsBudgetIsTooHeavyExactlyIfAFreshStatementIs() {
         String counting = "WITH RECURSIVE n(i) AS (VALUES(1) UNION ALL SELECT i + 1 FROM n LIMIT ?)"

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WriteAheadLogTests {
 
+    @Tag("thorough")
     @Test
     void aLargeFileShrinksByOnePieceAfterEachBatchAndLosesNoCommit(@TempDir Path directory) throws Exception {
         Path file = directory.resolve("db");

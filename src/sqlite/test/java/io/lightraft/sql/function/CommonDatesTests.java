@@ -47,6 +47,7 @@ class CommonDatesTests {
     private static final List<String> FUNCTIONS =
             List.of("date(", "time(", "datetime(", "julianday(", "unixepoch(", "strftime(");
 
+    @Tag("thorough")
     @Test
     void giveWhatSqliteGives() throws SQLException {
         compare(2_000, 60);

@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,6 +179,7 @@ class DateFunctionsTests {
         assertThat(first(ours, expression)).isEqualTo(wanted);
     }
 
+    @Tag("thorough")
     @Test
     void giveWhatSqliteGivesForRandomTimesAndModifiers() throws SQLException {
         long seed = Seeds.fresh();

@@ -112,6 +112,7 @@ class EveryFunctionTests {
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 
+    @Tag("thorough")
     @Test
     void answersAsSqliteDoesWhereTimeAndChanceHaveNoPart() throws SQLException {
         compareWithPlain(60);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteConnection;
@@ -66,6 +67,7 @@ class LongTextFunctionsTests {
         other.close();
     }
 
+    @Tag("thorough")
     @RepeatedTest(5)
     void functionsForLongTextsAnswerAsSqlitesOwn(RepetitionInfo info) throws SQLException {
         Random random = new Random(info.getCurrentRepetition());

@@ -44,6 +44,7 @@ import java.util.concurrent.locks.LockSupport;
 import okhttp3.tls.HandshakeCertificates;
 import okhttp3.tls.HeldCertificate;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -368,6 +369,7 @@ class S3FaultsTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     @Timeout(60)
     void givesUpOnAStalledUploadLongBeforeTheLimitOfItsRequest() throws IOException {

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class FrameCodecTests {
 
     private final FrameCodec codec = new FrameCodec(64 << 20);
 
+    @Tag("thorough")
     @Test
     void everyFrameComesBackAsItWas() throws ProtocolException {
         long seed = Seeds.fresh();
@@ -160,6 +162,7 @@ class FrameCodecTests {
                 .isThrownBy(() -> decode(line.getBytes(StandardCharsets.UTF_8)));
     }
 
+    @Tag("thorough")
     @Test
     void flippedAndCutLinesAreFramesOrProtocolExceptions() {
         long seed = Seeds.fresh();

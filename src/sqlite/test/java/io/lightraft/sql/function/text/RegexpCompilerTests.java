@@ -8,6 +8,7 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class RegexpCompilerTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void keepsTheMeaningOfGeneratedPatterns() {
         Random random = new Random(1);
