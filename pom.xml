@@ -88,14 +88,13 @@
     <!-- The tests of a module that open ports or start nodes. They run in ./mvnw verify, after packaging. -->
     <integration.tests>**/*IT.java</integration.tests>
 
-    <!-- Nothing is published before src/it and src/lint have passed. -->
+    <!-- Nothing is published before src/it has passed. -->
     <deployAtEnd>true</deployAtEnd>
 
     <skipTests>false</skipTests>
     <unit.skip>${skipTests}</unit.skip>
-    <lint.skip>${skipTests}</lint.skip>
-    <!-- .ci/run lints the tests too. -->
-    <lint.tests.skip>true</lint.tests.skip>
+    <!-- Error Prone takes longer than the tests of ./mvnw verify. The profile "lint" runs it. -->
+    <lint.skip>true</lint.skip>
     <!-- The checks that are off are a matter of taste. -->
     <error-prone>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF
       -Xep:ByteBufferBackingArray:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF
@@ -197,10 +196,10 @@
           <!-- Error Prone for the tests. src/lint checks the main code. -->
           <execution>
             <id>lint-test</id>
-            <phase>verify</phase>
+            <phase>test-compile</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
-              <skip>${lint.tests.skip}</skip>
+              <skip>${lint.skip}</skip>
               <compileSourceRoots><root>${basedir}/test/java</root></compileSourceRoots>
               <outputDirectory>${project.build.directory}/lint-test</outputDirectory>
               <compilerArgs combine.children="append">
@@ -354,6 +353,12 @@
         <test.compiler/>
       </properties>
     </profile>
+    <profile>
+      <id>lint</id>
+      <properties>
+        <lint.skip>false</lint.skip>
+      </properties>
+    </profile>
     <!-- For a module whose published jar also contains unpublished modules: src/adapters and src/core. -->
     <profile>
       <id>combined-jar</id>
@@ -422,16 +427,6 @@
       </activation>
       <properties>
         <test.commonPool>16</test.commonPool>
-      </properties>
-    </profile>
-    <!-- Error Prone uses the compiler's internals, and its last version for JDK 17 knows none after 25. -->
-    <profile>
-      <id>jdk26</id>
-      <activation>
-        <jdk>[26,)</jdk>
-      </activation>
-      <properties>
-        <lint.skip>true</lint.skip>
       </properties>
     </profile>
   </profiles>

@@ -11,8 +11,7 @@
   </parent>
 
   <!-- Error Prone finds mistakes that compile, and NullAway finds null errors. They take ten times as long as the
-       compiler, so they get a compilation of their own: it runs beside the other modules,
-       and no node's start waits for it. -->
+       compiler, so they get a compilation of their own, in the profile "lint". -->
   <artifactId>lightraft-lint</artifactId>
   <packaging>pom</packaging>
   <name>Lightraft Lint</name>
@@ -55,7 +54,7 @@
         <executions>
           <execution>
             <id>lint-main</id>
-            <phase>verify</phase>
+            <phase>test-compile</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
               <skip>${lint.skip}</skip>
