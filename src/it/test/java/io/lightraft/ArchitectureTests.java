@@ -398,6 +398,7 @@ class ArchitectureTests {
                         ROOT + "jdbc.changes",
                         ROOT + "jdbc.metadata",
                         ROOT + "jdbc.resend",
+                        ROOT + "jdbc.syntax",
                         ROOT + "jdbc.text",
                         ROOT + "jdbc.keys",
                         ROOT + "jdbc.postgres",

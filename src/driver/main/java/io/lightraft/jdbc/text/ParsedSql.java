@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.ParameterNumbers;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.ParameterNumbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
-package io.lightraft.jdbc.text;
+package io.lightraft.jdbc.syntax;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Numbers the parameters of one SQL text as SQLite does. They must be added in the order in which they are written. */
-final class ParameterNumbers {
+public final class ParameterNumbers {
 
     private static final Pattern NUMBERED = Pattern.compile("\\?[0-9]{1,6}");
 
@@ -13,7 +13,7 @@ final class ParameterNumbers {
     private int highest;
 
     /** Returns the parameter's number, from 1, or 0 for a prefix such as {@code :} that lacks its name. */
-    int add(String parameter) {
+    public int add(String parameter) {
         if (parameter.equals("?")) {
             return ++highest;
         }
@@ -25,7 +25,7 @@ final class ParameterNumbers {
         return parameter.length() == 1 ? 0 : named.computeIfAbsent(parameter, name -> ++highest);
     }
 
-    int highest() {
+    public int highest() {
         return highest;
     }
 }

@@ -1,0 +1,71 @@
+package io.lightraft.jdbc.syntax;
+
+import java.sql.SQLException;
+import java.util.function.UnaryOperator;
+
+/** The SQL of an expression, and what that allows for building SQL that needs its value several times. */
+public record Fragment(String sql, Traits traits) {
+
+    /**
+     * What is within an expression.
+     *
+     * @param isVolatile whether each evaluation may give another value, as with {@code random()}
+     * @param isPinned whether it can't move into a subquery: it has an aggregate, or is part of a definition
+     * @param anchor a column of its row, or "". SQLite evaluates a subquery that has none only once for all rows
+     */
+    public record Traits(boolean isVolatile, boolean hasQuery, boolean isPinned, String anchor) {
+        public static final Traits PLAIN = new Traits(false, false, false, "");
+        public static final Traits PINNED = new Traits(false, false, true, "");
+
+        public Traits and(Traits other) {
+            return new Traits(
+                    isVolatile || other.isVolatile,
+                    hasQuery || other.hasQuery,
+                    isPinned || other.isPinned,
+                    anchor.isEmpty() ? other.anchor : anchor);
+        }
+    }
+
+    /** Repeating only what is this short keeps the result linear in the text, however deeply it is nested. */
+    private static final int MAX_REPEATED_CHARS = 500;
+
+    /** What is pinned has to be repeated, and grows with each level. */
+    private static final int MAX_PINNED_CHARS = 100_000;
+
+    /** Returns an expression that has this one in it once. */
+    public Fragment map(UnaryOperator<String> expression) {
+        return new Fragment(expression.apply(sql), traits);
+    }
+
+    /** Whether a second copy gives the same value, and keeps the text short. */
+    public boolean isRepeatable() {
+        return !traits.isVolatile && sql.length() <= MAX_REPEATED_CHARS;
+    }
+
+    /** Whether {@link #let} moves it into a subquery. */
+    public boolean needsName() {
+        return !traits.isPinned && (traits.hasQuery || !isRepeatable());
+    }
+
+    /**
+     * Returns an expression that may use this one's value any number of times. A subquery gives the value a name,
+     * unless a copy does as well. Copies are preferred because they are faster, and an index on the expression has them.
+     */
+    public Fragment let(UnaryOperator<String> expression) throws SQLException {
+        if (needsName()) {
+            return new Fragment("(SELECT " + expression.apply("value_") + " FROM " + asTable() + ")", traits);
+        } else if (traits.isVolatile || sql.length() > MAX_PINNED_CHARS) {
+            throw new SQLException(
+                    "Cannot convert " + sql.substring(0, Math.min(sql.length(), 80))
+                            + ": around an aggregate or in a definition, a value must not be random, and conversions"
+                            + " can be nested only a few times. Compute the inner part in a subquery or a column.",
+                    SyntaxTree.TOO_COMPLEX);
+        }
+        return new Fragment(expression.apply("(" + sql + ")"), traits);
+    }
+
+    /** Returns a table of one row, whose {@code value_} is this. SQLite never merges it into the query around it. */
+    public String asTable() {
+        return "(SELECT " + sql + " AS value_" + (traits.anchor.isEmpty() ? "" : ", " + traits.anchor) + ")";
+    }
+}

@@ -1,0 +1,460 @@
+package io.lightraft.jdbc.syntax;
+
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Collate;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Row;
+import io.lightraft.jdbc.syntax.Expression.Star;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Syntax.Create;
+import io.lightraft.jdbc.syntax.Syntax.Delete;
+import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.From;
+import io.lightraft.jdbc.syntax.Syntax.Insert;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Join;
+import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
+import io.lightraft.jdbc.syntax.Syntax.Table;
+import io.lightraft.jdbc.syntax.Syntax.Update;
+import io.lightraft.jdbc.syntax.Syntax.Values;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells what the names in one tree mean. As in SQLite, a name is looked for in the tables of its own query, then among
+ * that query's aliases, and then further out. A view counts as a table: to look into it, parse its definition, and ask
+ * for the {@link #columns} of that.
+ */
+public final class Names {
+
+    /** Looks up the schema. */
+    public interface Tables {
+        /** Returns the names of a table's or view's columns in order, or none if there is no such table. */
+        List<String> columns(String table) throws SQLException;
+    }
+
+    /** A column of a table or of a query's result. A UNION or VALUES gives it several origins. */
+    public record Column(String name, List<Origin> origins) {}
+
+    /** Where a column's values come from. */
+    public sealed interface Origin {}
+
+    /**
+     * A column of a table or view.
+     *
+     * @param table its mention in this tree. A table that is joined with itself has two
+     * @param index the column's position, from 0
+     */
+    public record Stored(Table table, String column, int index) implements Origin {}
+
+    /** An expression of a subquery or a WITH clause, or one that has an alias. */
+    public record Selected(Expression value) implements Origin {}
+
+    /** @param join how it is joined to those before it; null for the table that is written */
+    private record Relation(
+            String alias, Syntax source, @Nullable Join join) {}
+
+    private static final class Scope {
+        final @Nullable Scope outer;
+        final List<Relation> relations = new ArrayList<>();
+        final Map<String, NamedQuery> queries = new HashMap<>();
+        final Map<String, Item> aliases = new HashMap<>();
+
+        Scope(@Nullable Scope outer) {
+            this.outer = outer;
+        }
+    }
+
+    private record Visit(Syntax node, Scope scope) {}
+
+    private final Syntax root;
+    private final Tables catalog;
+    private final Deque<Visit> waiting = new ArrayDeque<>();
+    private final Map<Syntax, Scope> scopes = new IdentityHashMap<>();
+    private final Map<Table, NamedQuery> namedQueries = new IdentityHashMap<>();
+    private final List<Table> tables = new ArrayList<>();
+
+    /** The terms of ORDER BY that are only a name. For them an alias comes before a column. */
+    private final Map<Reference, Item> orderedBy = new IdentityHashMap<>();
+
+    private final Map<Syntax, List<Column>> columns = new IdentityHashMap<>();
+    private final Map<Syntax, Map<String, Column>> columnsByName = new IdentityHashMap<>();
+
+    public Names(SyntaxTree tree, Tables catalog) {
+        this(tree, catalog, Optional.empty());
+    }
+
+    /** @param owner the table whose columns a {@link Syntax.Definition} may use */
+    public Names(SyntaxTree tree, Tables catalog, Optional<String> owner) {
+        this.catalog = catalog;
+        root = tree.root();
+        Scope outermost = new Scope(null);
+        owner.ifPresent(name -> {
+            Span nowhere = new Span(0, 0);
+            addTarget(new Table(nowhere, new Name(name, "", nowhere, nowhere), Optional.empty()), outermost);
+        });
+        waiting.add(new Visit(root, outermost));
+        while (!waiting.isEmpty()) {
+            Visit next = waiting.remove();
+            enter(next.node, next.scope);
+        }
+    }
+
+    private void visit(List<? extends Syntax> nodes, Scope scope) {
+        nodes.forEach(node -> waiting.add(new Visit(node, scope)));
+    }
+
+    private void enter(Syntax node, Scope scope) {
+        if (node instanceof Reference || node instanceof Star || node instanceof Call) {
+            scopes.put(node, scope);
+            visit(node.children(), scope);
+        } else if (node instanceof Query query) {
+            enterQuery(query, with(query.with(), scope));
+        } else if (node instanceof Insert insert) {
+            Scope named = with(insert.with(), scope);
+            visit(Children.of(insert.rows()), named);
+            Scope row = addTarget(insert.table(), new Scope(named));
+            visit(insert.returning(), row);
+            Scope conflict = new Scope(row);
+            conflict.relations.add(new Relation("EXCLUDED", insert.table(), null));
+            visit(insert.upserts(), conflict);
+        } else if (node instanceof Update update) {
+            Scope row = enterWrite(update.table(), update.from(), with(update.with(), scope), update.returning());
+            visit(Children.of(update.assignments(), update.where(), update.limit()), row);
+        } else if (node instanceof Delete delete) {
+            Scope row = enterWrite(delete.table(), delete.using(), with(delete.with(), scope), delete.returning());
+            visit(Children.of(delete.where(), delete.limit()), row);
+        } else if (node instanceof Create create) {
+            enterDefinition(create, scope);
+        } else if (node instanceof Table table) {
+            addTable(table, scope);
+        } else {
+            visit(node.children(), scope);
+        }
+    }
+
+    private Scope with(List<NamedQuery> with, Scope outer) {
+        if (with.isEmpty()) {
+            return outer;
+        }
+        Scope scope = new Scope(outer);
+        with.forEach(query -> scope.queries.put(query.name().key(), query));
+        visit(with, scope);
+        return scope;
+    }
+
+    private void enterQuery(Query query, Scope outer) {
+        List<Scope> arms = new ArrayList<>();
+        for (Syntax arm : query.arms()) {
+            Scope scope = new Scope(outer);
+            arms.add(scope);
+            if (arm instanceof Select select) {
+                select.from().ifPresent(from -> addSources(from, scope, outer));
+                for (Item item : select.items()) {
+                    item.alias().ifPresent(alias -> scope.aliases.putIfAbsent(alias.key(), item));
+                }
+                Scope withoutAliases = new Scope(outer);
+                withoutAliases.relations.addAll(scope.relations);
+                visit(select.items(), withoutAliases);
+                visit(Children.of(select.where(), select.grouping()), scope);
+            } else {
+                visit(arm.children(), outer);
+            }
+        }
+        Scope first = arms.get(0);
+        for (Item term : query.order()) {
+            if (term.value() instanceof Reference reference
+                    && reference.name().qualifier().isEmpty()) {
+                Optional.ofNullable(first.aliases.get(reference.name().key()))
+                        .ifPresent(item -> orderedBy.put(reference, item));
+            }
+        }
+        visit(query.order(), first);
+        visit(query.limit(), outer);
+    }
+
+    private Scope enterWrite(Table table, Optional<From> from, Scope outer, List<Item> returning) {
+        Scope scope = addTarget(table, new Scope(outer));
+        Scope written = new Scope(outer);
+        written.relations.addAll(scope.relations);
+        visit(returning, written);
+        from.ifPresent(sources -> addSources(sources, scope, outer));
+        return scope;
+    }
+
+    private void enterDefinition(Create create, Scope scope) {
+        if (create.kind() == Create.Kind.INDEX) {
+            addTarget(create.table(), scope);
+        } else if (create.kind() == Create.Kind.TRIGGER) {
+            tables.add(create.table());
+            scope.relations.add(new Relation("NEW", create.table(), null));
+            scope.relations.add(new Relation("OLD", create.table(), null));
+        }
+        visit(create.parts(), scope);
+    }
+
+    private Scope addTarget(Table table, Scope scope) {
+        tables.add(table);
+        scope.relations.add(new Relation(table.alias().orElse(table.name()).key(), table, null));
+        return scope;
+    }
+
+    /** A subquery in FROM doesn't see the tables beside it. The arguments of a function do. */
+    private void addSources(From from, Scope scope, Scope outer) {
+        for (Join join : from.joins()) {
+            visit(Children.of(join.on()), scope);
+            if (join.source() instanceof Table table) {
+                addTable(table, outer);
+                scope.relations.add(
+                        new Relation(table.alias().orElse(table.name()).key(), table, join));
+            } else if (join.source() instanceof Derived derived) {
+                visit(derived.children(), derived.rows() instanceof Call ? scope : outer);
+                scope.relations.add(new Relation(derived.alias().map(Name::key).orElse(""), derived, join));
+            } else {
+                addSources((From) join.source(), scope, outer);
+            }
+        }
+    }
+
+    private void addTable(Table table, Scope innermost) {
+        String key = table.name().key();
+        for (Scope scope = innermost; scope != null && table.name().qualifier().isEmpty(); scope = scope.outer) {
+            NamedQuery query = scope.queries.get(key);
+            if (query != null) {
+                namedQueries.put(table, query);
+                return;
+            }
+        }
+        tables.add(table);
+    }
+
+    /** Returns each mention of a table or view that is read or written. The names that WITH defines are none. */
+    public List<Table> tables() {
+        return tables;
+    }
+
+    /** Returns the column that a name means. Empty for a rowid, a function's column, and a mistake. */
+    public Optional<Column> resolve(Reference reference) throws SQLException {
+        String key = reference.name().key();
+        String table = Name.key(reference.name().qualifier());
+        Item alias = orderedBy.get(reference);
+        for (Scope scope = scopes.get(reference); alias == null && scope != null; scope = scope.outer) {
+            for (Relation relation : scope.relations) {
+                Column column = table.isEmpty() || table.equals(relation.alias) ? find(relation.source, key) : null;
+                if (column != null) {
+                    return Optional.of(column).filter(found -> !found.origins.isEmpty());
+                }
+            }
+            alias = table.isEmpty() ? scope.aliases.get(key) : null;
+        }
+        return Optional.ofNullable(alias).map(item -> new Column(key, List.of(new Selected(item.value()))));
+    }
+
+    /** Whether a name may stand for an expression of its own query. This looks up no table. */
+    public boolean mayBeAlias(Reference reference) {
+        Scope scope = scopes.get(reference);
+        return scope != null
+                && reference.name().qualifier().isEmpty()
+                && scope.aliases.containsKey(reference.name().key());
+    }
+
+    private @Nullable Column find(Syntax source, String key) throws SQLException {
+        Map<String, Column> byName = columnsByName.get(source);
+        if (byName == null) {
+            byName = new HashMap<>();
+            for (Column column : columns(source)) {
+                byName.putIfAbsent(Name.key(column.name), column);
+            }
+            columnsByName.put(source, byName);
+        }
+        return byName.get(key);
+    }
+
+    /** Returns the columns that a star stands for. */
+    public List<Column> expand(Star star) throws SQLException {
+        Scope scope = scopes.get(star);
+        List<Column> all = new ArrayList<>();
+        for (Relation relation : scope == null ? List.<Relation>of() : scope.relations) {
+            if (star.table().isEmpty()) {
+                Set<String> shared = joinedBy(relation, all);
+                columns(relation.source).stream()
+                        .filter(column -> !shared.contains(Name.key(column.name)))
+                        .forEach(all::add);
+            } else if (relation.alias.equals(Name.key(star.table()))) {
+                all.addAll(columns(relation.source));
+            }
+        }
+        return all;
+    }
+
+    private static Set<String> joinedBy(Relation relation, List<Column> earlier) {
+        Set<String> keys = new HashSet<>();
+        if (relation.join != null && relation.join.isNatural()) {
+            earlier.forEach(column -> keys.add(Name.key(column.name)));
+        } else if (relation.join != null) {
+            relation.join.using().forEach(name -> keys.add(name.key()));
+        }
+        return keys;
+    }
+
+    /** Returns the columns of a table, a query, a view's definition, or the RETURNING clause of a write. */
+    public List<Column> columns(Syntax rows) throws SQLException {
+        List<Column> known = columns.get(rows);
+        if (known != null) {
+            return known;
+        }
+        List<Column> found = new ArrayList<>();
+        columns.put(rows, found); // now, so that a recursive query sees the columns of its first arm
+        if (rows instanceof Table table) {
+            addColumns(table, found);
+        } else if (rows instanceof Query query) {
+            for (Syntax arm : query.arms()) {
+                merge(columns(arm), found);
+            }
+        } else if (rows instanceof Values values) {
+            for (Row row : values.rows()) {
+                merge(columns(row), found);
+            }
+        } else if (rows instanceof Row row) {
+            row.items().forEach(value -> found.add(selected("column" + (found.size() + 1), value)));
+        } else if (rows instanceof Derived derived) {
+            found.addAll(renamed(columns(derived.rows()), derived.columns()));
+        } else if (rows instanceof Create create) {
+            found.addAll(renamed(columns(create.parts().get(0)), create.columns()));
+        } else if (rows instanceof Subquery subquery) {
+            found.addAll(columns(subquery.query()));
+        } else if (rows instanceof Call call && call.function().startsWith("JSON")) {
+            // They must hide the columns of outer tables that have these names.
+            for (String name : List.of("key", "value", "type", "atom", "id", "parent", "fullkey", "path")) {
+                found.add(new Column(name, List.of()));
+            }
+        } else {
+            for (Syntax child : rows.children()) {
+                if (child instanceof Item item) {
+                    found.addAll(item.value() instanceof Star star ? expand(star) : List.of(selected(item)));
+                }
+            }
+        }
+        return found;
+    }
+
+    private void addColumns(Table table, List<Column> found) throws SQLException {
+        NamedQuery named = namedQueries.get(table);
+        if (named != null) {
+            found.addAll(renamed(columns(named.query()), named.columns()));
+            return;
+        }
+        for (String name : catalog.columns(table.name().text())) {
+            found.add(new Column(name, List.of(new Stored(table, name, found.size()))));
+        }
+    }
+
+    private static Column selected(Item item) {
+        return selected(item.alias().map(Name::text).orElseGet(() -> label(item.value())), item.value());
+    }
+
+    private static Column selected(String name, Expression value) {
+        return new Column(name, List.of(new Selected(value)));
+    }
+
+    /** Returns the name that PostgreSQL gives to a column without an alias, or "" if it isn't a column's or function's. */
+    public static String label(Expression value) {
+        Expression inner = value.bare();
+        if (inner instanceof Reference reference) {
+            return reference.name().text();
+        } else if (inner instanceof Call call) {
+            return call.function().toLowerCase(Locale.ROOT);
+        } else if (inner instanceof Expression.Cast cast && !(cast.value() instanceof Expression.Cast)) {
+            return label(cast.value());
+        }
+        return inner instanceof Collate collate && collate.value().orElse(inner) instanceof Reference reference
+                ? reference.name().text()
+                : "";
+    }
+
+    private static void merge(List<Column> row, List<Column> merged) {
+        for (int i = 0; i < row.size(); i++) {
+            if (i == merged.size()) {
+                merged.add(new Column(row.get(i).name, new ArrayList<>()));
+            }
+            merged.get(i).origins.addAll(List.copyOf(row.get(i).origins));
+        }
+    }
+
+    private static List<Column> renamed(List<Column> columns, List<Name> names) {
+        List<Column> renamed = new ArrayList<>(columns);
+        for (int i = 0; i < Math.min(names.size(), columns.size()); i++) {
+            renamed.set(i, new Column(names.get(i).text(), columns.get(i).origins));
+        }
+        return renamed;
+    }
+
+    /** Returns the columns of tables and views that the tree reads: by name, by a star, or in USING or NATURAL. */
+    public Set<Stored> readColumns() throws SQLException {
+        List<Column> read = new ArrayList<>();
+        for (Syntax node : root.insideOut(any -> true)) {
+            if (node instanceof Reference reference) {
+                resolve(reference).ifPresent(read::add);
+            } else if (node instanceof Item item && item.value() instanceof Star star) {
+                read.addAll(expand(star));
+            } else if (node instanceof From from) {
+                addJoinColumns(from, read);
+            }
+        }
+        Set<Stored> stored = new LinkedHashSet<>();
+        for (Column column : read) {
+            for (Origin origin : column.origins) {
+                if (origin instanceof Stored one) {
+                    stored.add(one);
+                }
+            }
+        }
+        return stored;
+    }
+
+    private void addJoinColumns(From from, List<Column> read) throws SQLException {
+        List<Column> earlier = new ArrayList<>();
+        for (Join join : from.joins()) {
+            List<Column> own = columns(join.source());
+            Set<String> shared = joinedBy(new Relation("", join.source(), join), earlier);
+            shared.retainAll(own.stream().map(column -> Name.key(column.name)).toList());
+            earlier.addAll(own);
+            earlier.stream()
+                    .filter(column -> shared.contains(Name.key(column.name)))
+                    .forEach(read::add);
+        }
+    }
+
+    /** Returns the SQL for any column of the rows for which a call is evaluated. Empty if it is evaluated only once. */
+    Optional<String> anyColumnAt(Call call) throws SQLException {
+        for (Scope scope = scopes.get(call); scope != null; scope = scope.outer) {
+            for (Relation relation : scope.relations) {
+                for (Column column : columns(relation.source)) {
+                    if (!column.name.isEmpty()) {
+                        return Optional.of(
+                                (relation.alias.isEmpty() ? "" : quote(relation.alias) + ".") + quote(column.name));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String quote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+}

@@ -1,0 +1,132 @@
+package io.lightraft.jdbc.syntax;
+
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Fragment.Traits;
+import java.sql.SQLException;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Writes a tree's text with some parts replaced. Replace a node after those within it: its SQL then includes theirs, and
+ * they have none of their own any more. Parameters are written with their numbers, so they may be repeated or moved.
+ */
+public final class Rewriter {
+
+    private record Replacement(int end, String sql) {}
+
+    private static final Set<String> VOLATILE = Set.of(
+            "RANDOM RANDOMBLOB UUID4 UUID7 UUID UUIDV4 UUIDV7 GEN_RANDOM_UUID UUID_GENERATE_V4 RANDOM_UUID".split(" "));
+
+    private static final Set<String> AGGREGATES =
+            Set.of(("COUNT SUM TOTAL AVG GROUP_CONCAT STRING_AGG JSON_GROUP_ARRAY JSON_GROUP_OBJECT JSONB_GROUP_ARRAY"
+                            + " JSONB_GROUP_OBJECT MEDIAN PERCENTILE PERCENTILE_CONT PERCENTILE_DISC MODE STDEV VARIANCE"
+                            + " LOWER_QUARTILE UPPER_QUARTILE BM25 HIGHLIGHT SNIPPET")
+                    .split(" "));
+
+    private final SyntaxTree tree;
+    private final Names names;
+    private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
+    private final Map<Syntax, Traits> traits = new IdentityHashMap<>();
+    private boolean isChanged;
+
+    public Rewriter(SyntaxTree tree, Names names) {
+        this.tree = tree;
+        this.names = names;
+        for (Parameter parameter : tree.parameters()) {
+            replacements.put(
+                    parameter.span().start(), new Replacement(parameter.span().end(), "?" + parameter.number()));
+        }
+    }
+
+    /** Returns the whole text, which is the original one if nothing was replaced. */
+    public String sql() {
+        return isChanged ? sql(new Span(0, tree.sql().length())) : tree.sql();
+    }
+
+    public String sql(Syntax node) {
+        return sql(node.span());
+    }
+
+    public String sql(Span span) {
+        StringBuilder sql = new StringBuilder();
+        int copied = span.start();
+        for (Map.Entry<Integer, Replacement> part :
+                replacements.subMap(span.start(), span.end()).entrySet()) {
+            append(sql, tree.sql().substring(copied, part.getKey()));
+            append(sql, part.getValue().sql);
+            copied = Math.min(part.getValue().end, span.end());
+        }
+        append(sql, tree.sql().substring(copied, span.end()));
+        return sql.toString();
+    }
+
+    /** Adds a space where two tokens could run into each other. */
+    private static void append(StringBuilder sql, String more) {
+        if (!sql.isEmpty()
+                && !more.isEmpty()
+                && !separates(sql.charAt(sql.length() - 1))
+                && !separates(more.charAt(0))) {
+            sql.append(' ');
+        }
+        sql.append(more);
+    }
+
+    private static boolean separates(char c) {
+        return Character.isWhitespace(c) || "(),.=".indexOf(c) >= 0;
+    }
+
+    public void replace(Syntax node, String sql) {
+        replace(node.span(), sql);
+    }
+
+    /** Replaces a part of the text that is not empty. */
+    public void replace(Span span, String sql) {
+        if (!sql.equals(sql(span))) {
+            replacements.subMap(span.start(), span.end()).clear();
+            replacements.put(span.start(), new Replacement(span.end(), sql));
+            isChanged = true;
+        }
+    }
+
+    public void wrap(Syntax node, String before, String after) {
+        replace(node, before + sql(node) + after);
+    }
+
+    public Fragment fragment(Expression value) throws SQLException {
+        return new Fragment(sql(value), traits(value));
+    }
+
+    public Traits traits(Expression value) throws SQLException {
+        for (Syntax node : value.insideOut(inner -> !traits.containsKey(inner))) {
+            Traits all = ownTraits(node);
+            for (Syntax child : node.children()) {
+                Traits inner = traits.getOrDefault(child, Traits.PLAIN);
+                all = inner.equals(Traits.PLAIN) ? all : all.and(inner);
+            }
+            // What is inside a subquery belongs to that query's rows.
+            traits.put(node, node instanceof Subquery ? new Traits(all.isVolatile(), true, false, "") : all);
+        }
+        Traits found = traits.getOrDefault(value, Traits.PLAIN);
+        return tree.root() instanceof Syntax.Definition ? found.and(Traits.PINNED) : found;
+    }
+
+    private Traits ownTraits(Syntax node) throws SQLException {
+        if (node instanceof Call call && VOLATILE.contains(call.function())) {
+            return new Traits(true, false, false, names.anyColumnAt(call).orElse(""));
+        }
+        boolean isPinned = (node instanceof Call call && (call.isWindow() || isAggregate(call)))
+                || (node instanceof Reference reference && names.mayBeAlias(reference));
+        return isPinned ? Traits.PINNED : Traits.PLAIN;
+    }
+
+    private static boolean isAggregate(Call call) {
+        boolean isExtreme = call.function().equals("MIN") || call.function().equals("MAX");
+        return isExtreme ? call.arguments().size() == 1 : AGGREGATES.contains(call.function());
+    }
+}

@@ -1,0 +1,67 @@
+package io.lightraft.jdbc.syntax;
+
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A text and its tree. Immutable.
+ *
+ * @param parameters in the order of the text
+ * @param reservedNames the names that SQLite takes for keywords unless they are quoted
+ * @param nestedComments the comments that SQLite would end too early
+ */
+public record SyntaxTree(
+        String sql, Syntax root, List<Parameter> parameters, List<Span> reservedNames, List<Span> nestedComments) {
+
+    /** How deeply parentheses, calls and CASE may be nested. A chain such as {@code a OR b OR c} is one level. */
+    public static final int MAX_DEPTH = 1_000;
+
+    /** The parser needs that much more of the stack for a subquery. */
+    static final int LEVELS_OF_QUERY = 10;
+
+    static final String TOO_COMPLEX = "54001";
+
+    /**
+     * Parses one statement. Returns empty if the grammar doesn't have it.
+     *
+     * @throws SQLException if it is nested too deeply
+     */
+    public static Optional<SyntaxTree> parse(String sql, Dialect dialect) throws SQLException {
+        return parse(sql, dialect, false);
+    }
+
+    /** Like {@link #parse}, for an expression or a constraint. The root is a {@link Syntax.Definition}. */
+    public static Optional<SyntaxTree> parseDefinition(String sql, Dialect dialect) throws SQLException {
+        return parse(sql, dialect, true);
+    }
+
+    private static Optional<SyntaxTree> parse(String sql, Dialect dialect, boolean isDefinition) throws SQLException {
+        Lexer lexer = new Lexer(sql, dialect);
+        TokenReader in = new TokenReader(lexer.tokens);
+        StatementParser parser = new StatementParser(sql, in, dialect);
+        try {
+            Syntax root = isDefinition ? parser.definition() : parser.statement();
+            return Optional.of(new SyntaxTree(
+                            sql, root, parser.expressions.parameters, in.reservedNames, lexer.nestedComments))
+                    .filter(tree -> in.isAtEnd());
+        } catch (TokenReader.Mismatch e) {
+            return Optional.empty();
+        } catch (StackOverflowError e) { // the parser has changed nothing but its own state
+            throw new SQLException(
+                    "The statement is nested too deeply for this thread's stack. Remove parentheses, or raise -Xss.",
+                    TOO_COMPLEX,
+                    e);
+        }
+    }
+
+    /** Returns a part of the text as it was written. */
+    public String source(Span span) {
+        return sql.substring(span.start(), span.end());
+    }
+
+    public String source(Syntax node) {
+        return source(node.span());
+    }
+}
