@@ -27,16 +27,25 @@ public final class Seeds {
      * 1, or where the commit says. {@code -Dseeds=FROM-TO} or {@code -Dseeds=ONE} names others.
      */
     public static long[] upTo(int all) {
+        int percent = variable("SEEDS_PERCENT")
+                .map(Integer::valueOf)
+                .orElse(Boolean.getBoolean("thorough") ? 100 : DEFAULT_PERCENT);
+        return namedOr(all, Integer.getInteger("seeds.percent", percent));
+    }
+
+    /** Like {@link #upTo}, but never fewer: for a test whose cases are cheap, or few. */
+    public static long[] exactly(int count) {
+        return namedOr(count, 100);
+    }
+
+    private static long[] namedOr(int all, int percent) {
         String named = System.getProperty("seeds");
         if (named != null) {
             String[] range = named.split("-");
             return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
                     .toArray();
         }
-        int percent = variable("SEEDS_PERCENT")
-                .map(Integer::valueOf)
-                .orElse(Boolean.getBoolean("thorough") ? 100 : DEFAULT_PERCENT);
-        return share(all, Integer.getInteger("seeds.percent", percent), variable("SEEDS_COMMIT"));
+        return share(all, percent, variable("SEEDS_COMMIT"));
     }
 
     static long[] share(int all, int percent, Optional<String> commit) {

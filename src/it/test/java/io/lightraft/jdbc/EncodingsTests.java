@@ -2,6 +2,7 @@ package io.lightraft.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -68,7 +69,7 @@ class EncodingsTests {
     @ParameterizedTest
     @ValueSource(strings = {"deferred", "immediate"})
     void aProgramSeesTheSameOverBothEncodings(String begin) throws SQLException {
-        long seed = Long.getLong("seed", new Random().nextLong());
+        long seed = Seeds.fresh();
 
         List<String> overFrames = run("?protocol=auto&begin=" + begin, new Random(seed));
         List<String> overHttp = run("?protocol=http&begin=" + begin, new Random(seed));
@@ -80,7 +81,7 @@ class EncodingsTests {
 
     @Test
     void valuesComeBackAsFromPlainSqlite() throws SQLException {
-        long seed = Long.getLong("seed", new Random().nextLong());
+        long seed = Seeds.fresh();
         Random random = new Random(seed);
         try (Connection frames = node.connect();
                 Connection http = node.connect("?protocol=http");

@@ -2,6 +2,7 @@ package io.lightraft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.node.api.MemberRequest;
 import io.lightraft.node.api.NodeRole;
 import io.lightraft.node.health.PeerContacts;
@@ -17,13 +18,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The death of a leader's process is noticed at once; the next leader comes long before an election timeout. */
 class LeaderFailoverTests {
 
+    static long[] seeds() {
+        return Seeds.exactly(20);
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+    @MethodSource("seeds")
     void survivorsThatNoticeAtTheSameMomentDoNotSplitTheVote(long seed) {
         SimulatedCluster cluster = new SimulatedCluster(3, seed);
         cluster.maxDelayTicks = 1;

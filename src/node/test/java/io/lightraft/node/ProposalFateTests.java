@@ -99,7 +99,7 @@ class ProposalFateTests {
     @Test
     void aNodeDoesNotAcknowledgeAWriteThatFollowsItsRemoval() {
         int appliedAfterRemoval = 0;
-        for (long seed = 1; seed <= 30; seed++) {
+        for (long seed : Seeds.exactly(30)) {
             SimulatedCluster cluster = new SimulatedCluster(3, seed);
             Node leader = cluster.leader();
             Node removed = cluster.follower();

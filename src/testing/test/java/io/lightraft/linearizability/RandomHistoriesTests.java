@@ -2,6 +2,7 @@ package io.lightraft.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -172,7 +173,7 @@ class RandomHistoriesTests {
     }
 
     private static <S, I, O> void acceptsWhatHappened(Subject<S, I, O> subject) {
-        for (int seed = 0; seed < LONG_HISTORIES; seed++) {
+        for (long seed : Seeds.exactly(LONG_HISTORIES)) {
             Random random = new Random(seed);
             List<Operation<I, O>> history =
                     subject.history(random, 2 + random.nextInt(7), 300, random.nextInt(3) * 0.01);
@@ -185,7 +186,7 @@ class RandomHistoriesTests {
 
     private static <S, I, O> void agreesWithBruteForceOnSpoiledHistories(Subject<S, I, O> subject) {
         int bad = 0;
-        for (int seed = 0; seed < TINY_HISTORIES; seed++) {
+        for (long seed : Seeds.exactly(TINY_HISTORIES)) {
             Random random = new Random(seed);
             List<Operation<I, O>> history = subject.history(random, 2 + random.nextInt(3), 6, random.nextInt(3) * 0.1);
             assertThat(new Checker().check(subject.model(), history).verdict())

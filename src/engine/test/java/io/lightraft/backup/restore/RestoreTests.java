@@ -3,6 +3,7 @@ package io.lightraft.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.Seeds;
 import io.lightraft.TestOutput;
 import io.lightraft.backup.archive.Archive;
 import io.lightraft.backup.archive.BackupOrigin;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.test.system.CapturedOutput;
 
 @ExtendWith(TestOutput.class)
@@ -62,10 +63,14 @@ class RestoreTests {
         return new Restore(cluster.place, BackupOrigin.here("", ""), RestoreProgress.NONE).run(null, target, file);
     }
 
+    static long[] seeds() {
+        return Seeds.exactly(3);
+    }
+
     /** A restore must be right no matter where leaders change, pieces end and copies are made. */
     @Tag("thorough")
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void anyMomentGivesWhatTheClusterHadThen(long seed) throws IOException {
         RandomGenerator random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
         Branch branch = cluster.save();

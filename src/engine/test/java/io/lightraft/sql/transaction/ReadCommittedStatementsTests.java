@@ -2,6 +2,7 @@ package io.lightraft.sql.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.SqlText;
 import java.nio.file.Path;
@@ -322,7 +323,7 @@ class ReadCommittedStatementsTests {
     @Tag("thorough")
     @Test
     void randomTransactionsGiveTheAnswersAndRowsOfPlainSqlite() {
-        for (int seed = 0; seed < Integer.getInteger("transactions", 100); seed++) {
+        for (long seed : Seeds.exactly(100)) {
             Random random = new Random(seed);
             List<String> sent = new ArrayList<>();
             begin();

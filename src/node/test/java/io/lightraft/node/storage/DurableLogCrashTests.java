@@ -210,7 +210,7 @@ class DurableLogCrashTests {
         assertThatThrownBy(log::sync).isInstanceOf(StorageException.Failed.class);
         files.heal();
         assertThat(LogFixture.open(files).lastIndex()).isEqualTo(1);
-        for (long seed = 0; seed < 20; seed++) {
+        for (long seed : Seeds.exactly(20)) {
             files.crash(new Random(seed));
             assertThat(LogFixture.open(files).lastIndex()).isEqualTo(1);
         }

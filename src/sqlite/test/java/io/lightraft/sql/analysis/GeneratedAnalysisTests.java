@@ -2,6 +2,7 @@ package io.lightraft.sql.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
@@ -23,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs random writes on random schemas in plain SQLite. Whenever they change the answer of a query, the analysis must
@@ -92,7 +93,7 @@ class GeneratedAnalysisTests {
 
     @Tag("thorough")
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
     void aWriteThatChangesAnAnswerIntersectsItsQuery(long seed, @TempDir Path directory) throws SQLException {
         random = new Random(seed);
         for (int number = 0; number < SCHEMAS; number++) {
@@ -110,6 +111,10 @@ class GeneratedAnalysisTests {
 
         assertThat(changedAnswers).isGreaterThan(SCHEMAS * ROUNDS);
         assertThat(independentQueries).as("queries that need not wait").isGreaterThan(SCHEMAS * ROUNDS);
+    }
+
+    static long[] seeds() {
+        return Seeds.exactly(3);
     }
 
     private List<String> createSchema() throws SQLException {

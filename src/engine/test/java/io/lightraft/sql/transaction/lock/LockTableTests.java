@@ -7,6 +7,7 @@ import static io.lightraft.sql.transaction.lock.LockMode.SHARE;
 import static io.lightraft.sql.transaction.lock.LockMode.UPDATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
 import io.lightraft.sql.transaction.lock.LockTable.Answer;
 import io.lightraft.sql.transaction.lock.LockTable.Deadlock;
 import io.lightraft.sql.transaction.lock.LockTable.Granted;
@@ -123,7 +124,7 @@ class LockTableTests {
     @Test
     void randomRequestsLeaveNobodyWaitingForever() {
         List<String> names = List.of("a", "b", "c", "d", "e");
-        for (int seed = 0; seed < 500; seed++) {
+        for (long seed : Seeds.exactly(500)) {
             Random random = new Random(seed);
             for (int step = 0; step < 40; step++) {
                 String who = names.get(random.nextInt(names.size()));
@@ -157,7 +158,7 @@ class LockTableTests {
     @Test
     void whateverIsReleasedNobodyWaitsForAFreeLockAndHeldRowsStayTaken() {
         List<String> names = List.of("a", "b", "c", "d", "e", "f");
-        for (int seed = 0; seed < 500; seed++) {
+        for (long seed : Seeds.exactly(500)) {
             Random random = new Random(seed);
             for (int step = 0; step < 60; step++) {
                 String who = names.get(random.nextInt(names.size()));
