@@ -29,6 +29,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Java 17 has no exhaustive switch over a sealed type. So only this test finds a chain of {@code instanceof} that
  * handles most subtypes and would silently ignore a new one.
  */
+@Tag("thorough")
 class SealedTypesTests {
 
     /** For each sealed type, the simple names of its subtypes. Several sealed types may have the same name. */

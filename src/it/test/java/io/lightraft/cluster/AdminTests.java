@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests {@code /admin} over real HTTP. */
+@Tag("thorough")
 class AdminTests {
 
     @TempDir
@@ -91,7 +92,6 @@ class AdminTests {
         });
     }
 
-    @Tag("thorough")
     @Test
     void theOpenApiDocumentHasEachCallAndTellsItsAnswer() throws Exception {
         awaitAllVoters();

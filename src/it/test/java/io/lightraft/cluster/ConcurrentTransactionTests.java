@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** BEGIN CONCURRENT, FOR UPDATE and checked snapshots, typed into nc at the two followers of a real cluster. */
+@Tag("thorough")
 @LongRunning
 class ConcurrentTransactionTests {
 
@@ -127,7 +128,6 @@ class ConcurrentTransactionTests {
         assertThat(rows(a)).isEqualTo("1:11 2:21");
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"BEGIN", "BEGIN CONCURRENT"})
     void aFirstReadSeesTheCountsOfItsOwnSession(String begin) throws IOException {
@@ -142,7 +142,6 @@ class ConcurrentTransactionTests {
         assertThat(a.ask("SELECT * FROM counts")).contains("| 2/2 ");
     }
 
-    @Tag("thorough")
     @Test
     void aLongReportIsNotRepeatedUnderTheLock() throws IOException {
         a.ask("BEGIN");
@@ -180,7 +179,6 @@ class ConcurrentTransactionTests {
         assertThat(a.ask("SELECT v FROM t FOR SHARE")).contains("readonly database", "FOR UPDATE counts as a write");
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -234,7 +232,6 @@ class ConcurrentTransactionTests {
         assertThat(a.ask("COMMIT")).contains("transactionIdleContendedMs", "begin=concurrent");
     }
 
-    @Tag("thorough")
     @Test
     void aParkedTransactionEndsWithItsLeader() throws IOException {
         a.ask("BEGIN CONCURRENT");

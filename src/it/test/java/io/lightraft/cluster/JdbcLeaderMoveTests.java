@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The driver moves connections that run transactions to the leader. Proxies show where each statement goes. */
+@Tag("thorough")
 @ParameterizedClass
 @ValueSource(strings = {"auto", "http"})
 class JdbcLeaderMoveTests {
@@ -313,7 +314,6 @@ class JdbcLeaderMoveTests {
         assertThat(value(connection, "SELECT last_insert_rowid()")).isEqualTo("-30");
     }
 
-    @Tag("thorough")
     @Test
     void leavesAFrozenLeaderOnceAnotherNodeLeads() throws Exception {
         Connection connection = connect(follower, leader);

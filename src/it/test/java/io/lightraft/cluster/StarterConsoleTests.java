@@ -33,6 +33,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * An operator looks for a missing index and for a blocker in an application with two instances. Only the follower has
  * the console. {@code -Dconsole.pictures=FOLDER} saves what the operator sees.
  */
+@Tag("thorough")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class StarterConsoleTests {
@@ -105,7 +106,6 @@ class StarterConsoleTests {
         }
     }
 
-    @Tag("thorough")
     @Test
     void findsAMissingIndexInTheTotalOfAllInstances() throws IOException {
         String scan = "UPDATE orders SET paid = ? WHERE customer = ?";
@@ -134,7 +134,6 @@ class StarterConsoleTests {
         browser.assertNothingViolatedThePolicy();
     }
 
-    @Tag("thorough")
     @Test
     void findsABlockerByItsApplicationsNameAndEndsIt() throws Exception {
         String waits = "[aria-label='Waiting for other transactions']";

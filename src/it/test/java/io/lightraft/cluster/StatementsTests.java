@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Tests the answers to statements over nc and HTTP, and that every node gives the same ones. */
+@Tag("thorough")
 class StatementsTests {
 
     private static final int MIB = 1 << 20;
@@ -128,7 +129,6 @@ class StatementsTests {
     }
 
     @Test
-    @Tag("thorough")
     void valuesOfAllKindsAndOfAMegabyteStayAsTheyAre() throws Exception {
         cluster.http(0).run("CREATE TABLE v(id INTEGER PRIMARY KEY, x)");
         String text = "ä€😀x".repeat(MIB / 10);
@@ -278,7 +278,6 @@ class StatementsTests {
     }
 
     @Test
-    @Tag("thorough")
     void aNodesFileIsMadeSmallWhileTheOthersGoOn() throws Exception {
         cluster.http(0).run("CREATE TABLE big(x)", "CREATE INDEX bigi ON big(date(x, 'unixepoch'))");
         for (int i = 0; i < 4; i++) {

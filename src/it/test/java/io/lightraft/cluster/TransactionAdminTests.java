@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests {@code /admin/transactions}, always asked at a follower, and the leader's metrics of transactions. */
+@Tag("thorough")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TransactionAdminTests {
 
@@ -309,7 +310,6 @@ class TransactionAdminTests {
     }
 
     /** Runs last, as it uses up the metric's labels. */
-    @Tag("thorough")
     @Test
     @Order(Integer.MAX_VALUE)
     void theMetricOfConflictsHasABoundedNumberOfSeries() throws IOException {

@@ -371,6 +371,7 @@ class TransactionTests {
         assertThat(values(b)).isEqualTo("11,20");
     }
 
+    @Tag("thorough")
     @Test
     void aTransactionWhoseLeaderStopsIsRolledBackAndSaysSo() throws Exception {
         a.ask("BEGIN");

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnumSource(
         value = LossyProxy.Upgrade.class,
         names = {"PASSES", "STRIPS"})
+@Tag("thorough")
 class BrokenConnectionTests {
 
     private interface Request {
@@ -107,7 +108,6 @@ class BrokenConnectionTests {
         }
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nothingRunsOutsideOfATransactionThatIsLost(boolean begunBySql) throws Exception {
@@ -207,7 +207,6 @@ class BrokenConnectionTests {
     }
 
     /** The last attempt sent nothing, but the first one did. */
-    @Tag("thorough")
     @Test
     void aWriteWithAKeyIsUnknownWhenNobodyIsLeftToAsk() throws Exception {
         connection.close();

@@ -37,6 +37,7 @@ import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 
 /** Tests concurrent and nested transactions, and FOR UPDATE, as a program sees them. */
+@Tag("thorough")
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("LockNotBeforeTry") // each lock serves one test
@@ -201,14 +202,12 @@ class TransactionModesTests {
         assertThat(committed("SELECT sum(n) FROM account")).isEqualTo(6);
     }
 
-    @Tag("thorough")
     @Test
     void transactionsOnAHotRowLearnToQueue() throws Exception {
         assertThat(incrementInParallel("concurrent", "SELECT n FROM account WHERE id = 1", false))
                 .isLessThan(40);
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"auto", "concurrent", "deferred"})
     void forUpdatePreventsConflicts(String begin) throws Exception {
@@ -216,7 +215,6 @@ class TransactionModesTests {
                 .isZero();
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({"auto, FOR UPDATE, 10", "concurrent, FOR UPDATE, 10", "auto, '', 40", "concurrent, '', 40"})
     void nestingTransactionsOnAHotRowLearnToTakeTurns(String begin, String clause, int limit) throws Exception {
@@ -243,7 +241,6 @@ class TransactionModesTests {
         assertThat(run(connection, "SELECT id FROM account FOR UPDATE")).isOne();
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({
         "auto, SELECT n FROM account",

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * With {@code types=declared}, generated statements over dates, times, decimals, booleans and UUIDs give PostgreSQL's
  * results. Where the manual states a limit, they may give the result that they have without the option.
  */
+@Tag("thorough")
 class TypesAsOnPostgresTests {
 
     private static final int ROWS = 7;

@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The driver upgrades its sockets to frames where it can, and the node's rules hold there as they do for HTTP. */
+@Tag("thorough")
 class UpgradeTests {
 
     private static final String PASSWORD = "secret-of-admin";
@@ -251,7 +252,6 @@ class UpgradeTests {
         }
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"auto", "http"})
     void aChangedRoleAndARemovedUserTakeEffectOnAnOpenConnection(String protocol) throws Exception {

@@ -26,6 +26,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Tests which DataSource an application gets, and what happens to one that it defines itself. */
+@Tag("thorough")
 @Timeout(60)
 class ApplicationsTests {
 
@@ -81,7 +82,6 @@ class ApplicationsTests {
                 });
     }
 
-    @Tag("thorough")
     @Test
     void aSliceOfATestKeepsTheNodesDataSource() {
         application.run(context -> {
@@ -127,7 +127,6 @@ class ApplicationsTests {
         });
     }
 
-    @Tag("thorough")
     @Test
     void migrationsForPostgresqlRunIfThePropertySaysSo() {
         application
@@ -147,7 +146,6 @@ class ApplicationsTests {
                 });
     }
 
-    @Tag("thorough")
     @Test
     void transactionsAreConcurrentIfThePropertySaysSoExceptInMigrations() {
         application.withPropertyValues("lightraft.jdbc.begin=concurrent").run(context -> {

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever one client sends or fails to read, the other clients notice nothing. */
+@Tag("thorough")
 class HostileClientsTests extends ListenerTestSupport {
 
     private static final String ENDLESS_ROWS = WITH_ENDLESS_N + "SELECT i FROM n;\n";
@@ -87,7 +88,6 @@ class HostileClientsTests extends ListenerTestSupport {
     }
 
     @Test
-    @Tag("thorough")
     void aClientThatReadsSlowlyKeepsItsSession() throws IOException {
         QueryListener listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {
@@ -147,7 +147,6 @@ class HostileClientsTests extends ListenerTestSupport {
     /** The pager less reads late, and so does a program that is busy with something else. */
     @ParameterizedTest
     @CsvSource({"false, true", "true, false"})
-    @Tag("thorough")
     void aClientThatReadsItsAnswersLaterSeesNothingOfIt(boolean encrypted, boolean endsInput) throws Exception {
         Tls tls = Tls.of(new Authority().issue(directory.resolve("tls"), UnaryOperator.identity()));
         SSLSocketFactory sockets = encrypted ? tls.context().getSocketFactory() : null;
@@ -212,7 +211,6 @@ class HostileClientsTests extends ListenerTestSupport {
     }
 
     @Test
-    @Tag("thorough")
     @ResourceLock(Resources.GLOBAL) // measures the heap
     void aHundredThousandRowsPassThroughWithoutBeingHeld() throws IOException {
         long rows = 100_000;

@@ -25,6 +25,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs each construct that {@code compatibility=postgresql} supports on real PostgreSQL and on Lightraft. Both must accept
  * the same statements, and give the same rows.
  */
+@Tag("thorough")
 class DdlAsOnPostgresTests {
 
     private static final String FAILS = "! ";

@@ -79,6 +79,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.client.RestClient;
 
 /** Applications with {@link OnChange} methods. Each has a pool of one connection, which its listeners must not keep. */
+@Tag("thorough")
 @Timeout(60)
 @LongRunning
 class OnChangeTests {
@@ -356,7 +357,6 @@ class OnChangeTests {
         });
     }
 
-    @Tag("thorough")
     @Test
     void aTransactionalListenerHasOneEffectPerChange() {
         hasOneEffectPerChangeDespiteFailures(application(Ledger.class), 1L);
@@ -367,7 +367,6 @@ class OnChangeTests {
         hasOneEffectPerChangeDespiteFailures(application(BatchLedger.class));
     }
 
-    @Tag("thorough")
     @Test
     void jpasTransactionsServeAsWell() {
         hasOneEffectPerChangeDespiteFailures(application(JpaLedger.class).withUserConfiguration(Jpa.class), 1L);
@@ -422,7 +421,6 @@ class OnChangeTests {
         }
     }
 
-    @Tag("thorough")
     @Test
     void aNewNameBeginsWithOneResetOnRequest() {
         run("INSERT INTO $t(id) VALUES(1)");
@@ -450,7 +448,6 @@ class OnChangeTests {
         }
     }
 
-    @Tag("thorough")
     @Test
     void aNamedListenerThatMissedChangesStopsUntilItsNameIsRemoved() throws Exception {
         application(Index.class).run(context -> assertThat(context).hasNotFailed());
@@ -558,7 +555,6 @@ class OnChangeTests {
                         .hasMessageContainingAll(listener.getSimpleName() + ".on", phrase));
     }
 
-    @Tag("thorough")
     @Test
     void theRoleReadIsEnoughForAnUnnamedListenerOfAWatchedTable(@TempDir Path directory) throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "secret-of-admin");

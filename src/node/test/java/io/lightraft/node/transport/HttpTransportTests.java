@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("thorough")
 @LongRunning
 class HttpTransportTests {
 
@@ -68,7 +69,6 @@ class HttpTransportTests {
     }
 
     /** Refusing a peer as unknown is logged as a configuration mistake, and costs a pause of a second. */
-    @Tag("thorough")
     @Test
     void aPeerThatComesWhileTheTransportStartsIsPutOffAndNotCalledUnknown() throws Exception {
         TransportConfig config = TransportConfig.of("test", 1, "test", UUID.randomUUID(), 1000);
@@ -97,7 +97,6 @@ class HttpTransportTests {
         }
     }
 
-    @Tag("thorough")
     @Test
     void framesOfALaneArriveInOrder() {
         connectBoth();
@@ -253,7 +252,6 @@ class HttpTransportTests {
                 .isLessThan(20_000);
     }
 
-    @Tag("thorough")
     @Test
     void anIdleStreamStandsForLongerThanEveryTimeout() {
         connectBoth();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 
 /** Peers that come, go, come back, refuse or fall silent. */
+@Tag("thorough")
 @ExtendWith(TestOutput.class)
 @LongRunning
 class PeerLifeTests {
@@ -205,7 +206,6 @@ class PeerLifeTests {
                 .anyMatch(line -> line.contains(": 502"));
     }
 
-    @Tag("thorough")
     @Test
     void aRefusalThatComesAfterTheTimeoutLeavesNoConnectionOpen() throws Exception {
         int timeoutMillis = 50;

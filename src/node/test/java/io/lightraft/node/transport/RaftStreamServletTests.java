@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 
+@Tag("thorough")
 @ExtendWith(TestOutput.class)
 @LongRunning
 class RaftStreamServletTests {
@@ -108,7 +109,6 @@ class RaftStreamServletTests {
                 .hasSize(2);
     }
 
-    @Tag("thorough")
     @Test
     void refusesAnotherVersionOfTheProtocol() throws IOException {
         try (RawStream stream = new RawStream(node.port())) {
@@ -279,7 +279,6 @@ class RaftStreamServletTests {
         assertThat(request("POST /raft;x=1/stream HTTP/1.1")).isEqualTo(400);
     }
 
-    @Tag("thorough")
     @Test
     void aHandlerThatFailsEndsTheStreamOnly() throws IOException {
         node.onFrame(frame -> {

@@ -54,6 +54,7 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
+@Tag("thorough")
 class S3FaultsTests {
 
     private static final int LARGE = S3Upload.MIN_PART + 1;
@@ -369,7 +370,6 @@ class S3FaultsTests {
         }
     }
 
-    @Tag("thorough")
     @Test
     @Timeout(60)
     void givesUpOnAStalledUploadLongBeforeTheLimitOfItsRequest() throws IOException {
