@@ -84,15 +84,15 @@ public final class Names {
     private final Syntax root;
     private final Tables catalog;
     private final Deque<Visit> waiting = new ArrayDeque<>();
-    private final Map<Syntax, Scope> scopes = new IdentityHashMap<>();
-    private final Map<Table, NamedQuery> namedQueries = new IdentityHashMap<>();
+    private final IdentityHashMap<Syntax, Scope> scopes = new IdentityHashMap<>();
+    private final IdentityHashMap<Table, NamedQuery> namedQueries = new IdentityHashMap<>();
     private final List<Table> tables = new ArrayList<>();
 
     /** The terms of ORDER BY that are only a name. For them an alias comes before a column. */
-    private final Map<Reference, Item> orderedBy = new IdentityHashMap<>();
+    private final IdentityHashMap<Reference, Item> orderedBy = new IdentityHashMap<>();
 
-    private final Map<Syntax, List<Column>> columns = new IdentityHashMap<>();
-    private final Map<Syntax, Map<String, Column>> columnsByName = new IdentityHashMap<>();
+    private final IdentityHashMap<Syntax, List<Column>> columns = new IdentityHashMap<>();
+    private final IdentityHashMap<Syntax, Map<String, Column>> columnsByName = new IdentityHashMap<>();
 
     public Names(SyntaxTree tree, Tables catalog) {
         this(tree, catalog, Optional.empty());

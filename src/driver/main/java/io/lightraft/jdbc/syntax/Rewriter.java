@@ -32,7 +32,7 @@ public final class Rewriter {
     private final SyntaxTree tree;
     private final Names names;
     private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
-    private final Map<Syntax, Traits> traits = new IdentityHashMap<>();
+    private final IdentityHashMap<Syntax, Traits> traits = new IdentityHashMap<>();
     private boolean isChanged;
 
     public Rewriter(SyntaxTree tree, Names names) {
