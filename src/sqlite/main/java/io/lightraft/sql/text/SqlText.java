@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,9 @@ public record SqlText(
     public static final String OPTIMIZE = "SELECT NULL AS optimize WHERE 0";
 
     private static final String SECRETS = RESERVED_PREFIX + "_registry";
+
+    /** The comment after a statement's first word by which a client limits its waits. Older releases ignore it. */
+    private static final Pattern LOCK_TIMEOUT = Pattern.compile("/\\*lock_timeout (\\d{1,10})\\*/");
 
     private static final String PRAGMA = "pragma_";
 
@@ -155,11 +160,24 @@ public record SqlText(
                 .collect(Collectors.joining());
     }
 
-    /** Returns how long its NOWAIT or WAIT lets it wait for locks; empty if it has neither. */
+    /** Returns how long its NOWAIT, its WAIT or else its comment lets it wait for locks; empty if it has none. */
     public Optional<Duration> lockTimeout() {
-        return lock == LockingClause.Lock.NONE || !AsciiCase.contains(withLocks, "wait")
+        Optional<Duration> ofClause = lock == LockingClause.Lock.NONE || !AsciiCase.contains(withLocks, "wait")
                 ? Optional.empty()
                 : ForUpdate.timeoutOf(ForUpdate.in(new Tokens(withLocks)));
+        return ofClause.isPresent() || !withLocks.contains("/*lock_timeout ") ? ofClause : timeoutInComment();
+    }
+
+    private Optional<Duration> timeoutInComment() {
+        SqlLexer lexer = new SqlLexer(withLocks);
+        Token first = lexer.next();
+        Token second = lexer.next();
+        if (first == null || second == null) {
+            return Optional.empty();
+        }
+        int afterFirst = first.end();
+        Matcher comment = LOCK_TIMEOUT.matcher(withLocks.substring(afterFirst, second.start()));
+        return comment.find() ? Optional.of(Duration.ofMillis(Long.parseLong(comment.group(1)))) : Optional.empty();
     }
 
     /** The text to show to people. */

@@ -220,7 +220,8 @@ final class StatementLoop {
     }
 
     private void takeSchemaLocks() throws SQLException, TransactionLost, TransactionEndedException {
-        Optional<StatementResult.Failed> failure = schemaLocks.take(statements.nextText(), deadline.get());
+        Optional<StatementResult.Failed> failure =
+                schemaLocks.take(statements.nextText(), lockTimeout.orElse(deadline.get()));
         if (failure.isPresent()) {
             giveUp(failure.get());
         } else {
