@@ -315,6 +315,8 @@ final class DriverSession {
                 execute(new BoundStatement("COMMIT"), 0, call(0));
             }
             transaction.committed();
+        } else {
+            transaction.end(); // no node has heard of it, but it may have had a SET LOCAL
         }
     }
 

@@ -7,12 +7,15 @@ import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.ClusterAddress.Host;
 import io.lightraft.jdbc.hrana.Column;
 import io.lightraft.jdbc.hrana.Deadline;
+import io.lightraft.jdbc.keys.SecondConnection;
 import io.lightraft.jdbc.keys.TableKey;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.metadata.Schema;
 import io.lightraft.jdbc.metadata.SchemaMetaData;
 import io.lightraft.jdbc.metadata.SchemaNames;
 import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.postgres.Scripts;
+import io.lightraft.jdbc.postgres.SessionVariables;
 import io.lightraft.jdbc.text.Escapes;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.url.ConnectionUrl;
@@ -72,7 +75,11 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         TypeMode types = url.get(Property.TYPES).equals("declared") ? TypeMode.DECLARED : TypeMode.SQLITE;
         this.forms = new ColumnForms(types, session.tableKeys, dateTimes);
         this.compatibility = url.isPostgresql()
-                ? Optional.of(new Compatibility(session.tableKeys, dateTimes, url.isOn(Property.CASE_SENSITIVE_LIKE)))
+                ? Optional.of(new Compatibility(
+                        session.tableKeys,
+                        dateTimes,
+                        url.isOn(Property.CASE_SENSITIVE_LIKE),
+                        new SessionVariables(url.zone(), session.transaction::number)))
                 : Optional.empty();
     }
 
@@ -115,6 +122,11 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
                 : DeclaredType.of(null);
     }
 
+    /** Returns a program's text with the quotes and comments that SQLite has. */
+    String standardized(String sql) throws SQLException {
+        return compatibility.isPresent() ? Scripts.standardize(sql) : sql;
+    }
+
     /** Parses a program's text. */
     ParsedSql parse(String sql) {
         return compatibility.isPresent() ? ParsedSql.of(sql) : ParsedSql.ofProgram(sql);
@@ -134,7 +146,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     @Override
     public String nativeSQL(String sql) throws SQLException {
         checkOpen();
-        return Escapes.translate(sql, dateTimes, forms.mode);
+        return Escapes.translate(standardized(sql), dateTimes, forms.mode);
     }
 
     @Override
@@ -375,6 +387,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public void setSchema(@Nullable String schema) throws SQLException {
         checkOpen();
         select(SchemaNames.Level.SCHEMA, schema);
+        compatibility.ifPresent(option -> option.variables.nameDefaultSchema(schema == null ? "" : schema));
     }
 
     @Override
@@ -447,6 +460,9 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public <T> T unwrap(Class<T> type) throws SQLException {
         if (type == SchemaNames.class) {
             return type.cast(schemaNames());
+        } else if (type == SecondConnection.class) {
+            SecondConnection second = () -> open(url);
+            return type.cast(second);
         } else if (type == TypeMode.class) {
             return type.cast(forms.mode);
         } else if (type == Compatibility.class && compatibility.isPresent()) {
@@ -459,6 +475,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     public boolean isWrapperFor(Class<?> type) {
         return type == Changes.class
                 || type == SchemaNames.class
+                || type == SecondConnection.class
                 || type == TypeMode.class
                 || (type == Compatibility.class && compatibility.isPresent())
                 || super.isWrapperFor(type);

@@ -200,7 +200,8 @@ class LightraftStatement extends PlainStatement {
 
     private BoundStatement withoutParameters(String sql) throws SQLException {
         checkOpen();
-        return new BoundStatement(connection.parse(escapes ? connection.nativeSQL(sql) : sql), List.of());
+        return new BoundStatement(
+                connection.parse(escapes ? connection.nativeSQL(sql) : connection.standardized(sql)), List.of());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lightraft.jdbc.hrana.Call;
 import io.lightraft.jdbc.hrana.Deadline;
 import io.lightraft.jdbc.keys.TableKeys;
 import io.lightraft.jdbc.postgres.Compatibility;
+import io.lightraft.jdbc.postgres.SessionVariables;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.SqlKind;
 import java.sql.BatchUpdateException;
@@ -51,12 +52,27 @@ final class PostgresExecution implements Runner, Compatibility.Session {
         if (sql.firstWord().equals("BEGIN") && session.transaction.isOpen()) { // PostgreSQL only warns
             return new Executed(sql, false, NOTHING);
         }
+        limit(1);
         return switch (compatibility.handling(sql, this)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
             case USES_SEQUENCES -> noted(drawAndSend(statement));
             case INTERPRETED -> interpret(sql);
+            case SETTING -> set(sql);
             case IGNORED -> new Executed(sql, false, NOTHING);
         };
+    }
+
+    /** Applies the connection's timeouts to the statements that are sent next. */
+    private void limit(int statements) {
+        SessionVariables variables = compatibility.variables;
+        call.limit(Deadline.in(variables.statementTimeoutMillis() * statements), variables.lockTimeoutMillis());
+    }
+
+    private Executed set(ParsedSql sql) throws SQLException {
+        compatibility.set(sql, this);
+        return sql.isDataStatement()
+                ? sqlite.runOne(new BoundStatement("SELECT '' AS set_config"), Rows.ALL)
+                : new Executed(sql, false, NOTHING);
     }
 
     private Executed noted(Executed executed) {
@@ -124,6 +140,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private void runWaiting(List<BoundStatement> waiting, Together together, List<Executed> executed)
             throws SQLException {
         if (!waiting.isEmpty()) {
+            limit(waiting.size());
             together.run(List.copyOf(waiting)).forEach(one -> executed.add(noted(one)));
             waiting.clear();
         }
@@ -141,7 +158,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private Executed interpret(ParsedSql sql) throws SQLException {
         connection.claimTables(sql);
         try {
-            if (isAutoCommitting() && Compatibility.buildsIndex(sql)) {
+            if (isAutoCommitting() && Compatibility.buildsIndex(sql, call.lockTimeoutMillis() > 0)) {
                 compatibility.interpret(sql, this);
             } else {
                 AllOrNothing.run(session, call, () -> {

@@ -16,6 +16,7 @@ import io.lightraft.jdbc.resend.Result;
 import io.lightraft.jdbc.resend.Risk;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.Searches;
+import io.lightraft.jdbc.text.SqlScanner;
 import io.lightraft.jdbc.transaction.ThreadTransactions;
 import io.lightraft.jdbc.url.ConnectionUrl;
 import io.lightraft.jdbc.url.Property;
@@ -167,10 +168,23 @@ final class Sender {
         List<Step> steps = new ArrayList<>(given.size());
         for (Step step : given) {
             Step encodable = step.isEncodable() ? step : withoutHalfPairs(step);
-            steps.add(isNested ? markedAsNested(encodable) : encodable);
+            Step limited = call.lockTimeoutMillis() > 0 ? withLockTimeout(encodable, call) : encodable;
+            steps.add(isNested ? markedAsNested(limited) : limited);
         }
         boolean once = risk == Risk.ATOMIC_WRITE && url.isOn(Property.ONCE);
         return new Request(steps, once ? Risk.KEYED_WRITE : risk, call).send();
+    }
+
+    /** The comment comes last among those after the first word, since a node looks for the others first. */
+    private static Step withLockTimeout(Step step, Call call) {
+        String sql = step.sql();
+        SqlScanner words = new SqlScanner(sql);
+        if (!ParsedSql.of(sql).kind().isWriteOrLock() || !words.next() || !words.next()) {
+            return step;
+        }
+        int second = words.end() - words.text().length();
+        String comment = " /*lock_timeout " + call.lockTimeoutMillis() + "*/ ";
+        return new Step(step.when(), sql.substring(0, second) + comment + sql.substring(second), step.values());
     }
 
     private static Step markedAsNested(Step step) {

@@ -18,14 +18,27 @@ public final class Call {
     private static final Closeable NOTHING = () -> {};
     private static final Closeable CANCELLED = () -> {};
 
-    private final Deadline deadline;
+    private final Deadline ofCall;
+    private volatile Deadline deadline;
+    private volatile long lockTimeoutMillis;
     private final AtomicReference<Closeable> connection = new AtomicReference<>(NOTHING);
 
     /** Held while a connection is being closed, so that no other call starts on it meanwhile. */
     private final ReentrantLock cancelling = new ReentrantLock();
 
     public Call(Deadline deadline) {
+        ofCall = deadline;
         this.deadline = deadline;
+    }
+
+    /** Gives the statements that follow a deadline of their own, and a limit on their waits for locks; 0 for none. */
+    public void limit(Deadline ofStatements, long lockMillis) {
+        deadline = ofCall.or(ofStatements);
+        lockTimeoutMillis = lockMillis;
+    }
+
+    public long lockTimeoutMillis() {
+        return lockTimeoutMillis;
     }
 
     public Deadline deadline() {

@@ -140,7 +140,7 @@ public final class RebuildScript {
      * Returns statements that fail if a row violates a foreign key. The INSERT alone may not: SQLite only counts
      * violations, and subtracts one for each row of another table that gets its parent back.
      */
-    private static List<String> checkReferencesFrom(String table) {
+    public static List<String> checkReferencesFrom(String table) {
         return checkNoRows(
                 "pragma_foreign_key_check(" + literal(table) + ")",
                 "rows of " + table + " violate a FOREIGN KEY. Correct or delete them first");

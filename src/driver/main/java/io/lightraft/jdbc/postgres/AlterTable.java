@@ -2,22 +2,28 @@ package io.lightraft.jdbc.postgres;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
-import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.DataType.Kind;
-import io.lightraft.jdbc.text.ColumnReferences;
+import io.lightraft.jdbc.postgres.Dependents.Dependent;
+import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Runs the actions of ALTER TABLE, one after the other. It rebuilds the table for those that SQLite lacks. */
+/**
+ * Runs the actions of ALTER TABLE in PostgreSQL's order. They edit one definition, and {@link PendingChange} then gets the
+ * table there, so each USING sees the row as it was before the statement.
+ */
 final class AlterTable {
 
     private static final String[] CONSTRAINTS = {"CONSTRAINT", "PRIMARY KEY", "UNIQUE", "CHECK", "FOREIGN KEY"};
@@ -39,38 +45,100 @@ final class AlterTable {
         "SET COMPRESSION"
     };
 
+    /** The order in which PostgreSQL runs the actions of one statement. */
+    private enum Pass {
+        DROP,
+        CHANGE_TYPE,
+        ADD_COLUMN,
+        OTHERS
+    }
+
+    private record Action(Pass pass, Cursor words) {}
+
     private final Tables tables;
     private final Schema schema;
+    private final Dependents dependents;
     private final String name;
+
+    /** Null while the table is as the actions so far want it. */
+    private @Nullable PendingChange pending;
 
     AlterTable(Tables tables, String name) {
         this.tables = tables;
         this.name = name;
         schema = tables.schema;
+        dependents = tables.dependents;
     }
 
-    void run(Cursor actions) throws SQLException {
-        for (Cursor action : actions.items()) {
-            if (action.accept("ADD")) {
-                add(action);
-            } else if (action.accept("DROP CONSTRAINT")) {
-                dropConstraint(action);
-            } else if (action.accept("DROP PRIMARY KEY")) { // H2's
-                dropConstraint(key -> key.kind().equals("PRIMARY"), "primary key", false);
-            } else if (action.accept("DROP COLUMN", "DROP")) {
-                dropColumn(action);
-            } else if (action.accept("ALTER COLUMN", "ALTER")) {
-                alterColumn(action.word(), action);
-            } else if (action.accept("RENAME")) {
-                rename(action);
-            } else if (!action.sees(WITHOUT_EFFECT)) {
-                throw action.refusal("Write ADD, DROP, ALTER COLUMN or RENAME.");
+    void run(Cursor words) throws SQLException {
+        tables.lock(List.of(name));
+        List<String> columns = schema.columns(name);
+        List<Action> actions = new ArrayList<>();
+        for (Cursor action : words.items()) {
+            actions.add(new Action(passOf(action.ahead(), columns), action));
+        }
+        if (actions.stream().noneMatch(action -> action.words.sees("RENAME"))) { // PostgreSQL takes that only alone
+            actions.sort(Comparator.comparing(Action::pass));
+        }
+        for (Action action : actions) {
+            runOne(action.words);
+        }
+        finish();
+    }
+
+    /** An action on a column that the statement adds comes after that. */
+    private static Pass passOf(Cursor action, List<String> columns) throws SQLException {
+        if (action.accept("ADD")) {
+            return action.sees(CONSTRAINTS) ? Pass.OTHERS : Pass.ADD_COLUMN;
+        } else if (action.sees("DROP")) {
+            return Pass.DROP;
+        } else if (!action.accept("ALTER COLUMN", "ALTER") || !upper(columns).contains(SqlNames.upper(action.word()))) {
+            return Pass.OTHERS;
+        } else if (action.sees("DROP")) {
+            return Pass.DROP;
+        }
+        return action.sees("TYPE", "SET DATA TYPE") ? Pass.CHANGE_TYPE : Pass.OTHERS;
+    }
+
+    private void runOne(Cursor action) throws SQLException {
+        if (action.accept("ADD")) {
+            add(action);
+        } else if (action.accept("DROP CONSTRAINT")) {
+            dropConstraint(action);
+        } else if (action.accept("DROP PRIMARY KEY")) { // H2's
+            dropConstraint(key -> key.kind().equals("PRIMARY"), "primary key", false);
+        } else if (action.accept("DROP COLUMN", "DROP")) {
+            boolean ifExists = action.accept("IF EXISTS");
+            String column = action.word();
+            boolean cascades = cascades(action);
+            if (!ifExists || edit().table.findColumn(column).isPresent()) {
+                dropColumn(column, cascades);
             }
+        } else if (action.accept("ALTER COLUMN", "ALTER")) {
+            alterColumn(action.word(), action);
+        } else if (action.accept("RENAME")) {
+            rename(action);
+        } else if (!action.sees(WITHOUT_EFFECT)) {
+            throw action.refusal("Write ADD, DROP, ALTER COLUMN or RENAME.");
         }
     }
 
-    private void alter(String action) throws SQLException {
-        schema.run("ALTER TABLE " + quote(name) + " " + action);
+    private PendingChange change() throws SQLException {
+        if (pending == null) {
+            pending = new PendingChange(tables, name);
+        }
+        return pending;
+    }
+
+    private TableEdit edit() throws SQLException {
+        return change().edit;
+    }
+
+    private void finish() throws SQLException {
+        if (pending != null) {
+            pending.apply();
+            pending = null;
+        }
     }
 
     private void add(Cursor action) throws SQLException {
@@ -84,22 +152,37 @@ final class AlterTable {
         } else {
             action.accept("COLUMN");
             boolean ifMissing = action.accept("IF NOT EXISTS");
-            addColumn(Column.of(action.rest()), ifMissing);
+            Column column = Column.of(action.rest());
+            if (edit().table.findColumn(column.name()).isEmpty()) {
+                addColumn(column);
+            } else if (!ifMissing) {
+                throw Schema.invalid("duplicate column name: " + column.name());
+            }
         }
     }
 
     private void addConstraint(Constraint written) throws SQLException {
-        TableEdit edit = tables.edit(name);
-        if (!written.name().isEmpty() && edit.table.allConstraints().stream().anyMatch(named(written.name()))) {
-            throw Schema.invalid("The table " + name + " has a constraint " + written.name() + " already.");
-        }
+        TableEdit edit = edit();
+        requireFreeName(written.name());
+        List<Constraint> constraints = edit.table.constraints();
         Constraint constraint = Constraint.of(edit.translate(written));
         requireParent(constraint);
-        edit.table.constraints().add(constraint);
+        constraints.add(constraint);
         if (constraint.kind().equals("PRIMARY")) {
             edit.completeKey();
         }
-        tables.rebuild(edit);
+        ObjectNames.assign(name, edit.table);
+        if (constraint.kind().equals("CHECK")) {
+            change().inPlace("ADD " + constraints.get(constraints.size() - 1).sql());
+        } else {
+            change().byCopy();
+        }
+    }
+
+    private void requireFreeName(String constraint) throws SQLException {
+        if (!constraint.isEmpty() && edit().table.allConstraints().stream().anyMatch(named(constraint))) {
+            throw Schema.invalid("The table " + name + " has a constraint " + constraint + " already.");
+        }
     }
 
     /** SQLite wouldn't check that it exists. */
@@ -113,33 +196,34 @@ final class AlterTable {
         return constraint -> SqlNames.same(constraint.name(), wanted);
     }
 
-    private void addColumn(Column written, boolean ifMissing) throws SQLException {
-        TableEdit edit = tables.edit(name);
-        if (ifMissing && edit.table.findColumn(written.name()).isPresent()) {
-            return;
+    private void addColumn(Column written) throws SQLException {
+        if (!written.identity().isEmpty() && change().releasesSequences()) { // it may need the name of one
+            finish();
         }
+        ViewNames.pin(tables, name, Optional.empty(), written.name());
+        TableEdit edit = edit();
         edit.table.columns().add(written);
         Column column = edit.translate(written);
         for (Constraint constraint : column.constraints()) {
             requireParent(constraint);
         }
         Optional<String> sequence = Sequences.of(column);
-        if (sequence.isPresent()) {
-            edit.conversions.put(column.name(), tables.sequences.numberRows(sequence.get(), name));
-        }
+        String value = column.has("DEFAULT") ? column.defaultValue() : "NULL";
+        edit.conversions.put(
+                column.name(), sequence.isPresent() ? tables.sequences.numberRows(sequence.get(), name) : value);
         if (column.has("PRIMARY")) {
             edit.completeKey();
         }
         ObjectNames.assign(name, edit.table);
-        if (sequence.isPresent() || needsRebuild(column)) {
-            tables.rebuild(edit);
+        if (sequence.isPresent() || needsCopy(column)) {
+            change().byCopy();
         } else {
-            alter("ADD COLUMN " + column.sql());
+            change().inPlace("ADD COLUMN " + column.sql());
         }
     }
 
     /** SQLite's ADD COLUMN refuses these, at least if the table has rows. */
-    private static boolean needsRebuild(Column column) {
+    private static boolean needsCopy(Column column) {
         return column.has("PRIMARY")
                 || column.has("UNIQUE")
                 || column.isGenerated()
@@ -158,39 +242,55 @@ final class AlterTable {
         boolean ifExists = action.accept("IF EXISTS");
         String constraint = action.word();
         boolean cascades = cascades(action);
-        boolean isDeclared = tables.edit(name).table.allConstraints().stream().anyMatch(named(constraint));
-        // Hibernate, and Liquibase without this option, make an index for a unique constraint.
-        if (!isDeclared && schema.indexes(name).stream().anyMatch(index -> SqlNames.same(index, constraint))) {
-            schema.run("DROP INDEX " + quote(constraint));
-            schema.run(RebuildScript.checkReferencesTo(name));
+        boolean isDeclared = edit().table.allConstraints().stream().anyMatch(named(constraint));
+        Indexes indexes = new Indexes(tables);
+        if (!isDeclared && indexes.isConstraint(constraint, name)) {
+            indexes.drop(constraint);
         } else if (isDeclared || !ifExists) {
             dropConstraint(named(constraint), "constraint " + constraint, cascades);
         }
     }
 
     private void dropConstraint(Predicate<Constraint> which, String description, boolean cascades) throws SQLException {
-        CreateTable table = tables.edit(name).table;
+        CreateTable table = edit().table;
         Constraint constraint = table.allConstraints().stream()
                 .filter(which)
                 .findFirst()
                 .orElseThrow(() -> Schema.invalid("The table " + name + " has no " + description + "."));
+        Set<String> key = upper(table.columnsOf(constraint));
+        table.remove(which);
         if (constraint.kind().matches("PRIMARY|UNIQUE")) {
-            Set<String> key = upper(table.columnsOf(constraint));
-            dropReferences(key::equals, constraint.name(), cascades);
+            boolean hasTwin = table.allConstraints().stream()
+                    .anyMatch(other -> other.kind().matches("PRIMARY|UNIQUE")
+                            && upper(table.columnsOf(other)).equals(key));
+            dropReferences(key::equals, constraint.name(), cascades, hasTwin);
         }
-        tables.rebuild(name, edit -> edit.table.remove(which));
+        change().dropped(constraint);
     }
 
-    /** Drops the foreign keys to this table whose referenced columns, in upper case, match. */
-    private void dropReferences(Predicate<Set<String>> which, String dropped, boolean cascades) throws SQLException {
+    /**
+     * Drops the foreign keys to this table whose referenced columns, in upper case, match.
+     *
+     * @param hasTwin whether another key has these columns, so that PostgreSQL may have tied them to either
+     */
+    private void dropReferences(Predicate<Set<String>> which, String dropped, boolean cascades, boolean hasTwin)
+            throws SQLException {
         List<String> primaryKey =
-                schema.table(name).primaryKey().stream().map(Column::name).toList();
-        for (String child : schema.children(name)) {
-            TableEdit edit = tables.edit(child);
+                change().before.primaryKey().stream().map(Column::name).toList();
+        for (String child : hasTwin && !cascades ? List.<String>of() : dependents.children(name)) {
+            boolean isOwn = SqlNames.same(child, name);
+            TableEdit edit = isOwn ? edit() : tables.edit(child);
             if (edit.table.remove(key -> key.references(name)
                     && which.test(upper(key.parentColumns().isEmpty() ? primaryKey : key.parentColumns())))) {
-                Tables.checkCascades(cascades, "a foreign key of " + child, dropped);
-                tables.rebuild(edit);
+                Dependents.checkCascades(cascades, "a foreign key of " + child, dropped);
+                if (hasTwin) {
+                    throw new Refusal(
+                            dropped, "Another key has the same columns. Drop the foreign keys by their names.");
+                } else if (isOwn) {
+                    change().byCopy();
+                } else {
+                    tables.rebuild(edit);
+                }
             }
         }
     }
@@ -199,57 +299,58 @@ final class AlterTable {
         return names.stream().map(SqlNames::upper).collect(Collectors.toSet());
     }
 
-    /** A column takes its indexes and constraints with it. SQLite would refuse. */
-    private void dropColumn(Cursor action) throws SQLException {
-        boolean ifExists = action.accept("IF EXISTS");
-        String dropped = action.word();
-        boolean cascades = cascades(action);
-        if (ifExists && schema.table(name).findColumn(dropped).isEmpty()) {
-            return;
-        }
-        dropReferences(key -> key.contains(SqlNames.upper(dropped)), dropped, cascades);
-        tables.dropViews(name, view -> cascades && CreateTable.mentions(view, dropped), cascades);
-        for (String index : schema.indexes(name)) {
-            if (ColumnReferences.inIndex(schema.definition("index", index).orElseThrow(), dropped)) {
-                schema.run("DROP INDEX " + quote(index));
+    /** A column takes its indexes and constraints with it. */
+    private void dropColumn(String dropped, boolean cascades) throws SQLException {
+        CreateTable table = edit().table;
+        Column column = edit().column(dropped);
+        for (Column other : List.copyOf(table.columns())) {
+            for (Constraint constraint : List.copyOf(other.constraints())) {
+                if (constraint.kind().matches("GENERATED|AS") && Dependents.uses(constraint, dropped)) {
+                    Dependents.checkCascades(cascades, "the column " + other.name(), dropped);
+                    dropColumn(other.name(), true);
+                }
             }
         }
-        TableEdit edit = tables.edit(name);
-        Column column = edit.column(dropped);
-        Optional<String> sequence = Sequences.of(column);
-        boolean isKey = column.has("PRIMARY") || column.has("UNIQUE");
-        column.constraints().clear();
-        if (edit.table.remove(other -> other.kind().matches("PRIMARY|UNIQUE|CHECK|FOREIGN") && other.covers(dropped))
-                || isKey
-                || sequence.isPresent()) {
-            tables.rebuild(edit);
+        table.columns().remove(column);
+        for (Constraint constraint : table.allConstraints()) {
+            if (Dependents.uses(constraint, dropped)) {
+                table.remove(constraint::equals);
+                change().dropped(constraint);
+            }
         }
-        alter("DROP COLUMN " + quote(dropped));
-        if (sequence.isPresent()) {
-            tables.sequences.release(sequence.get());
+        dropReferences(key -> key.contains(SqlNames.upper(dropped)), dropped, cascades, false);
+        dependents.dropViews(dependents.of(name, dropped, Create.Kind.VIEW), dropped, cascades);
+        for (Dependent index : dependents.of(name, dropped, Create.Kind.INDEX)) {
+            schema.run("DROP INDEX " + quote(index.name()));
         }
+        change().dropped(column);
     }
 
     private void alterColumn(String columnName, Cursor action) throws SQLException {
-        TableEdit edit = tables.edit(name);
+        TableEdit edit = edit();
         Column column = edit.column(columnName);
         if (action.accept("SET NOT NULL")) {
-            alter("ALTER COLUMN " + quote(columnName) + " SET NOT NULL");
+            TableEdit.requireValue(column);
+            change().inPlace("ALTER COLUMN " + quote(columnName) + " SET NOT NULL");
         } else if (action.accept("DROP NOT NULL", "SET NULL")) {
             if (edit.table.primaryKey().contains(column)) {
                 throw Schema.invalid("The column " + columnName + " is in the primary key, which can't be NULL.");
             }
-            alter("ALTER COLUMN " + quote(columnName) + " DROP NOT NULL");
+            column.remove("NOT");
+            change().inPlace("ALTER COLUMN " + quote(columnName) + " DROP NOT NULL");
         } else if (action.accept("SET DEFAULT")) {
-            setDefault(edit, column, action.rest());
+            setDefault(column, action.rest());
         } else if (action.accept("DROP DEFAULT")) {
-            setDefault(edit, column, "NULL");
+            setDefault(column, "NULL");
         } else if (action.accept("DROP IDENTITY IF EXISTS", "DROP IDENTITY")) {
-            dropIdentity(edit, column);
+            if (Sequences.of(column).isPresent()) {
+                change().release(column);
+                setDefault(column, "NULL");
+            }
         } else if (action.sees("ADD GENERATED")) {
             edit.makeIdentity(column, action);
-            completeKey(edit, column);
-            tables.rebuild(edit);
+            completeKey(column);
+            change().byCopy();
         } else if (action.sees("RESTART", "SET INCREMENT", "SET START")) {
             action.accept("SET");
             tables.sequences.alter(sequenceOf(column), action);
@@ -258,7 +359,7 @@ final class AlterTable {
         } else if (action.sees(WITHOUT_EFFECT) || action.sees("SET GENERATED")) {
             action.rest();
         } else if (action.accept("SET DATA TYPE", "TYPE") || !action.sees("SET", "DROP")) { // H2 needs no TYPE
-            changeType(edit, column, action);
+            changeType(column.name(), action);
         }
         action.expectEnd();
     }
@@ -268,33 +369,32 @@ final class AlterTable {
                 .orElseThrow(() -> Schema.invalid("The column " + name + "." + column.name() + " has no sequence."));
     }
 
-    private static void completeKey(TableEdit edit, Column changed) throws SQLException {
-        if (edit.table.primaryKey().contains(changed)) {
-            edit.completeKey();
+    private void completeKey(Column changed) throws SQLException {
+        if (edit().table.primaryKey().contains(changed)) {
+            edit().completeKey();
         }
     }
 
-    private void setDefault(TableEdit edit, Column column, String value) throws SQLException {
-        edit.stopGenerating(column);
-        edit.setDefault(column, DataType.of(column.type()), value);
-        completeKey(edit, column);
-        tables.rebuild(edit);
+    private void setDefault(Column column, String value) throws SQLException {
+        edit().stopGenerating(column);
+        edit().setDefault(column, DataType.of(column.type()), value);
+        completeKey(column);
+        change().byCopy();
     }
 
-    private void dropIdentity(TableEdit edit, Column column) throws SQLException {
-        Optional<String> sequence = Sequences.of(column);
-        if (sequence.isPresent()) {
-            setDefault(edit, column, "NULL");
-            tables.sequences.release(sequence.get());
+    private void changeType(String columnName, Cursor action) throws SQLException {
+        if (edit().conversions.containsKey(columnName)) { // an earlier action has given it its values
+            finish();
         }
-    }
-
-    private void changeType(TableEdit edit, Column column, Cursor action) throws SQLException {
+        TableEdit edit = edit();
+        CreateTable before = change().before;
+        Column column = edit.column(columnName);
+        DataType oldType = DataType.of(column.type());
         DataType type = tables.typeNamed(action.until("COLLATE", "USING", "NOT NULL", "NULL", "DEFAULT"));
-        String collation = tables.expression(action.sees("COLLATE") ? action.until("USING") : "", edit.table)
+        String collation = tables.expression(action.sees("COLLATE") ? action.until("USING") : "", before)
                 .sql();
-        Value old = tables.expression(action.accept("USING") ? action.rest() : quote(column.name()), edit.table);
-        edit.conversions.put(column.name(), tables.casts.convert(old, type));
+        Value old = tables.expression(action.accept("USING") ? action.rest() : quote(columnName), before);
+        edit.conversions.put(columnName, tables.casts.convert(old, type));
         boolean staysRowid = edit.table.isRowid(column) && type.is(Kind.INTEGER); // which has 64 bits
         if (!staysRowid) {
             edit.stopGenerating(column);
@@ -303,7 +403,7 @@ final class AlterTable {
             if (column.has("DEFAULT")) {
                 edit.setDefault(column, type, value);
             }
-            completeKey(edit, column);
+            completeKey(column);
         }
         if (!collation.isBlank()) {
             column.add(collation);
@@ -316,12 +416,16 @@ final class AlterTable {
         } else if (action.accept("NULL")) {
             column.remove("NOT");
         }
-        tables.rebuild(edit);
+        change().converted(columnName, oldType, type);
     }
 
     private void rename(Cursor action) throws SQLException {
         if (action.accept("TO")) {
-            renameTable(action.word());
+            String newName = action.word();
+            rename("TO " + quote(newName), newName);
+            for (String sequence : schema.findTable(newName).map(Sequences::of).orElse(List.of())) {
+                tables.sequences.connect(sequence);
+            }
         } else {
             boolean isConstraint = action.accept("CONSTRAINT");
             action.accept("COLUMN");
@@ -336,26 +440,30 @@ final class AlterTable {
         action.expectEnd();
     }
 
-    private void renameTable(String newName) throws SQLException {
-        alter("RENAME TO " + quote(newName));
-        for (String sequence : schema.findTable(newName).map(Sequences::of).orElse(List.of())) {
-            tables.sequences.connect(sequence);
-        }
+    /** SQLite carries the new name into all that depends on the table. */
+    private void rename(String what, String tableAfterwards) throws SQLException {
+        finish();
+        UpdateTimes.dropTrigger(schema, name);
+        schema.run("ALTER TABLE " + quote(name) + " RENAME " + what);
+        UpdateTimes.createTrigger(tables, tableAfterwards);
     }
 
     private void renameColumn(String old, String newName) throws SQLException {
-        alter("RENAME COLUMN " + quote(old) + " TO " + quote(newName));
+        finish();
+        ViewNames.pin(tables, name, Optional.of(old), newName);
+        rename("COLUMN " + quote(old) + " TO " + quote(newName), name);
     }
 
     private void renameConstraint(String old, String newName) throws SQLException {
-        TableEdit edit = tables.edit(name);
-        if (edit.table.allConstraints().stream().noneMatch(named(old))) {
+        CreateTable table = edit().table;
+        if (table.allConstraints().stream().noneMatch(named(old))) {
             throw Schema.invalid("The table " + name + " has no constraint " + old + ".");
         }
+        requireFreeName(newName);
         UnaryOperator<Constraint> renaming =
                 constraint -> named(old).test(constraint) ? constraint.named(newName) : constraint;
-        edit.table.constraints().replaceAll(renaming);
-        edit.table.columns().forEach(column -> column.constraints().replaceAll(renaming));
-        tables.rebuild(edit);
+        table.constraints().replaceAll(renaming);
+        table.columns().forEach(column -> column.constraints().replaceAll(renaming));
+        change().byCopy();
     }
 }

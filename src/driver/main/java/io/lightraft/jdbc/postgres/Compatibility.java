@@ -44,11 +44,16 @@ public final class Compatibility {
         USES_SEQUENCES,
         /** It needs {@link #interpret}. */
         INTERPRETED,
+        /** It needs {@link #set}. */
+        SETTING,
         IGNORED
     }
 
     private static final Set<String> INTERPRETED = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "DO", "CALL", "COPY");
-    private static final Set<String> MAYBE_IGNORED = Set.of("COMMENT", "GRANT", "REVOKE", "SET");
+    private static final Set<String> MAYBE_IGNORED = Set.of("COMMENT", "GRANT", "REVOKE", "SET", "RESET");
+
+    /** In a CREATE UNIQUE INDEX, this comment lets ALTER TABLE … DROP CONSTRAINT drop the index. */
+    public static final String UNIQUE_CONSTRAINT = "/* unique constraint */";
 
     /** What a statement is sent as, if it is. */
     private record Rewritten(Handling handling, ParsedSql sql) {}
@@ -58,9 +63,6 @@ public final class Compatibility {
 
         @Override
         public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
-            if (new Cursor(sql).sees("SELECT PG_CATALOG . SET_CONFIG ( 'SEARCH_PATH'")) { // pg_dump begins with it
-                return new Rewritten(Handling.SENT, ParsedSql.of("SELECT '' AS set_config"));
-            }
             List<String> sequences = new ArrayList<>();
             String rewritten = with(catalog, (function, sequence, arguments) -> {
                 sequences.add(sequence);
@@ -73,7 +75,9 @@ public final class Compatibility {
 
         String with(TableColumn.Catalog catalog, DataStatement.SequenceCalls sequences) throws SQLException {
             try {
-                return new DataStatement(sql, catalog, settings, sequences).rewrite();
+                return Catalogs.around(
+                        Setval.selfContained(sql),
+                        query -> new DataStatement(query, catalog, settings, sequences).rewrite());
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -85,7 +89,10 @@ public final class Compatibility {
     private final boolean likeRespectsCase;
     private final SequenceUse sequenceUse = new SequenceUse();
 
-    public Compatibility(TableKeys cache, DateTimes dateTimes, boolean likeRespectsCase) {
+    public final SessionVariables variables;
+
+    public Compatibility(TableKeys cache, DateTimes dateTimes, boolean likeRespectsCase, SessionVariables variables) {
+        this.variables = variables;
         this.cache = cache;
         this.dateTimes = dateTimes;
         this.likeRespectsCase = likeRespectsCase;
@@ -100,12 +107,15 @@ public final class Compatibility {
     public static boolean mayStandAlone(ParsedSql sql) {
         return INTERPRETED.contains(sql.firstWord())
                 || MAYBE_IGNORED.contains(sql.firstWord())
-                || sql.mayCallSequences();
+                || sql.mayCallSequences()
+                || SessionVariables.isCall(sql.text());
     }
 
     public Handling handling(ParsedSql sql, TableKeys.Query query) throws SQLException {
         if (!mayStandAlone(sql) || TemporaryCopy.of(sql).isPresent()) {
             return Handling.SENT;
+        } else if (SessionVariables.handles(sql)) {
+            return Handling.SETTING;
         } else if (sql.isDataStatement()) {
             return cache.derive(rewriting(sql.text()), query).handling;
         } else if (Statements.isWithoutEffect(sql.text())) {
@@ -149,9 +159,22 @@ public final class Compatibility {
         }
     }
 
-    /** Whether it is a CREATE INDEX, which stands for one statement, and needs no transaction. */
-    public static boolean buildsIndex(ParsedSql sql) {
-        return new Cursor(sql.text()).sees("CREATE INDEX", "CREATE UNIQUE INDEX");
+    public void set(ParsedSql sql, Session session) throws SQLException {
+        try {
+            variables.run(sql.text(), !session.isAutoCommitting());
+        } catch (Refusal refusal) {
+            throw refusal.within(sql.text());
+        }
+    }
+
+    /**
+     * Whether it is a CREATE INDEX, which stands for one statement, and needs no transaction.
+     *
+     * @param hasLockTimeout only the waits of a transaction can have one
+     */
+    public static boolean buildsIndex(ParsedSql sql, boolean hasLockTimeout) {
+        Cursor words = new Cursor(sql.text());
+        return words.accept("CREATE INDEX", "CREATE UNIQUE INDEX") && (!hasLockTimeout || words.sees("CONCURRENTLY"));
     }
 
     /** Whether it is a CREATE TEMP TABLE, which needs no write lock that its transaction would have to keep. */
@@ -170,7 +193,13 @@ public final class Compatibility {
                     throw new Refusal(sequence, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
                 });
         try {
-            new Statements(new Tables(new Schema(session), new Casts(dateTimes), dateTimes.zone()), queries)
+            new Statements(
+                            new Tables(
+                                    new Schema(session),
+                                    new Casts(dateTimes),
+                                    dateTimes.zone(),
+                                    variables.searchPath()),
+                            queries)
                     .run(sql.text());
         } catch (Refusal refusal) {
             throw refusal.within(sql.text());

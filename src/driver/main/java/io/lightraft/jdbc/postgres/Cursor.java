@@ -1,6 +1,5 @@
 package io.lightraft.jdbc.postgres;
 
-import io.lightraft.jdbc.metadata.SchemaNames;
 import io.lightraft.jdbc.text.Tokens;
 import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
@@ -11,7 +10,7 @@ import java.util.stream.IntStream;
 /** Reads the words of a statement, or of a part of one, from left to right. */
 final class Cursor {
 
-    /** @param schema empty for the default one */
+    /** @param schema empty if none is written */
     record Name(String schema, String name) {}
 
     private final Tokens tokens;
@@ -28,6 +27,11 @@ final class Cursor {
         this.tokens = tokens;
         this.end = end;
         at = first;
+    }
+
+    /** Returns a cursor that reads on from here without moving this one. */
+    Cursor ahead() {
+        return new Cursor(tokens, at, end);
     }
 
     boolean isAtEnd() {
@@ -88,7 +92,7 @@ final class Cursor {
             schema = name;
             name = word();
         }
-        return new Name(SchemaNames.isDefault(schema) ? "" : schema, name);
+        return new Name(schema.matches("(?i)main|temp|pg_temp") ? "" : schema, name);
     }
 
     /** Reads a name, and drops its schema. */

@@ -3,14 +3,17 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.keys.RebuildScript.literal;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
-import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.postgres.Dependents.Dependent;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Syntax.Create.Kind;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.TableColumn;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,10 +25,12 @@ final class Enums {
 
     private static final String LABEL = "enum_label";
 
+    private final Tables tables;
     private final Schema schema;
 
-    Enums(Schema schema) {
-        this.schema = schema;
+    Enums(Tables tables) {
+        this.tables = tables;
+        schema = tables.schema;
     }
 
     static boolean isEnum(List<TableColumn> columns) {
@@ -47,20 +52,21 @@ final class Enums {
         }
     }
 
-    void create(String name, List<String> labels) throws SQLException {
+    /** @param comment see {@link SearchPath#commentFor} */
+    void create(String name, String comment, List<String> labels) throws SQLException {
         if (Set.copyOf(labels).size() < labels.size()) {
             throw Schema.invalid("The enum " + name + " would have a label twice.");
         }
         String rows = labels.stream().map(label -> "(" + literal(label) + ")").collect(Collectors.joining(", "));
-        schema.run("CREATE VIEW " + quote(name) + "(" + LABEL + ") AS "
+        schema.run("CREATE VIEW " + quote(name) + comment + "(" + LABEL + ") AS "
                 + (labels.isEmpty() ? "SELECT NULL WHERE 0" : "VALUES " + rows));
     }
 
     void drop(String name) throws SQLException {
         require(name);
-        List<String> tables = users(name);
-        if (!tables.isEmpty()) {
-            throw Schema.invalid("The table " + tables.get(0) + " uses the type " + name
+        List<String> users = users(name);
+        if (!users.isEmpty()) {
+            throw Schema.invalid("The table " + users.get(0) + " uses the type " + name
                     + ". Drop its columns of that type, or change their type, first.");
         }
         schema.run("DROP VIEW " + quote(name));
@@ -74,7 +80,7 @@ final class Enums {
             String label = action.word();
             if (!ifMissing || !labels.contains(label)) {
                 labels.add(label); // BEFORE and AFTER mean nothing, since labels are sorted as text
-                replace(name, name, labels, Map.of());
+                replace(name, name, labels, Optional.empty());
             }
         } else if (action.accept("RENAME VALUE")) {
             String old = action.word();
@@ -84,39 +90,107 @@ final class Enums {
                 throw Schema.invalid("The enum " + name + " has no label " + literal(old) + ".");
             }
             labels.set(labels.indexOf(old), label);
-            replace(name, name, labels, Map.of(literal(old), literal(label)));
+            renameLabel(new RenamedLabel(schema, name, old, label), labels);
         } else if (action.accept("RENAME TO")) {
-            replace(name, action.word(), labels, Map.of());
-        } else if (!action.sees("OWNER TO")) {
+            replace(name, action.word(), labels, Optional.empty());
+        } else {
             throw action.refusal("Add or rename a label, or rename the type.");
         }
     }
 
-    /** @param renamed the new literal for each old one */
-    private void replace(String name, String newName, List<String> labels, Map<String, String> renamed)
-            throws SQLException {
-        schema.run("DROP VIEW " + quote(name));
-        create(newName, labels);
-        for (String user : users(name)) {
-            CreateTable table = schema.table(user);
-            Map<String, String> conversions = new HashMap<>();
-            for (Column column : table.columns()) {
-                if (column.constraints().removeIf(check -> isLimitOf(name, check))) {
-                    DataType.ofEnum(newName, labels).check(column.name()).ifPresent(column::add);
-                    renamed.forEach((old, label) -> conversions.put(column.name(), rename(column, old, label)));
+    /** Renames it in the rows, and in all that depends on them. */
+    private void renameLabel(RenamedLabel label, List<String> labels) throws SQLException {
+        checkArrays(label.oldLabel());
+        Map<String, Dependent> dependents = new LinkedHashMap<>();
+        for (String table : users(label.type())) {
+            addDependents(table, dependents);
+        }
+        Map<String, String> definitions = new LinkedHashMap<>();
+        for (Map.Entry<String, Dependent> entry : dependents.entrySet()) {
+            Dependent dependent = entry.getValue();
+            String renamed = label.renameIn(dependent.tree(), dependent.names(), dependent.description());
+            if (!renamed.equals(dependent.tree().sql())) {
+                definitions.put(entry.getKey(), renamed);
+            }
+        }
+        List<String> creation = new ArrayList<>();
+        for (Map.Entry<String, Dependent> entry : dependents.entrySet()) {
+            String renamed = definitions.get(entry.getKey());
+            if (renamed != null) {
+                creation.addAll(0, tables.dependents.dropForNow(entry.getValue(), renamed));
+            }
+        }
+        replace(label.type(), label.type(), labels, Optional.of(label));
+        schema.runAll(creation);
+    }
+
+    /** Adds them by their descriptions. A view comes after what depends on it. */
+    private void addDependents(String table, Map<String, Dependent> found) throws SQLException {
+        for (Kind kind : List.of(Kind.INDEX, Kind.TRIGGER, Kind.VIEW)) {
+            for (Dependent dependent : tables.dependents.of(table, kind)) {
+                if (kind == Kind.VIEW && !found.containsKey(dependent.description())) {
+                    addDependents(dependent.name(), found);
+                }
+                found.putIfAbsent(dependent.description(), dependent);
+            }
+        }
+    }
+
+    /** An array doesn't record the type of its elements. */
+    private void checkArrays(String label) throws SQLException {
+        for (String table : schema.tablesWith(DataType.ARRAY.declared())) {
+            for (Column column : schema.table(table).columns()) {
+                String query = "SELECT 1 FROM %s t, json_each(t.%s) e WHERE e.value = ? LIMIT 1"
+                        .formatted(quote(table), quote(column.name()));
+                if (column.type().equals(DataType.ARRAY.declared())
+                        && !schema.rows(query, label).isEmpty()) {
+                    throw new Refusal(
+                            literal(label),
+                            "The array " + table + "." + column.name() + " may have this label. Update it first.");
                 }
             }
-            schema.rebuild(user, table, conversions);
+        }
+    }
+
+    private void replace(String name, String newName, List<String> labels, Optional<RenamedLabel> renamed)
+            throws SQLException {
+        List<String> users = new ArrayList<>(tables.dependents.childrenFirst(users(name)));
+        Collections.reverse(users); // a child's new label must be in its parent
+        tables.lock(users);
+        String comment = SearchPath.commentOf(schema.definition("view", name).orElse(""));
+        schema.run("DROP VIEW " + quote(name));
+        create(newName, comment, labels);
+        for (String user : users) {
+            TableEdit edit = tables.edit(user);
+            for (Column column : edit.table.columns()) {
+                if (column.constraints().removeIf(check -> isLimitOf(name, check))) {
+                    DataType.ofEnum(newName, labels).check(column.name()).ifPresent(column::add);
+                    renamed.ifPresent(label -> edit.conversions.put(column.name(), rename(column, label)));
+                }
+            }
+            if (renamed.isPresent()) {
+                edit.rewriteExpressions(expression -> renamed.get()
+                        .renameIn(
+                                expression,
+                                new Names(expression, schema::columns, Optional.of(user)),
+                                "a constraint of " + user));
+            }
+            tables.rebuild(edit);
         }
     }
 
     /** Renames a label in a column's default, and returns the SQL that renames it in a row. */
-    private static String rename(Column column, String old, String label) {
-        if (column.defaultValue().equals(old)) {
+    private static String rename(Column column, RenamedLabel label) {
+        String old = literal(label.oldLabel());
+        if (column.defaultValue().replaceAll("^\\(+|\\)+$", "").equals(old)) {
             column.remove("DEFAULT");
-            column.add("DEFAULT " + label);
+            column.add("DEFAULT " + literal(label.newLabel()));
         }
-        return "iif(%1$s = %2$s, %3$s, %1$s)".formatted(quote(column.name()), old, label);
+        return "iif(%1$s = %2$s, %3$s, %1$s)".formatted(quote(column.name()), old, literal(label.newLabel()));
+    }
+
+    static boolean hasType(Column column, String name) {
+        return column.constraints().stream().anyMatch(check -> isLimitOf(name, check));
     }
 
     private List<String> users(String name) throws SQLException {

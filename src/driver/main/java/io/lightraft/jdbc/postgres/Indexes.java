@@ -2,7 +2,10 @@ package io.lightraft.jdbc.postgres;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.postgres.Cursor.Name;
 import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
@@ -11,6 +14,9 @@ import java.util.Optional;
 
 /** Creates and renames indexes. What only makes PostgreSQL faster is left out. */
 final class Indexes {
+
+    /** Tells it from an index that stands for a unique constraint, as those of Hibernate, Liquibase and imports do. */
+    private static final String NO_CONSTRAINT = " /* no constraint */";
 
     private final Tables tables;
     private final Schema schema;
@@ -21,13 +27,17 @@ final class Indexes {
     }
 
     /** @param words what follows CREATE INDEX */
-    void create(Cursor words, boolean isUnique) throws SQLException {
+    void create(Cursor words, boolean isUnique, boolean isConstraint) throws SQLException {
         boolean concurrently = words.accept("CONCURRENTLY") && schema.isAutoCommitting();
         boolean ifMissing = words.accept("IF NOT EXISTS");
         String given = words.sees("ON") ? "" : words.name();
         words.expect("ON");
         words.accept("ONLY");
-        String name = words.name();
+        Name target = words.qualifiedName();
+        String name = target.name();
+        if (tables.exists(target, false) && ifMissing) {
+            checkSameSchema(given, name);
+        }
         Optional<CreateTable> temporary = schema.findTemporaryTable(name);
         CreateTable table = temporary.isPresent() ? temporary.get() : schema.table(name);
         boolean isOrdered = !words.accept("USING") || words.word().matches("(?i)btree|hash|brin");
@@ -49,11 +59,51 @@ final class Indexes {
         String index =
                 given.isEmpty() ? ObjectNames.unused(name, String.join("_", columns), "idx", schema::has) : given;
         String create = isUnique ? "CREATE UNIQUE INDEX " : "CREATE INDEX ";
-        String definition = (ifMissing ? "IF NOT EXISTS " : "") + quote(index) + " ON " + quote(name) + " ("
-                + String.join(", ", terms) + ")" + (condition.isEmpty() ? "" : " WHERE " + condition);
+        String definition = (ifMissing ? "IF NOT EXISTS " : "") + quote(index) + (isConstraint ? "" : NO_CONSTRAINT)
+                + " ON " + quote(name) + " (" + String.join(", ", terms) + ")"
+                + (condition.isEmpty() ? "" : " WHERE " + condition);
         if (!concurrently || !tryToRun(create + "CONCURRENTLY " + definition)) {
             schema.runTyped(create + definition);
         }
+    }
+
+    /** In PostgreSQL, an index of another schema is not in the way. */
+    private void checkSameSchema(String index, String table) throws SQLException {
+        for (String owner : tableOf(index)) {
+            Optional<String> actual = schemaOf(owner);
+            Optional<String> wanted = schemaOf(table);
+            if (actual.isPresent() && wanted.isPresent() && !actual.equals(wanted)) {
+                throw new Refusal(
+                        index, "Lightraft has no schemas, and " + owner + " has such an index. Choose another name.");
+            }
+        }
+    }
+
+    private Optional<String> schemaOf(String table) throws SQLException {
+        return schema.definition("table", table)
+                .flatMap(SearchPath::schemaOf)
+                .map(name -> name.replace("default", "public"));
+    }
+
+    private List<String> tableOf(String index) throws SQLException {
+        return schema.names(
+                "SELECT tbl_name FROM sqlite_schema WHERE type = 'index' AND name = ? COLLATE NOCASE", index);
+    }
+
+    /** Whether ALTER TABLE … DROP CONSTRAINT can mean this index. */
+    boolean isConstraint(String index, String table) throws SQLException {
+        return tableOf(index).stream().anyMatch(owner -> SqlNames.same(owner, table))
+                && schema.definition("index", index)
+                        .filter(sql -> !sql.contains(NO_CONSTRAINT))
+                        .isPresent();
+    }
+
+    /** Fails if a foreign key needs the index. */
+    void drop(String index) throws SQLException {
+        boolean isUnique = schema.definition("index", index).orElse("").startsWith("CREATE UNIQUE");
+        List<String> owners = isUnique ? tableOf(index) : List.of();
+        schema.run("DROP INDEX " + quote(index));
+        schema.runAll(owners.stream().map(RebuildScript::checkReferencesTo).toList());
     }
 
     /** Returns false if the node doesn't know the statement, or refuses it for this table or connection. */
@@ -93,7 +143,8 @@ final class Indexes {
             Cursor words = new Cursor(definition.get());
             String kind = words.until("INDEX");
             words.until("ON");
-            schema.run(kind + " INDEX " + quote(newName) + " " + words.rest());
+            String comment = definition.get().contains(NO_CONSTRAINT) ? NO_CONSTRAINT : "";
+            schema.run(kind + " INDEX " + quote(newName) + comment + " " + words.rest());
             schema.run("DROP INDEX " + quote(name));
         } else if (!owners.isEmpty()) {
             new AlterTable(tables, owners.get(0))

@@ -2,11 +2,8 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.text.CreateTable;
-import io.lightraft.jdbc.text.ParsedSql;
-import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +20,12 @@ final class Schema {
 
     void run(String sql) throws SQLException {
         session.execute(sql);
+    }
+
+    void runAll(List<String> statements) throws SQLException {
+        for (String sql : statements) {
+            run(sql);
+        }
     }
 
     /** See {@link Compatibility.Session#executeTyped}. */
@@ -82,37 +85,39 @@ final class Schema {
         return names("SELECT name FROM sqlite_schema WHERE type = 'table' AND instr(lower(sql), lower(?))", text);
     }
 
-    /** Returns the tables that have a foreign key to a table, which may be itself. */
-    List<String> children(String table) throws SQLException {
-        return names("""
-                SELECT DISTINCT t.name FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
-                WHERE t.type = 'table' AND k."table" = ? COLLATE NOCASE""", table);
+    boolean isOn(String pragma) throws SQLException {
+        return names("PRAGMA " + pragma).equals(List.of("1"));
     }
 
-    /** Returns the definitions of the views that read a table or view, by their names. */
-    Map<String, String> viewsOf(String table) throws SQLException {
-        Map<String, String> views = new LinkedHashMap<>();
-        for (@Nullable
-        Object[] view :
-                rows("SELECT name, sql FROM sqlite_schema WHERE type = 'view' AND name <> ? COLLATE NOCASE", table)) {
-            String sql = String.valueOf(view[1]);
-            if (ParsedSql.of(sql).tables().stream().anyMatch(read -> SqlNames.same(read, table))) {
-                views.put(String.valueOf(view[0]), sql);
+    /**
+     * Fails if a deferred foreign key is violated at the moment. SQLite only counts such rows, and loses the count when a
+     * parent table is filled again, or {@code defer_foreign_keys} is turned off.
+     */
+    void requireNoPendingChecks() throws SQLException {
+        String deferring =
+                "SELECT name FROM sqlite_schema WHERE type = 'table' AND (? OR instr(upper(sql), 'DEFERRED'))";
+        for (String table :
+                isOn("foreign_keys") ? names(deferring, isOn("defer_foreign_keys") ? 1L : 0L) : List.<String>of()) {
+            if (!rows("SELECT 1 FROM pragma_foreign_key_check(?) LIMIT 1", table)
+                    .isEmpty()) {
+                throw new SQLException(
+                        "Rows of " + table + " violate a deferred foreign key. Correct them before this statement.",
+                        "55006");
             }
         }
-        return views;
     }
 
-    /** Returns the indexes that CREATE INDEX has made. */
-    List<String> indexes(String table) throws SQLException {
-        return names("SELECT name FROM pragma_index_list(?) WHERE origin = 'c'", table);
+    /** Fails if a trigger uses a column that is gone. SQLite checks all triggers when any column is renamed. */
+    void checkTriggers() throws SQLException {
+        runAll(List.of(
+                "CREATE TABLE triggers_being_checked(a)",
+                "ALTER TABLE triggers_being_checked RENAME COLUMN a TO b",
+                "DROP TABLE triggers_being_checked"));
     }
 
     /** See {@link RebuildScript#statements}. */
     void rebuild(String table, CreateTable after, Map<String, String> conversions) throws SQLException {
-        for (String sql : new RebuildScript(session, table).statements(table(table), after, conversions)) {
-            run(sql);
-        }
+        runAll(new RebuildScript(session, table).statements(table(table), after, conversions));
     }
 
     /** Returns the error for a statement that PostgreSQL refuses too. */

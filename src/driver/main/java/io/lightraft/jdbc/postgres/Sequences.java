@@ -76,30 +76,31 @@ final class Sequences {
         return columns;
     }
 
-    private void createTable(String name) throws SQLException {
-        schema.run("CREATE TABLE " + quote(name) + "(next_val BIGINT, " + String.join(", ", SETTINGS) + ")");
+    private void createTable(String name, String comment) throws SQLException {
+        schema.run("CREATE TABLE " + quote(name) + comment + "(next_val BIGINT, " + String.join(", ", SETTINGS) + ")");
     }
 
-    void create(String name, Cursor options) throws SQLException {
-        createTable(name);
+    /** @param comment see {@link SearchPath#commentFor} */
+    void create(String name, String comment, Cursor options) throws SQLException {
+        createTable(name, comment);
         schema.run("INSERT INTO " + quote(name) + " DEFAULT VALUES");
         alter(name, options);
         set(name, "next_val = start_with");
     }
 
     /** Creates the sequence of a serial or identity column, and returns its name. */
-    String createOwned(String table, String column, Cursor options) throws SQLException {
+    String createOwned(String table, String comment, String column, Cursor options) throws SQLException {
         String name = options.accept("SEQUENCE NAME")
                 ? options.name()
                 : ObjectNames.unused(table, column, "seq", schema::has);
-        create(name, options);
+        create(name, comment, options);
         set(name, "is_owned = TRUE");
         return name;
     }
 
     void copy(String name, String newName) throws SQLException {
         alter(name, new Cursor("")); // adds the settings
-        createTable(newName);
+        createTable(newName, SearchPath.commentOf(schema.table(name).sql()));
         schema.run("INSERT INTO " + quote(newName) + " SELECT * FROM " + quote(name));
     }
 
@@ -170,7 +171,8 @@ final class Sequences {
         } else if (arguments.isEmpty()) {
             throw Schema.invalid("setval needs the value for " + name + ".");
         }
-        String step = "iif(" + (arguments.size() > 1 ? arguments.get(1) : "TRUE") + ", increment_by, 0)";
+        String isCalled = arguments.size() > 1 ? arguments.get(1) : "TRUE";
+        String step = "iif(lower((" + isCalled + ")) IN ('1', 't', 'true', 'y', 'yes', 'on'), increment_by, 0)";
         set(name, "next_val = coalesce((" + arguments.get(0) + ") + " + step + ", next_val)");
         return read(name, "next_val - " + step);
     }

@@ -3,14 +3,16 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.postgres.Cursor.Name;
+import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiConsumer;
-import java.util.regex.Pattern;
 
 /** Interprets the statements that define a schema. */
 final class Statements {
@@ -35,10 +37,6 @@ final class Statements {
 
     private static final String[] TEMPORARY = {"TEMP", "TEMPORARY", "LOCAL TEMPORARY", "GLOBAL TEMPORARY"};
 
-    private static final Pattern HARMLESS_SETTING = Pattern.compile("(?i)search_path|schema|\\w+_timeout|client_\\w+|"
-            + "check_function_bodies|xmloption|row_security|default_(tablespace|table_access_method|with_oids)|"
-            + "(maintenance_)?work_mem|application_name|mode");
-
     private final Tables tables;
     private final Schema schema;
     private final Queries queries;
@@ -51,15 +49,7 @@ final class Statements {
 
     static boolean isWithoutEffect(String sql) throws SQLException {
         Cursor words = new Cursor(sql);
-        if (words.accept("SET SESSION", "SET LOCAL", "SET")) {
-            return words.sees(
-                            "STANDARD_CONFORMING_STRINGS = ON",
-                            "TIME ZONE 'UTC'",
-                            "TIMEZONE = 'UTC'",
-                            "TIMEZONE TO 'UTC'")
-                    || (!words.isAtEnd()
-                            && HARMLESS_SETTING.matcher(words.word()).matches());
-        } else if (words.accept("ALTER SCHEMA", "ALTER DATABASE", "ALTER VIEW")) {
+        if (words.accept("ALTER SCHEMA", "ALTER DATABASE", "ALTER VIEW")) {
             words.name();
             return words.sees("OWNER TO");
         } else if (words.accept("CREATE CAST")) { // so that texts can be stored in enum columns, as they can here
@@ -113,17 +103,18 @@ final class Statements {
         } else if (words.sees("INDEX", "UNIQUE INDEX")) {
             boolean isUnique = words.accept("UNIQUE");
             words.expect("INDEX");
-            new Indexes(tables).create(words, isUnique);
+            new Indexes(tables).create(words, isUnique, sql.contains(Compatibility.UNIQUE_CONSTRAINT));
         } else if (words.accept("SEQUENCE")) {
             boolean ifMissing = words.accept("IF NOT EXISTS");
-            String name = words.name();
-            if (!ifMissing || !schema.has(name)) {
-                tables.sequences.create(name, words);
+            Name name = words.qualifiedName();
+            if (!ifMissing || !tables.isCreated(name)) {
+                tables.sequences.create(name.name(), tables.path.commentFor(name), words);
             }
         } else if (words.accept("TYPE")) {
-            String name = words.name();
+            Name name = words.qualifiedName();
             words.expect("AS ENUM");
-            tables.enums.create(name, words.group().words());
+            tables.enums.create(
+                    name.name(), tables.path.commentFor(name), words.group().words());
         } else if (words.sees("VIRTUAL TABLE") || (words.sees("TRIGGER") && !CreateTable.mentions(sql, "EXECUTE"))) {
             schema.runTyped(sql); // SQLite's own
         } else {
@@ -134,38 +125,47 @@ final class Statements {
     private void createTable(Cursor words, String kind) throws SQLException {
         boolean ifMissing = words.accept("IF NOT EXISTS");
         Name name = words.qualifiedName();
-        if (ifMissing && tables.exists(name)) {
+        boolean isTemporary = !kind.equals("TABLE");
+        if (ifMissing && (isTemporary ? schema.findTemporaryTable(name.name()).isPresent() : tables.isCreated(name))) {
             return;
         }
         if (!words.accept("AS")) {
             tables.create(kind, name, words);
-        } else if (kind.equals("TABLE")) {
-            createTableAs(quote(name.name()), query(words));
+        } else if (!isTemporary) {
+            createTableAs(name, query(words));
         } else { // a temporary table may hide one that its query reads
             schema.runTyped("CREATE " + kind + " " + quote(name.name()) + " AS " + query(words));
         }
     }
 
     /** SQLite would erase the columns' types. A view shows them, with BLOB for a column of mixed values. */
-    private void createTableAs(String table, String query) throws SQLException {
+    private void createTableAs(Name table, String query) throws SQLException {
         schema.run("CREATE TEMP VIEW copied_rows AS " + query);
         List<String> columns = schema.names(
                 "SELECT format('\"%w\" %s', name, nullif(type, 'BLOB')) FROM pragma_table_info('copied_rows')");
         schema.run("DROP VIEW temp.copied_rows");
-        schema.run("CREATE TABLE " + table + " (" + String.join(", ", columns) + ")");
-        schema.runTyped("INSERT INTO " + table + " " + query);
+        schema.run("CREATE TABLE " + tables.head(table) + "(" + String.join(", ", columns) + ")");
+        schema.runTyped("INSERT INTO " + quote(table.name()) + " " + query);
     }
 
     private void createView(Cursor words, String kind, boolean replaces) throws SQLException {
-        String ifMissing = words.accept("IF NOT EXISTS") ? " IF NOT EXISTS " : " ";
-        String name = quote(words.name());
+        boolean ifMissing = words.accept("IF NOT EXISTS");
+        Name view = words.qualifiedName();
+        String name = quote(view.name());
         String columns = words.until("AS");
         words.expect("AS");
-        if (replaces) {
+        boolean exists = (ifMissing || replaces) && tables.isCreated(view);
+        if (exists && ifMissing) {
+            return;
+        } else if (replaces) {
             schema.run("DROP VIEW IF EXISTS " + name);
         }
-        schema.runTyped("CREATE " + kind + ifMissing + name + columns + " AS " + query(words));
+        String create = "CREATE " + kind + (ifMissing ? " IF NOT EXISTS " : " ");
+        schema.runTyped(create + tables.head(view) + columns + " AS " + query(words));
         schema.rows("SELECT * FROM " + name + " LIMIT 0"); // SQLite would accept a query that can't run
+        if (replaces) {
+            tables.dependents.checkViewsOf(view.name());
+        }
     }
 
     /** Reads the rest as a query. SQLite allows no parentheses around it. */
@@ -183,16 +183,18 @@ final class Statements {
         words.accept("ONLY");
         Name target = words.qualifiedName();
         String name = target.name();
+        if (words.sees("OWNER TO")) { // pg_dump says TABLE also for a sequence or a view
+            return;
+        }
+        boolean exists = tables.exists(target, ifExists);
         if (kind.equals("INDEX")) {
             words.expect("RENAME TO");
             new Indexes(tables).rename(name, words.word(), ifExists);
         } else if (kind.equals("TYPE")) {
             tables.enums.alter(name, words);
-        } else if (words.sees("OWNER TO")) { // pg_dump says TABLE also for a sequence or a view
-            return;
-        } else if (kind.equals("TABLE") && (!ifExists || tables.exists(target))) {
+        } else if (kind.equals("TABLE") && (exists || !ifExists)) {
             new AlterTable(tables, name).run(words);
-        } else if (kind.equals("SEQUENCE") && (schema.has(name) || !ifExists)) {
+        } else if (exists || !ifExists) {
             alterSequence(name, words);
         }
     }
@@ -242,15 +244,18 @@ final class Statements {
         words.expectEnd();
         List<String> names = new ArrayList<>();
         for (Name name : written) {
-            if (!ifExists || (kind.equals("TABLE") ? tables.exists(name) : schema.has(name.name()))) {
+            if (tables.exists(name, ifExists)) {
                 names.add(name.name());
+            } else if (!ifExists) {
+                String message = "no such " + kind.toLowerCase(Locale.ROOT) + ": " + name.name();
+                throw new SQLSyntaxErrorException(message, "42S02");
             }
         }
         if (kind.equals("TABLE")) {
             tables.drop(names, cascades);
         } else {
             for (String name : names) {
-                dropOne(kind, name, cascades);
+                dropOne(kind, name, names, cascades);
             }
         }
     }
@@ -264,13 +269,19 @@ final class Statements {
         return names;
     }
 
-    private void dropOne(String kind, String name, boolean cascades) throws SQLException {
+    /** @param all what the statement drops */
+    private void dropOne(String kind, String name, List<String> all, boolean cascades) throws SQLException {
         switch (kind) {
             case "TYPE" -> tables.enums.drop(name);
             case "SEQUENCE" -> dropSequence(name, cascades);
+            case "INDEX" -> new Indexes(tables).drop(name);
             default -> {
-                tables.dropViews(name, view -> true, cascades);
-                schema.run("DROP " + kind + " " + quote(name));
+                for (Dependents.Dependent view : tables.dependents.of(name, Create.Kind.VIEW)) {
+                    if (all.stream().noneMatch(other -> SqlNames.same(other, view.name()))) {
+                        tables.dependents.dropViews(List.of(view), name, cascades);
+                    }
+                }
+                schema.run("DROP VIEW IF EXISTS " + quote(name)); // it may have gone with an earlier one
             }
         }
     }
@@ -278,33 +289,34 @@ final class Statements {
     private void dropSequence(String name, boolean cascades) throws SQLException {
         tables.sequences.alter(name, new Cursor("")); // fails for an ordinary table
         for (String table : tables.sequences.users(name)) {
-            Tables.checkCascades(cascades, "a default in " + table, name);
+            Dependents.checkCascades(cascades, "a default in " + table, name);
         }
         replaceDefaults(name, TableEdit::stopGenerating);
         schema.run("DROP TABLE " + quote(name));
     }
 
     private void truncate(Cursor words) throws SQLException {
-        List<String> names =
-                new ArrayList<>(names(words).stream().map(Name::name).toList());
+        List<String> names = new ArrayList<>();
+        for (Name name : names(words)) {
+            if (!tables.exists(name, false)) {
+                throw new SQLSyntaxErrorException("no such table: " + name.name(), "42S02");
+            }
+            names.add(name.name());
+        }
         boolean restarts = words.accept("RESTART IDENTITY");
         words.accept("CONTINUE IDENTITY");
         boolean cascades = words.accept("CASCADE");
         words.accept("RESTRICT");
         words.expectEnd();
         for (int i = 0; i < names.size(); i++) {
-            for (String child : schema.children(names.get(i))) {
+            for (String child : tables.dependents.children(names.get(i))) {
                 if (names.stream().noneMatch(name -> SqlNames.same(name, child))) {
-                    Tables.checkCascades(cascades, "a foreign key of " + child, "the rows of " + names.get(i));
+                    Dependents.checkCascades(cascades, "a foreign key of " + child, "the rows of " + names.get(i));
                     names.add(child);
                 }
             }
         }
-        schema.run("PRAGMA defer_foreign_keys = ON");
-        for (int i = names.size() - 1; i >= 0; i--) {
-            schema.run("DELETE FROM " + quote(names.get(i)));
-        }
-        schema.run("PRAGMA defer_foreign_keys = OFF");
+        tables.empty(names);
         for (String name : restarts ? names : List.<String>of()) {
             for (String sequence : Sequences.of(schema.table(name))) {
                 tables.sequences.restartIfOwned(sequence);

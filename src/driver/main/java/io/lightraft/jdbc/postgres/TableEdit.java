@@ -2,10 +2,12 @@ package io.lightraft.jdbc.postgres;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,11 @@ import java.util.Optional;
 
 /** A table's definition, while columns and constraints in PostgreSQL's SQL are added to it. */
 final class TableEdit {
+
+    /** Gives the new SQL for the expression of a constraint. */
+    interface Rewriting {
+        String of(SyntaxTree expression) throws SQLException;
+    }
 
     private static final String[] OPTIONS_OF_KEYS = {
         "NOT VALID",
@@ -44,13 +51,34 @@ final class TableEdit {
         return table.findColumn(column).orElseThrow(() -> Schema.invalid("no such column: " + name + "." + column));
     }
 
+    /** Rewrites the checks and the generated columns, but not the limits of types. */
+    void rewriteExpressions(Rewriting rewriting) throws SQLException {
+        List<List<Constraint>> lists = new ArrayList<>(List.of(table.constraints()));
+        table.columns().forEach(column -> lists.add(column.constraints()));
+        for (List<Constraint> constraints : lists) {
+            for (int i = 0; i < constraints.size(); i++) {
+                Constraint constraint = constraints.get(i);
+                Optional<SyntaxTree> expression =
+                        constraint.isTypeLimit() ? Optional.empty() : Dependents.expressionOf(constraint);
+                if (expression.isPresent()) {
+                    Cursor words = new Cursor(constraint.sql());
+                    String head = words.until("(");
+                    words.group();
+                    constraints.set(
+                            i, Constraint.of(head + " (" + rewriting.of(expression.get()) + ") " + words.rest()));
+                }
+            }
+        }
+    }
+
     /** Translates a column of {@link #table} in place. */
-    Column translate(Column written) throws SQLException {
+    Column translate(Column given) throws SQLException {
+        Column written = UpdateTimes.marked(given);
         String identity = written.identity();
         Column plain = written.withoutIdentity();
         String type = plain.type().isEmpty() ? new Cursor(identity).until("(") : plain.type();
         Column column = Column.of(quote(written.name()));
-        table.columns().set(table.columns().indexOf(written), column);
+        table.columns().set(table.columns().indexOf(given), column);
         // Only SQLite has columns without a type.
         DataType dataType = type.isEmpty() ? DataType.UNKNOWN : tables.typeNamed(type);
         setType(column, dataType);
@@ -153,7 +181,10 @@ final class TableEdit {
             options = "START " + String.join(" INCREMENT ", written);
         }
         column.remove("DEFAULT");
-        drawFrom(column, Sequences.asDefault(tables.sequences.createOwned(name, column.name(), new Cursor(options))));
+        drawFrom(
+                column,
+                Sequences.asDefault(tables.sequences.createOwned(
+                        name, SearchPath.commentOf(table.sql()), column.name(), new Cursor(options))));
         requireValue(column);
     }
 

@@ -5,6 +5,7 @@ import static io.lightraft.jdbc.text.SqlNames.quote;
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.Cursor.Name;
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Syntax.Create;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
@@ -17,10 +18,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Creates, rebuilds and drops tables, and what depends on them. */
 final class Tables {
@@ -30,36 +29,76 @@ final class Tables {
         void apply(TableEdit edit) throws SQLException;
     }
 
-    /** Begins the name of a CHECK that is always true, and records the schema in which a table was created. */
-    private static final String IN_SCHEMA = "in schema ";
-
     final Schema schema;
     final Sequences sequences;
     final Enums enums;
     final Casts casts;
+    final Dependents dependents;
+    final SearchPath path;
 
     private final ZoneId zone;
 
-    Tables(Schema schema, Casts casts, ZoneId zone) {
+    Tables(Schema schema, Casts casts, ZoneId zone, SearchPath path) {
+        this.path = path;
+        dependents = new Dependents(schema);
         this.schema = schema;
         this.casts = casts;
         this.zone = zone;
         sequences = new Sequences(schema);
-        enums = new Enums(schema);
+        enums = new Enums(this);
     }
 
-    /** Whether a table exists. Schemas are dropped from names, so one of another schema must not be taken for it. */
-    boolean exists(Name table) throws SQLException {
-        if (!table.schema().isEmpty() && !table.schema().equalsIgnoreCase("temp")) {
-            Optional<CreateTable> found = schema.findTable(table.name());
-            if (found.isPresent() && !CreateTable.mentions(found.get().sql(), IN_SCHEMA + table.schema())) {
-                throw new Refusal(
-                        table.schema() + "." + table.name(),
-                        "Lightraft has no schemas, and " + table.name()
-                                + " was not created in this one. Leave out the schema, or choose another name.");
+    /**
+     * Whether an object has this name. Refuses if it is in a schema that the name may not mean.
+     *
+     * @param isConditional whether the statement has IF EXISTS
+     */
+    boolean exists(Name name, boolean isConditional) throws SQLException {
+        return !schema.rows("SELECT 1 FROM sqlite_temp_schema WHERE name = ? COLLATE NOCASE", name.name())
+                        .isEmpty()
+                || exists(name, path, isConditional);
+    }
+
+    /** Like {@link #exists}, for IF NOT EXISTS and OR REPLACE. */
+    boolean isCreated(Name name) throws SQLException {
+        return exists(name, path.first(), true);
+    }
+
+    /** An index is in the schema of its table. */
+    private boolean exists(Name name, SearchPath searched, boolean isConditional) throws SQLException {
+        List<String> definitions = schema.names("""
+                SELECT t.sql FROM sqlite_schema o JOIN sqlite_schema t ON t.name = o.tbl_name AND t.type <> 'trigger'
+                WHERE o.name = ? COLLATE NOCASE AND o.type <> 'trigger'""", name.name());
+        for (String definition : definitions) {
+            searched.check(name, definition, isConditional);
+        }
+        return !definitions.isEmpty();
+    }
+
+    /** Returns the words between CREATE TABLE or VIEW and the columns. */
+    String head(Name created) {
+        return quote(created.name()) + path.commentFor(created);
+    }
+
+    /**
+     * Waits for the transactions that use these tables, their children or their sequences. A wait in the middle of a
+     * rebuild would run its earlier statements again, and fail if those then change other rows.
+     */
+    void lock(List<String> names) throws SQLException {
+        Set<String> all = new LinkedHashSet<>();
+        for (String name : names) {
+            Optional<CreateTable> table = schema.findTable(name);
+            if (table.isPresent()) {
+                all.add(name);
+                all.addAll(dependents.children(name));
+                Sequences.of(table.get()).forEach(all::add);
             }
         }
-        return !schema.columns(table.name()).isEmpty();
+        for (String table : all) {
+            if (schema.has(table)) { // Flyway's clean may have dropped a sequence first
+                schema.run("SELECT count(*) FROM " + quote(table) + " WHERE 0 FOR UPDATE");
+            }
+        }
     }
 
     /** @param kind TABLE or TEMP TABLE */
@@ -77,8 +116,7 @@ final class Tables {
         }
         String options = body.sees("WITHOUT ROWID") ? body.rest() : "";
         body.expectEnd();
-        CreateTable table =
-                CreateTable.parse("CREATE " + kind + " " + quote(name.name()) + " (" + elements + ")" + options);
+        CreateTable table = CreateTable.parse("CREATE " + kind + " " + head(name) + "(" + elements + ")" + options);
         if (table == null) {
             throw new Refusal(elements, "Check its parentheses.");
         }
@@ -90,12 +128,12 @@ final class Tables {
             table.constraints()
                     .set(i, Constraint.of(edit.translate(table.constraints().get(i))));
         }
-        if (!name.schema().isEmpty()) {
-            table.constraints().add(Constraint.of("CONSTRAINT " + quote(IN_SCHEMA + name.schema()) + " CHECK (TRUE)"));
-        }
         edit.completeKey();
         ObjectNames.assign(name.name(), table);
         schema.run(table.sql());
+        if (table.columns().stream().anyMatch(UpdateTimes::isMarked)) {
+            UpdateTimes.createTrigger(this, name.name());
+        }
         for (String sequence : Sequences.of(table)) {
             sequences.connect(sequence);
         }
@@ -115,6 +153,10 @@ final class Tables {
     }
 
     void rebuild(TableEdit edit) throws SQLException {
+        lock(List.of(edit.name));
+        if (!dependents.children(edit.name).isEmpty()) {
+            schema.requireNoPendingChecks();
+        }
         Set<String> used = new LinkedHashSet<>(Sequences.of(schema.table(edit.name)));
         for (String sequence : used) {
             sequences.catchUp(sequence);
@@ -129,11 +171,15 @@ final class Tables {
 
     /** Drops tables, which may reference each other. */
     void drop(List<String> names, boolean cascades) throws SQLException {
+        lock(names);
         for (String name : names) {
-            dropViews(name, view -> true, cascades);
-            for (String child : schema.children(name)) {
+            if (schema.findTemporaryTable(name).isPresent()) { // it hides the table that others depend on
+                continue;
+            }
+            dependents.dropViews(dependents.of(name, Create.Kind.VIEW), name, cascades);
+            for (String child : dependents.children(name)) {
                 if (names.stream().noneMatch(other -> SqlNames.same(other, child))) {
-                    checkCascades(cascades, "a foreign key of " + child, name);
+                    Dependents.checkCascades(cascades, "a foreign key of " + child, name);
                 }
             }
         }
@@ -150,49 +196,45 @@ final class Tables {
             boolean isSequence = used.removeIf(sequence -> SqlNames.same(name, sequence));
             waiting.add(isSequence ? waiting.size() : 0, name);
         }
-        while (!waiting.isEmpty()) {
-            dropAfterChildren(waiting.remove(0), waiting);
+        for (String name : dependents.childrenFirst(waiting)) { // SQLite may fail to drop a table whose parent is gone
+            dropWithReferences(name);
         }
         for (String sequence : used) {
             sequences.release(sequence);
         }
     }
 
-    /** SQLite may fail to drop a table whose parent is gone. A child that stays, or is in a cycle, loses its key. */
-    private void dropAfterChildren(String name, List<String> waiting) throws SQLException {
-        for (String child : schema.children(name)) {
-            if (waiting.removeIf(other -> SqlNames.same(other, child))) {
-                dropAfterChildren(child, waiting);
-            }
-        }
-        for (String child : schema.children(name)) {
+    /** A child that stays, or is in a cycle, loses its key. */
+    private void dropWithReferences(String name) throws SQLException {
+        for (String child : schema.findTemporaryTable(name).isEmpty() ? dependents.children(name) : List.<String>of()) {
             if (!SqlNames.same(child, name)) {
                 rebuild(child, edit -> edit.table.remove(key -> key.references(name)));
             }
         }
-        for (String sql : RebuildScript.dropKeepingChildren(name)) {
-            schema.run(sql);
-        }
+        schema.runAll(RebuildScript.dropKeepingChildren(name));
     }
 
-    /** Drops those views of a table or view whose definitions match, and their views. */
-    void dropViews(String name, Predicate<String> which, boolean cascades) throws SQLException {
-        for (Map.Entry<String, String> view : schema.viewsOf(name).entrySet()) {
-            if (which.test(view.getValue())) {
-                checkCascades(cascades, "the view " + view.getKey(), name);
-                schema.run("DROP VIEW IF EXISTS " + quote(view.getKey()));
-                dropViews(view.getKey(), other -> true, true);
-            }
+    /** Deletes all rows of tables, whose children must be among them. */
+    void empty(List<String> names) throws SQLException {
+        lock(names);
+        List<String> sorted = dependents.childrenFirst(names);
+        boolean hasCycle = false;
+        for (int i = 0; i < sorted.size(); i++) {
+            List<String> later = sorted.subList(i, sorted.size()).stream()
+                    .map(SqlNames::upper)
+                    .toList();
+            hasCycle |= dependents.children(sorted.get(i)).stream()
+                    .map(SqlNames::upper)
+                    .anyMatch(later::contains);
         }
-    }
-
-    static void checkCascades(boolean cascades, String dependent, String object) throws SQLException {
-        if (!cascades) {
-            throw new SQLException(
-                    "Cannot drop " + object + ", because " + dependent
-                            + " depends on it. Add CASCADE to drop that too.",
-                    "2BP01");
+        List<String> deletes = new ArrayList<>();
+        sorted.forEach(table -> deletes.add("DELETE FROM " + quote(table)));
+        if (hasCycle && !schema.isOn("defer_foreign_keys")) {
+            schema.requireNoPendingChecks();
+            deletes.add(0, "PRAGMA defer_foreign_keys = ON");
+            deletes.add("PRAGMA defer_foreign_keys = OFF");
         }
+        schema.runAll(deletes);
     }
 
     DataType typeNamed(String written) throws SQLException {

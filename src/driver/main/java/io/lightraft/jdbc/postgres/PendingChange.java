@@ -1,0 +1,178 @@
+package io.lightraft.jdbc.postgres;
+
+import static io.lightraft.jdbc.text.SqlNames.quote;
+
+import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.postgres.Dependents.Dependent;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Create;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.CreateTable;
+import io.lightraft.jdbc.text.CreateTable.Column;
+import io.lightraft.jdbc.text.CreateTable.Constraint;
+import io.lightraft.jdbc.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the actions of an ALTER TABLE have asked for. SQLite's own ALTERs do it if they can do all of it, or else one rebuild. */
+final class PendingChange {
+
+    final CreateTable before;
+    final TableEdit edit;
+
+    private final Tables tables;
+    private final Schema schema;
+    private final String name;
+    private final List<String> steps = new ArrayList<>();
+    private final List<String> releasedSequences = new ArrayList<>();
+    private final List<String> convertedColumns = new ArrayList<>();
+
+    /** The statements that create the indexes which were translated again. */
+    private final List<String> indexes = new ArrayList<>();
+
+    private int droppedColumns;
+    private boolean copies;
+
+    PendingChange(Tables tables, String name) throws SQLException {
+        this.tables = tables;
+        this.name = name;
+        schema = tables.schema;
+        before = schema.table(name);
+        edit = tables.edit(name);
+    }
+
+    /** Notes an edit of the definition, and the action of SQLite's that makes it. */
+    void inPlace(String action) {
+        steps.add("ALTER TABLE " + quote(name) + " " + action);
+    }
+
+    /** Notes an edit for which SQLite has no action. */
+    void byCopy() {
+        copies = true;
+    }
+
+    void dropped(Constraint constraint) {
+        boolean hasStoredName = before.allConstraints().stream()
+                        .filter(stored -> SqlNames.same(stored.name(), constraint.name()))
+                        .count()
+                == 1;
+        if (constraint.kind().equals("CHECK") && hasStoredName) {
+            inPlace("DROP CONSTRAINT " + quote(constraint.name()));
+        } else {
+            byCopy();
+        }
+    }
+
+    /** SQLite's DROP COLUMN writes all rows, so several cost more than a rebuild. */
+    void dropped(Column column) {
+        release(column);
+        inPlace("DROP COLUMN " + quote(column.name()));
+        copies |= ++droppedColumns > 1 || column.has("PRIMARY") || column.has("UNIQUE") || releasesSequences();
+    }
+
+    /** Notes that a column no longer draws from its sequence. */
+    void release(Column column) {
+        Sequences.of(column).ifPresent(releasedSequences::add);
+    }
+
+    boolean releasesSequences() {
+        return !releasedSequences.isEmpty();
+    }
+
+    /** Notes a new type. What computes with the column was translated for the old one. */
+    void converted(String column, DataType from, DataType to) throws SQLException {
+        byCopy();
+        convertedColumns.add(column);
+        boolean isSameScale = from.size().hasScale() == to.size().hasScale()
+                && from.size().scale() == to.size().scale();
+        if (from.kind() == to.kind() && (!to.is(Kind.DECIMAL) || isSameScale)) {
+            return;
+        }
+        for (Dependent view : tables.dependents.of(name, column, Create.Kind.VIEW)) {
+            if (from.kind() != to.kind() || computes(view.tree().root(), column)) {
+                throw refusal(column, view.description());
+            }
+        }
+        edit.rewriteExpressions(expression -> translated(expression, expression.root(), column, from));
+        for (Dependent index : tables.dependents.of(name, column, Create.Kind.INDEX)) {
+            Rewriter definition = new Rewriter(index.tree(), index.names());
+            for (Syntax part : ((Create) index.tree().root()).parts()) {
+                Syntax value = part instanceof Syntax.Item term ? term.value() : part;
+                definition.replace(value, translated(index.tree(), value, column, from));
+            }
+            if (!definition.sql().equals(index.tree().sql())) {
+                indexes.addAll(tables.dependents.dropForNow(index, definition.sql()));
+            }
+        }
+    }
+
+    /** The functions that stand for the arithmetic of decimals and times can't be told from the program's own. */
+    private String translated(SyntaxTree tree, Syntax expression, String column, DataType from) throws SQLException {
+        if (expression instanceof Expression.Reference || !Dependents.uses(expression, column)) {
+            return tree.source(expression);
+        } else if ((from.is(Kind.DECIMAL) || from.isTemporal()) && computes(expression, column)) {
+            throw refusal(column, tree.source(expression));
+        }
+        return tables.expression(tree.source(expression), edit.table).sql();
+    }
+
+    private static boolean computes(Syntax node, String column) {
+        return node.all(Expression.class).stream()
+                .anyMatch(part -> (part instanceof Expression.Call || part instanceof Expression.Cast)
+                        && Dependents.uses(part, column));
+    }
+
+    private static Refusal refusal(String column, String dependent) {
+        return new Refusal(
+                column,
+                "Its type can't change while " + dependent + " uses it. Drop that, and create it again afterwards.");
+    }
+
+    void apply() throws SQLException {
+        if (!copies && steps.isEmpty()) {
+            return;
+        }
+        UpdateTimes.dropTrigger(schema, name);
+        if (copies) {
+            tables.rebuild(edit);
+        } else {
+            schema.runAll(steps);
+        }
+        schema.runAll(indexes);
+        UpdateTimes.createTrigger(tables, name);
+        for (String sequence : releasedSequences) {
+            tables.sequences.release(sequence);
+        }
+        if (copies && droppedColumns > 0) {
+            schema.checkTriggers();
+        }
+        checkChildren();
+        if (edit.table.columns().stream()
+                .anyMatch(column -> before.findColumn(column.name()).isEmpty())) {
+            tables.dependents.checkViewsOf(name);
+        }
+    }
+
+    /** A converted key may have lost the values that other rows refer to. */
+    private void checkChildren() throws SQLException {
+        for (String child : convertedColumns.isEmpty() ? List.<String>of() : tables.dependents.children(name)) {
+            for (Constraint key : schema.table(child).allConstraints()) {
+                if (key.references(name) && isConverted(key) && schema.isOn("foreign_keys")) {
+                    schema.runAll(RebuildScript.checkReferencesFrom(child));
+                }
+            }
+        }
+    }
+
+    private boolean isConverted(Constraint key) {
+        List<String> referenced = key.parentColumns().isEmpty()
+                ? before.primaryKey().stream().map(Column::name).toList()
+                : key.parentColumns();
+        return referenced.stream()
+                .anyMatch(column -> convertedColumns.stream().anyMatch(other -> SqlNames.same(other, column)));
+    }
+}

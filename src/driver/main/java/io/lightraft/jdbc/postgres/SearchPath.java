@@ -1,0 +1,89 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.postgres.Cursor.Name;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decides whether a name may mean the one object that has it. All schemas share one set of names, so a comment in each
+ * definition records the schema in which it was created.
+ *
+ * <p>The default schema's real name is unknown: Hibernate and Liquibase drop it, and the old URL may have had it. A
+ * statement that needs its object to exist is therefore believed, unless the recorded schema contradicts it. One with IF
+ * EXISTS or OR REPLACE is right also if it means another object, so it is believed only if the schemas are the same.
+ *
+ * @param schemas in lower case; empty unless the connection has set a path
+ * @param alias another name of the default schema, or ""
+ */
+record SearchPath(List<String> schemas, String alias) {
+
+    private static final String PUBLIC = "public";
+    private static final String DEFAULT = "default";
+
+    /** The second form is that of earlier releases, which recorded only other schemas than the default. */
+    static final String RECORD = "^CREATE \\w+ \"[^\"]*\" /\\* in schema (.*?) \\*/|CONSTRAINT \"in schema ([^\"]*)\"";
+
+    private static final Pattern RECORDED = Pattern.compile(RECORD);
+
+    /** Returns the schema of a table or view; empty if it was imported, or created without the option. */
+    static Optional<String> schemaOf(String definition) {
+        Matcher found = RECORDED.matcher(definition);
+        return found.find()
+                ? Optional.of(found.group(found.group(1) == null ? 2 : 1).toLowerCase(Locale.ROOT))
+                : Optional.empty();
+    }
+
+    /** Returns what follows the name in a definition that replaces this one. */
+    static String commentOf(String definition) {
+        return schemaOf(definition).map(SearchPath::comment).orElse(" ");
+    }
+
+    /** Returns what follows the name in a new object's definition. */
+    String commentFor(Name created) {
+        String first = schemas.isEmpty() || schemas.get(0).equals(PUBLIC) ? DEFAULT : schemas.get(0);
+        return comment(created.schema().isEmpty() ? first : created.schema());
+    }
+
+    private static String comment(String schema) {
+        return " /* in schema " + schema.replace("*/", "") + " */ ";
+    }
+
+    /** Returns the path for an object that is created, which only the first schema can have already. */
+    SearchPath first() {
+        return schemas.size() > 1 ? new SearchPath(schemas.subList(0, 1), alias) : this;
+    }
+
+    /** Refuses a name that may not mean the object with this definition. */
+    void check(Name name, String definition, boolean isConditional) throws SQLException {
+        if (!finds(name.schema().toLowerCase(Locale.ROOT), definition, isConditional)) {
+            throw new Refusal(
+                    name.schema().isEmpty() ? name.name() : name.schema() + "." + name.name(),
+                    "Lightraft has no schemas, and " + name.name() + " was created in the schema "
+                            + schemaOf(definition).orElse(DEFAULT).replace(DEFAULT, PUBLIC)
+                            + ". Name that schema, or choose another name.");
+        }
+    }
+
+    private boolean finds(String written, String definition, boolean isConditional) {
+        boolean usesDefault = written.isEmpty() && schemas.isEmpty();
+        List<String> searched = written.isEmpty() ? schemas : List.of(written);
+        boolean searchesDefault = usesDefault || searched.contains(PUBLIC) || searched.contains(alias);
+        String actual = schemaOf(definition).orElse("");
+        if (actual.isEmpty()) { // earlier releases recorded only a table's schema, and only one that was written
+            return searchesDefault || !isConditional || written.isEmpty() || !isPlainTable(definition);
+        } else if (actual.equals(DEFAULT)) {
+            return searchesDefault || !isConditional;
+        }
+        return usesDefault
+                ? !isConditional || actual.equals(PUBLIC) || actual.equals(alias)
+                : searched.contains(actual);
+    }
+
+    private static boolean isPlainTable(String definition) {
+        return definition.startsWith("CREATE TABLE") && !definition.contains("(next_val ");
+    }
+}

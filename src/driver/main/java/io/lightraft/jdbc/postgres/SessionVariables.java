@@ -1,0 +1,164 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.text.ParsedSql;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a connection has chosen with SET. A setting works, is listed as ignored in the manual, or is refused. */
+public final class SessionVariables {
+
+    private static final Pattern IGNORED = Pattern.compile("client_(encoding|min_messages|connection_check_interval)|"
+            + "(idle_(in_transaction_)?session|transaction|deadlock|default_lock)_timeout|check_function_bodies|xmloption|"
+            + "row_security|default_(tablespace|table_access_method|with_oids)|(maintenance_)?work_mem|"
+            + "application_name|mode");
+
+    private static final Pattern DURATION = Pattern.compile("(\\d+\\.?\\d*) *(|us|ms|s|min|h|d)");
+    private static final Map<String, Double> MILLIS_PER_UNIT =
+            Map.of("", 1.0, "us", 0.001, "ms", 1.0, "s", 1e3, "min", 60e3, "h", 3600e3, "d", 86400e3);
+
+    /** A timeout of 0 is none, and an empty path is the default one. */
+    private record Values(List<String> path, long lockMillis, long statementMillis) {
+        static final Values DEFAULT = new Values(List.of(), 0, 0);
+    }
+
+    private final ZoneId zone;
+    private final LongSupplier transactionNumber;
+    private Values ofSession = Values.DEFAULT;
+    private Values ofTransaction = Values.DEFAULT;
+
+    /** The number of the transaction for which {@link #ofTransaction} holds. */
+    private long transaction = -1;
+
+    private String defaultSchema = "";
+
+    public SessionVariables(ZoneId zone, LongSupplier transactionNumber) {
+        this.zone = zone;
+        this.transactionNumber = transactionNumber;
+    }
+
+    private Values current() {
+        return transaction == transactionNumber.getAsLong() ? ofTransaction : ofSession;
+    }
+
+    public long lockTimeoutMillis() {
+        return current().lockMillis;
+    }
+
+    public long statementTimeoutMillis() {
+        return current().statementMillis;
+    }
+
+    /** Gives the default schema a second name, as Flyway's {@code schemas} and JDBC's {@code setSchema} do; "" for none. */
+    public void nameDefaultSchema(String name) {
+        defaultSchema = name.toLowerCase(Locale.ROOT);
+    }
+
+    public String defaultSchema() {
+        return defaultSchema;
+    }
+
+    SearchPath searchPath() {
+        return new SearchPath(current().path, defaultSchema);
+    }
+
+    /** The node runs what sets the mode of transactions. */
+    static boolean handles(ParsedSql sql) {
+        Cursor words = new Cursor(sql.text());
+        return isCall(sql.text())
+                || (words.sees("SET", "RESET") && !words.sees("SET TRANSACTION", "SET SESSION CHARACTERISTICS"));
+    }
+
+    /** Whether a query is the call of {@code set_config} with which a dump sets the path. */
+    static boolean isCall(String query) {
+        return (query.contains("set_config") || query.contains("SET_CONFIG")) && acceptCall(new Cursor(query));
+    }
+
+    private static boolean acceptCall(Cursor words) {
+        return words.accept("SELECT PG_CATALOG . SET_CONFIG ( 'SEARCH_PATH' ,");
+    }
+
+    /** Runs SET, RESET or such a call. */
+    void run(String sql, boolean isInTransaction) throws SQLException {
+        Cursor words = new Cursor(sql);
+        boolean isLocal;
+        UnaryOperator<Values> change;
+        if (acceptCall(words)) {
+            change = change("search_path", new Cursor(words.word()), sql);
+            isLocal = words.sees(", TRUE");
+        } else if (words.accept("RESET ALL")) {
+            change = old -> Values.DEFAULT;
+            isLocal = false;
+        } else {
+            isLocal = words.accept("SET LOCAL");
+            if (!isLocal) {
+                words.accept("SET SESSION", "SET", "RESET");
+            }
+            String name = words.accept("TIME ZONE") ? "timezone" : words.word();
+            words.accept("TO", "=");
+            words.accept("DEFAULT");
+            change = change(name.toLowerCase(Locale.ROOT), words, sql);
+        }
+        ofTransaction = change.apply(current());
+        transaction = isInTransaction ? transactionNumber.getAsLong() : -1;
+        if (!isLocal) {
+            ofSession = change.apply(ofSession);
+        }
+    }
+
+    /** @param value at its end for the default */
+    private UnaryOperator<Values> change(String name, Cursor value, String sql) throws SQLException {
+        switch (name) {
+            case "search_path", "schema" -> {
+                List<String> path = value.words().stream()
+                        .map(schema -> schema.toLowerCase(Locale.ROOT))
+                        .filter(schema -> !schema.matches("|\\$user|pg_catalog|pg_temp"))
+                        .toList();
+                return old -> new Values(path, old.lockMillis, old.statementMillis);
+            }
+            case "lock_timeout" -> {
+                long millis = millis(value);
+                return old -> new Values(old.path, millis, old.statementMillis);
+            }
+            case "statement_timeout", "query_timeout" -> { // the second is H2's
+                long millis = millis(value);
+                return old -> new Values(old.path, old.lockMillis, millis);
+            }
+            case "timezone" -> {
+                if (!value.isAtEnd()
+                        && !(value.sees("'UTC'", "UTC") && zone.normalized().equals(ZoneOffset.UTC))) {
+                    throw new Refusal(sql, "Give the zone in the URL, as in zone=Europe/Berlin.");
+                }
+            }
+            case "constraints", "referential_integrity" ->
+                throw new Refusal(sql, "Write PRAGMA defer_foreign_keys = ON.");
+            default -> {
+                boolean isAsAlways = name.equals("standard_conforming_strings") && value.sees("ON", "'ON'");
+                if (!isAsAlways && !IGNORED.matcher(name).matches()) {
+                    throw new Refusal(sql, "Only search_path, lock_timeout and statement_timeout can be set.");
+                }
+            }
+        }
+        return UnaryOperator.identity();
+    }
+
+    private static long millis(Cursor value) throws SQLException {
+        String written = value.isAtEnd() ? "0" : value.rest();
+        Matcher duration = DURATION.matcher(written.replaceAll("['\"]", "").strip());
+        double millis = duration.matches()
+                ? Double.parseDouble(duration.group(1)) * MILLIS_PER_UNIT.getOrDefault(duration.group(2), 1.0)
+                : -1;
+        if (millis < 0 || millis > Integer.MAX_VALUE) {
+            throw new SQLException(
+                    "Invalid timeout: " + written + ". Write milliseconds, or a text such as '5s'.", "22023");
+        }
+        return Math.round(millis);
+    }
+}
