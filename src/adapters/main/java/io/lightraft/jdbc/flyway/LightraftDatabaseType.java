@@ -1,29 +1,52 @@
 package io.lightraft.jdbc.flyway;
 
 import io.lightraft.jdbc.Driver;
-import io.lightraft.jdbc.postgres.Compatibility;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.ResourceProvider;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.sqlite.SQLiteDatabase;
 import org.flywaydb.core.internal.database.sqlite.SQLiteDatabaseType;
+import org.flywaydb.core.internal.jdbc.ExecutionTemplate;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
-import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
+import org.flywaydb.core.internal.jdbc.TableLockingExecutionTemplate;
 import org.flywaydb.core.internal.parser.Parser;
 import org.flywaydb.core.internal.parser.ParsingContext;
 
-/** Lightraft as Flyway sees it: SQLite with another driver, and a {@code clean} that can drop full-text tables. */
+/** Lightraft as Flyway sees it: SQLite with another driver. */
 public final class LightraftDatabaseType extends SQLiteDatabaseType {
 
     private static final Pattern SECRETS = Pattern.compile("[?&](?i:password|token)=([^&]*)");
-    private static final String VIRTUAL_TABLES = "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0";
-    private static final String NAMES = "SELECT name FROM sqlite_schema WHERE type = ? AND name NOT GLOB 'sqlite_*'";
+
+    private final Optional<MigrationLock> lock;
+
+    public LightraftDatabaseType() {
+        this(Optional.empty());
+    }
+
+    /** Creates the type that one {@link LightraftDatabase} reports. */
+    LightraftDatabaseType(Optional<MigrationLock> lock) {
+        this.lock = lock;
+    }
+
+    /** Takes the lock for the work for which Flyway would lock its history table. */
+    @Override
+    public ExecutionTemplate createTransactionalExecutionTemplate(Connection connection, boolean rollsBack) {
+        ExecutionTemplate transaction = super.createTransactionalExecutionTemplate(connection, rollsBack);
+        return new ExecutionTemplate() {
+            @Override
+            public <T> T execute(Callable<T> work) {
+                return lock.isPresent() && work.getClass().getNestHost() == TableLockingExecutionTemplate.class
+                        ? lock.get().around(transaction, work)
+                        : transaction.execute(work);
+            }
+        };
+    }
 
     @Override
     public String getName() {
@@ -59,27 +82,7 @@ public final class LightraftDatabaseType extends SQLiteDatabaseType {
     @Override
     public SQLiteDatabase createDatabase(
             Configuration configuration, JdbcConnectionFactory connections, StatementInterceptor interceptor) {
-        return new SQLiteDatabase(configuration, connections, interceptor) {
-            /** A virtual table takes its shadow tables with it. Flyway would list those, and then miss them. */
-            @Override
-            protected void doCleanPreSchemas() throws SQLException {
-                JdbcTemplate sql = getMainConnection().getJdbcTemplate();
-                for (String table : sql.queryForStringList(VIRTUAL_TABLES)) {
-                    sql.execute("DROP TABLE " + quote(table));
-                }
-                // A table takes its sequences with it too, and without CASCADE stays while another references it.
-                if (sql.getConnection().isWrapperFor(Compatibility.class)) {
-                    for (String view : sql.queryForStringList(NAMES, "view")) {
-                        sql.execute("DROP VIEW IF EXISTS " + quote(view) + " CASCADE");
-                    }
-                    List<String> tables = sql.queryForStringList(NAMES, "table");
-                    if (!tables.isEmpty()) {
-                        sql.execute(
-                                tables.stream().map(this::quote).collect(Collectors.joining(", ", "DROP TABLE ", "")));
-                    }
-                }
-            }
-        };
+        return new LightraftDatabase(configuration, connections, interceptor);
     }
 
     @Override

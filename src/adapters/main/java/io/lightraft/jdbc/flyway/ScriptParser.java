@@ -1,15 +1,22 @@
 package io.lightraft.jdbc.flyway;
 
+import io.lightraft.jdbc.postgres.Scripts;
 import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.sqlite.SQLiteParser;
 import org.flywaydb.core.internal.parser.ParserContext;
 import org.flywaydb.core.internal.parser.ParsingContext;
 import org.flywaydb.core.internal.parser.PeekingReader;
 import org.flywaydb.core.internal.parser.Token;
+import org.flywaydb.core.internal.sqlscript.SqlScriptMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +41,24 @@ final class ScriptParser extends SQLiteParser {
 
     ScriptParser(Configuration configuration, ParsingContext context) {
         super(configuration, context);
+    }
+
+    /** Respells PostgreSQL's quotes as the driver does, before Flyway looks for semicolons. */
+    @Override
+    protected Reader replacePlaceholders(Reader script, SqlScriptMetadata metadata) {
+        Reader replaced = super.replacePlaceholders(script, metadata);
+        if (!(parsingContext.getDatabase() instanceof LightraftDatabase database && database.isPostgresql())) {
+            return replaced;
+        }
+        try (replaced) {
+            StringWriter text = new StringWriter();
+            for (int next = replaced.read(); next >= 0; next = replaced.read()) {
+                text.write(next);
+            }
+            return new StringReader(Scripts.standardize(text.toString()));
+        } catch (IOException | SQLException e) {
+            throw new FlywayException("Could not read a migration: " + e.getMessage(), e);
+        }
     }
 
     /** Only a trigger has semicolons within it. */

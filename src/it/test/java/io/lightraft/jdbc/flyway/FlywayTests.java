@@ -1,6 +1,7 @@
 package io.lightraft.jdbc.flyway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.jdbc.OneNode;
 import java.nio.file.Files;
@@ -8,11 +9,17 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.internal.database.DatabaseTypeRegister;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,10 +80,80 @@ class FlywayTests {
         }
     }
 
-    /** Flyway has no lock of its own for SQLite. */
+    private static FluentConfiguration forPostgresql(String url, Path scripts) {
+        return Flyway.configure().dataSource(url, null, null).locations("filesystem:" + scripts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO a VALUES(1);",
+                "BEGIN; INSERT INTO a VALUES(1); COMMIT;",
+                "CREATE INDEX CONCURRENTLY i ON a(n);"
+            })
+    void aSecondInstanceIsLockedOutUntilTheMigrationIsRecorded(String migration, @TempDir Path scripts)
+            throws Exception {
+        Files.writeString(scripts.resolve("V1__table.sql"), "CREATE TABLE a(n int);");
+        try (OneNode node = OneNode.shared()) {
+            String url = node.url + "?compatibility=postgresql";
+            forPostgresql(url, scripts).load().migrate();
+            Files.writeString(scripts.resolve("V2__change.sql"), migration);
+            Flyway impatient = forPostgresql(url + "&socketTimeout=1s", scripts)
+                    .lockRetryCount(0)
+                    .load();
+            BaseCallback startsSecond = new BaseCallback() {
+                @Override
+                public void handle(Event event, Context context) {
+                    if (event == Event.AFTER_EACH_MIGRATE) {
+                        assertThatThrownBy(impatient::migrate).isInstanceOf(FlywayException.class);
+                    }
+                }
+            };
+
+            assertThat(forPostgresql(url, scripts)
+                            .callbacks(startsSecond)
+                            .load()
+                            .migrate()
+                            .migrationsExecuted)
+                    .isOne();
+            assertThat(forPostgresql(url, scripts).load().migrate().migrationsExecuted)
+                    .isZero();
+        }
+    }
+
     @Test
+    void splitsAScriptAsPostgresqlDoes(@TempDir Path scripts) throws Exception {
+        Files.writeString(scripts.resolve("V1__tables.sql"), """
+                CREATE TABLE shop.a(s text);
+                COMMENT ON TABLE a IS $$it's; here$$;
+                INSERT INTO a VALUES($x$it ${word}';$x$);
+                /* /* */ DROP TABLE a; */
+                CREATE TABLE IF NOT EXISTS a(n int);
+                COMMENT ON TABLE a IS E'it\\'s';
+                """);
+        try (OneNode node = OneNode.shared();
+                Connection connection = node.connect("")) {
+            forPostgresql(node.url + "?compatibility=postgresql", scripts)
+                    .schemas("shop")
+                    .placeholders(Map.of("word", "one"))
+                    .load()
+                    .migrate();
+
+            ResultSet row = connection.createStatement().executeQuery("SELECT s FROM a");
+            assertThat(row.next()).isTrue();
+            assertThat(row.getString(1)).isEqualTo("it one';");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "?compatibility=postgresql",
+                "?compatibility=postgresql&isolation=serializable",
+                "?begin=immediate"
+            })
     @Tag("thorough")
-    void instancesThatStartTogetherRunEachMigrationOnce(@TempDir Path scripts) throws Exception {
+    void instancesThatStartTogetherRunEachMigrationOnce(String properties, @TempDir Path scripts) throws Exception {
         Files.writeString(scripts.resolve("V1__table.sql"), "CREATE TABLE a(n);");
         for (int version = 2; version <= 9; version++) {
             Files.writeString(scripts.resolve("V" + version + "__row.sql"), "INSERT INTO a VALUES (1);");
@@ -84,7 +161,7 @@ class FlywayTests {
         ExecutorService threads = Executors.newCachedThreadPool();
         try (OneNode node = OneNode.shared()) {
             Callable<Integer> instance = () -> Flyway.configure()
-                    .dataSource(node.url + "?begin=immediate", null, null)
+                    .dataSource(node.url + properties, null, null)
                     .locations("filesystem:" + scripts)
                     .load()
                     .migrate()
