@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 import org.hibernate.ScrollMode;
+import org.hibernate.Version;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.DatabaseVersion;
@@ -15,7 +16,9 @@ import org.hibernate.dialect.identity.IdentityColumnSupport;
 import org.hibernate.dialect.identity.IdentityColumnSupportImpl;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
+import org.hibernate.dialect.temptable.TemporaryTable;
 import org.hibernate.dialect.temptable.TemporaryTableExporter;
+import org.hibernate.dialect.temptable.TemporaryTableKind;
 import org.hibernate.dialect.unique.UniqueDelegate;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
 import org.hibernate.engine.jdbc.env.spi.IdentifierHelper;
@@ -27,8 +30,15 @@ import org.hibernate.exception.ConstraintViolationException.ConstraintKind;
 import org.hibernate.exception.spi.SQLExceptionConversionDelegate;
 import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
 import org.hibernate.mapping.Table;
+import org.hibernate.metamodel.mapping.EntityMappingType;
+import org.hibernate.metamodel.spi.RuntimeModelCreationContext;
 import org.hibernate.query.sqm.CastType;
 import org.hibernate.query.sqm.TrimSpec;
+import org.hibernate.query.sqm.mutation.internal.temptable.LocalTemporaryTableInsertStrategy;
+import org.hibernate.query.sqm.mutation.internal.temptable.LocalTemporaryTableMutationStrategy;
+import org.hibernate.query.sqm.mutation.spi.BeforeUseAction;
+import org.hibernate.query.sqm.mutation.spi.SqmMultiTableInsertStrategy;
+import org.hibernate.query.sqm.mutation.spi.SqmMultiTableMutationStrategy;
 import org.hibernate.service.ServiceRegistry;
 import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.hibernate.sql.ast.SqlAstTranslator;
@@ -267,12 +277,65 @@ public class LightraftDialect extends LockingDialect {
 
     @Override
     public TemporaryTableExporter getTemporaryTableExporter() {
-        return new SchemaExporters.HelperTables(this);
+        return new SchemaExporters.HelperTables(this, traits.isPostgresql() && !hasTemporaryHelperTables());
+    }
+
+    /** TEMP tables can't outlive a migration. Before 7.1, Hibernate has other classes for them. */
+    private boolean hasTemporaryHelperTables() {
+        return traits.isPostgresql() && !Version.getVersionString().matches("(6|7\\.0)\\..*");
+    }
+
+    @Override
+    @SuppressWarnings({"deprecation", "removal"}) // the successors of these three are missing in Hibernate 6
+    public TemporaryTableKind getSupportedTemporaryTableKind() {
+        return hasTemporaryHelperTables() ? TemporaryTableKind.LOCAL : TemporaryTableKind.PERSISTENT;
+    }
+
+    @Override
+    @SuppressWarnings({"deprecation", "removal"})
+    public BeforeUseAction getTemporaryTableBeforeUseAction() {
+        return hasTemporaryHelperTables() ? BeforeUseAction.CREATE : BeforeUseAction.NONE;
+    }
+
+    @Override
+    @SuppressWarnings({"deprecation", "removal"})
+    public String getTemporaryTableCreateCommand() {
+        return hasTemporaryHelperTables() ? "create temp table if not exists" : "create table";
+    }
+
+    @Override
+    public SqmMultiTableMutationStrategy getFallbackSqmMutationStrategy(
+            EntityMappingType entity, RuntimeModelCreationContext context) {
+        return hasTemporaryHelperTables()
+                ? new LocalTemporaryTableMutationStrategy(
+                        TemporaryTable.createIdTable(
+                                context.getMetadata().getEntityBinding(entity.getEntityName()),
+                                name -> "temp_ids_" + name,
+                                TemporaryTableKind.LOCAL,
+                                this,
+                                context),
+                        context.getSessionFactory())
+                : super.getFallbackSqmMutationStrategy(entity, context);
+    }
+
+    @Override
+    public SqmMultiTableInsertStrategy getFallbackSqmInsertStrategy(
+            EntityMappingType entity, RuntimeModelCreationContext context) {
+        return hasTemporaryHelperTables()
+                ? new LocalTemporaryTableInsertStrategy(
+                        TemporaryTable.createEntityTable(
+                                context.getMetadata().getEntityBinding(entity.getEntityName()),
+                                name -> "temp_rows_" + name,
+                                TemporaryTableKind.LOCAL,
+                                this,
+                                context),
+                        context.getSessionFactory())
+                : super.getFallbackSqmInsertStrategy(entity, context);
     }
 
     @Override
     public UniqueDelegate getUniqueDelegate() {
-        return new SchemaExporters.UniqueIndexes(this);
+        return new SchemaExporters.UniqueIndexes(this, traits.isPostgresql());
     }
 
     @Override

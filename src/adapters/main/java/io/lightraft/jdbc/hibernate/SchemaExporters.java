@@ -1,5 +1,6 @@
 package io.lightraft.jdbc.hibernate;
 
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.text.ColumnDefaults;
 import io.lightraft.jdbc.text.SqlScanner;
 import java.lang.System.Logger.Level;
@@ -161,21 +162,29 @@ final class SchemaExporters {
      * {@code compatibility=postgresql} only if it is asked to. */
     static final class HelperTables extends StandardTemporaryTableExporter {
 
-        HelperTables(Dialect dialect) {
+        /** Whether a start replaces those of an earlier one, which may lack columns. */
+        private final boolean replaces;
+
+        HelperTables(Dialect dialect, boolean replaces) {
             super(dialect);
+            this.replaces = replaces;
         }
 
         @Override
         public String getSqlCreateCommand(TemporaryTable table) {
-            return super.getSqlCreateCommand(table)
+            String create = super.getSqlCreateCommand(table)
                     .replaceFirst("(primary key \\(HTE_IDENTITY)[^)]*", "$1 autoincrement");
+            return replaces ? "drop table if exists " + table.getQualifiedTableName() + "; " + create : create;
         }
     }
 
     static final class UniqueIndexes extends AlterTableUniqueDelegate {
 
-        UniqueIndexes(Dialect dialect) {
+        private final boolean isPostgresql;
+
+        UniqueIndexes(Dialect dialect, boolean isPostgresql) {
             super(dialect);
+            this.isPostgresql = isPostgresql;
         }
 
         @Override
@@ -186,8 +195,9 @@ final class SchemaExporters {
                     ? "if not exists "
                             + name("`" + key.getTable().getName() + "_" + key.getName() + "`", metadata, context)
                     : name(key.getName(), metadata, context);
-            return "create unique index " + index + " on "
-                    + context.format(key.getTable().getQualifiedTableName()) + " " + names(key.getColumns(), context);
+            return "create unique " + (isPostgresql ? Compatibility.UNIQUE_CONSTRAINT + " " : "") + "index " + index
+                    + " on " + context.format(key.getTable().getQualifiedTableName()) + " "
+                    + names(key.getColumns(), context);
         }
 
         private static boolean sharesName(UniqueKey key, Metadata metadata) {

@@ -1,0 +1,212 @@
+package io.lightraft.jdbc.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lightraft.jdbc.OneNode;
+import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/** What migrations do with {@code compatibility=postgresql} that can't be compared with PostgreSQL statement by statement. */
+class MigrationsTests {
+
+    private static final String OPTION = "?compatibility=postgresql";
+
+    private OneNode node;
+    private Connection connection;
+    private Connection second;
+    private JdbcTemplate db;
+    private JdbcTemplate other;
+
+    @BeforeEach
+    void connect() throws SQLException {
+        node = OneNode.shared();
+        connection = node.connect(OPTION);
+        second = node.connect(OPTION);
+        db = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+        other = new JdbcTemplate(new SingleConnectionDataSource(second, true));
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        connection.close();
+        second.close();
+        node.close();
+    }
+
+    private List<String> column(String query) {
+        return db.queryForList(query, String.class);
+    }
+
+    private void assertFails(String sql, String state) {
+        assertThatThrownBy(() -> db.execute(sql))
+                .cause()
+                .isInstanceOfSatisfying(
+                        SQLException.class,
+                        e -> assertThat(e.getSQLState()).as("%s", e).isEqualTo(state));
+    }
+
+    private void holdARow() throws SQLException {
+        db.execute("CREATE TABLE t(id bigserial PRIMARY KEY, n int); INSERT INTO t(n) VALUES(1)");
+        second.setAutoCommit(false);
+        other.execute("UPDATE t SET n = 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE t SET n = 3",
+                "SELECT n FROM t FOR UPDATE",
+                "ALTER TABLE t ADD m int",
+                "CREATE INDEX ON t(n)",
+                "TRUNCATE t"
+            })
+    void lockTimeoutEndsAWait(String sql) throws SQLException {
+        holdARow();
+        db.setQueryTimeout(20); // it would give 57014
+
+        assertFails("SET lock_timeout = '50ms'; " + sql, "55P03");
+    }
+
+    @Test
+    void statementTimeoutEndsAQueryAndALocalOneEndsWithItsTransaction() throws SQLException {
+        String count = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n %s) SELECT count(*) FROM n";
+        connection.setAutoCommit(false);
+        db.execute("SET LOCAL statement_timeout TO 1");
+        connection.commit();
+        assertThat(column(count.formatted("LIMIT 100000"))).containsExactly("100000");
+
+        assertFails("SET LOCAL statement_timeout TO 100; " + count.formatted(""), "57014");
+    }
+
+    @Test
+    void aRebuildWaitsForAnInsertAndKeepsItsRow() throws Exception {
+        holdARow();
+        other.execute("INSERT INTO t(n) VALUES(5)");
+
+        CompletableFuture<Void> altered =
+                CompletableFuture.runAsync(() -> db.execute("ALTER TABLE t ALTER n TYPE text"));
+        other.execute("INSERT INTO t(n) VALUES(6)");
+        second.commit();
+        altered.get(1, TimeUnit.MINUTES);
+
+        db.execute("INSERT INTO t(n) VALUES('x')");
+        assertThat(column("SELECT n FROM t ORDER BY id")).containsExactly("2", "5", "6", "x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DROP CONSTRAINT t_n_check", "ADD CHECK (n < 5), ADD m int, ALTER n SET NOT NULL"})
+    void anAlterThatChangesNoRowKeepsTheTable(String actions) {
+        db.execute(
+                "CREATE TABLE t(n int CHECK (n > 0), s varchar(3)); INSERT INTO t VALUES(1, 'a'); CREATE TABLE later(n int)");
+
+        db.execute("ALTER TABLE t " + actions);
+
+        assertThat(column("SELECT name FROM sqlite_schema WHERE name IN ('t', 'later') ORDER BY rowid"))
+                .containsExactly("t", "later");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TRUNCATE tree", "ALTER TABLE tree ADD UNIQUE (parent)"})
+    void noStatementLosesTheCountOfDeferredViolations(String sql) throws SQLException {
+        db.execute("""
+                CREATE TABLE tree(id int PRIMARY KEY, parent int REFERENCES tree DEFERRABLE INITIALLY DEFERRED);
+                CREATE TABLE up(id int PRIMARY KEY);
+                CREATE TABLE down(id int REFERENCES up DEFERRABLE INITIALLY DEFERRED)""");
+        connection.setAutoCommit(false);
+        db.execute("INSERT INTO down VALUES(7)");
+
+        assertFails(sql, "55006");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DROP TABLE IF EXISTS public.theirs",
+                "DROP TABLE IF EXISTS theirs",
+                "CREATE TABLE IF NOT EXISTS theirs(m int)",
+                "CREATE OR REPLACE VIEW audit.v AS SELECT 2",
+                "DROP SEQUENCE IF EXISTS audit.s",
+                "DROP INDEX IF EXISTS audit.i",
+                "CREATE INDEX IF NOT EXISTS i ON audit.theirs(n)",
+                "SET search_path TO audit; DROP TABLE IF EXISTS ours",
+                "SET search_path TO audit, public; CREATE TABLE IF NOT EXISTS ours(m int)"
+            })
+    void aNameThatMayMeanAnotherObjectIsRefused(String sql) {
+        db.execute("""
+                CREATE TABLE audit.theirs(n int); CREATE TABLE ours(n int); CREATE INDEX i ON ours(n);
+                CREATE VIEW v AS SELECT 1; CREATE SEQUENCE s""");
+
+        assertThatThrownBy(() -> db.execute(sql))
+                .cause()
+                .isInstanceOf(SQLFeatureNotSupportedException.class)
+                .hasMessageContaining("no schemas");
+    }
+
+    @Test
+    void aTextWithoutItsEndIsRefused() {
+        assertThatThrownBy(() -> db.execute("SELECT 1;\nCOMMENT ON TABLE t IS $$open; DROP TABLE t"))
+                .hasMessageContainingAll("Line 2", "has no end");
+    }
+
+    @Test
+    void onUpdateSetsTheTimeOfAChangedRowAlsoAfterAlters() {
+        db.execute("""
+                CREATE TABLE t(id int, gone int, at timestamp DEFAULT '2001-01-01' ON UPDATE CURRENT_TIMESTAMP NOT NULL);
+                ALTER TABLE t DROP gone, ADD n int DEFAULT 0;
+                ALTER TABLE t RENAME TO u;
+                INSERT INTO u(id) VALUES(1), (2), (3);
+                UPDATE u SET n = 1 WHERE id = 1;
+                UPDATE u SET n = 0 WHERE id = 2;
+                UPDATE u SET n = 1, at = '2002-02-02' WHERE id = 3""");
+
+        assertThat(column("SELECT id FROM u WHERE at > '2020-01-01'")).containsExactly("1");
+    }
+
+    @Entity(name = "Item")
+    @Table(name = "item")
+    static class Item {
+        @Id
+        @GeneratedValue
+        Long id;
+
+        String name;
+    }
+
+    @Test
+    void hibernateLeavesNoHelperTable() {
+        try (SessionFactory items = new Configuration()
+                .setProperty("hibernate.connection.url", node.url + OPTION)
+                .setProperty("hibernate.hbm2ddl.auto", "create")
+                .addAnnotatedClass(Item.class)
+                .buildSessionFactory()) {
+            items.inTransaction(session -> {
+                session.persist(new Item());
+                for (int i = 0; i < 2; i++) {
+                    session.createMutationQuery("insert into Item(name) select i.name from Item i")
+                            .executeUpdate();
+                }
+            });
+        }
+        assertThat(column("SELECT count(DISTINCT id) FROM item")).containsExactly("4");
+        assertThat(column("SELECT lower(name) FROM sqlite_schema WHERE type = 'table' AND name NOT LIKE 'sqlite%'"))
+                .containsExactlyInAnyOrder("item", "item_seq");
+    }
+}
