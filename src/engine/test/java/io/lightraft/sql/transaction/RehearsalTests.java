@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.sql.Session;
 import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Statement;
@@ -86,22 +84,6 @@ class RehearsalTests {
     }
 
     @Test
-    void anIndexIsAnnouncedToAllNodesBeforeItTakesTheLock() {
-        try (ScriptedLeader leader = leader("leader")) {
-            leader.log.pauseLocks(true);
-            int requests = leader.log.lockRequests();
-            CompletableFuture<String> answer = CompletableFuture.supplyAsync(
-                    () -> leader.client().ask(SUCCEEDING.get(0)), task -> new Thread(task).start());
-            leader.awaitUntil(() -> leader.log.lockRequests() > requests);
-
-            assertThat(commands(leader)).last().isEqualTo(new Command.Prebuild(SUCCEEDING.get(0)));
-            assertThat(leader.machine.whenPrebuilt()).isDone();
-            leader.log.pauseLocks(false);
-            assertThat(answer.join()).doesNotStartWith(Answer.FAILED);
-        }
-    }
-
-    @Test
     void itsTableStaysLockedForLongerThanATransactionMayBeIdle() {
         try (ScriptedLeader leader = leader("leader")) {
             leader.time.stop();
@@ -122,21 +104,6 @@ class RehearsalTests {
             done.join();
             assertThat(leader.client().rows(SCHEMA)).contains("INDEX");
         }
-    }
-
-    @Test
-    void aClusterWithAnOlderReleaseGetsNoAnnouncement() {
-        try (ScriptedLeader leader = leader("leader", /* rules= */ 7)) {
-            leader.client(SUCCEEDING.get(0));
-
-            assertThat(commands(leader)).noneMatch(Command.Prebuild.class::isInstance);
-        }
-    }
-
-    private static List<Command> commands(ScriptedLeader leader) {
-        return leader.log.entries().stream()
-                .map(entry -> CommandCodec.decode(entry.command()))
-                .toList();
     }
 
     @Test

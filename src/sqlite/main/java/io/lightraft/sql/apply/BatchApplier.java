@@ -10,7 +10,6 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
-import io.lightraft.sql.connection.Cleanup;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteGate;
@@ -24,7 +23,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -36,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Applies entries in batches, one transaction per batch, and writes the applied index in the same transaction. Batch
  * boundaries never affect a result. An entry whose outcome would depend on them (deferred keys are checked at COMMIT)
  * gets its own transaction. If one entry's failure rolls back the transaction, the batch is redone one entry at a time.
- * Only {@link ColumnDrops} commit more than once for an entry. Confined to the apply worker.
+ * Confined to the apply worker.
  */
 final class BatchApplier {
 
@@ -56,8 +54,6 @@ final class BatchApplier {
     private final OpenDatabase database;
     private final EntryRunner entries;
     private final SqliteHashes hashes;
-    private final Prebuilds prebuilds;
-    private final ColumnDrops drops;
     private final WriteGate gate;
     private final WriteAheadLog writeAheadLog;
     private final RunningEntry running;
@@ -72,16 +68,13 @@ final class BatchApplier {
 
     private @Nullable DiskSpaceWaiter diskSpaceWaiter;
 
-    BatchApplier(
-            OpenDatabase database, SqliteHashes hashes, Prebuilds prebuilds, WriteGate gate, RunningEntry running) {
+    BatchApplier(OpenDatabase database, SqliteHashes hashes, WriteGate gate, RunningEntry running) {
         this.database = database;
         this.hashes = hashes;
-        this.prebuilds = prebuilds;
         writeAheadLog = new WriteAheadLog(database.file());
         this.gate = gate;
         this.running = running;
         entries = new EntryRunner(database);
-        drops = new ColumnDrops(database, entries, running);
     }
 
     /** Call it once the file is opened. Completes the entry of a {@link DropNote}, or forgets it if it has done nothing. */
@@ -89,8 +82,13 @@ final class BatchApplier {
         Optional<DropNote> note = DropNote.read(database.writer());
         if (note.isEmpty()) {
             return;
-        } else if (drops.isAhead()) {
-            apply(List.of(note.get().entry()));
+        }
+        DecodedEntry work = entries.decode(note.get().entry());
+        if (note.get().isColumnGone(work, database)) {
+            work.skipStatements();
+            applyTogether(List.of(work), new ArrayList<>());
+            afterOwnTransaction(work, OptionalLong.empty());
+            running.clear();
         } else {
             database.writer().begin();
             DropNote.remove(database.writer());
@@ -143,7 +141,6 @@ final class BatchApplier {
             DecodedEntry work = entries.decode(entry);
             if (work.command() != null) {
                 beforeEachCommand.accept(entry, work.command());
-                prebuilds.before(work.command());
                 database.chooseFirstRules(work.command());
             }
             boolean alone = needsOwnTransaction(work);
@@ -157,12 +154,8 @@ final class BatchApplier {
                 DecodedEntry whole = entries.assemble(work);
                 claimHeap(whole);
                 OptionalLong versionBefore = schemaVersion(whole);
-                Cleanup allowCopies = drops.blockCopies(whole);
-                try (allowCopies) {
-                    applyTogether(List.of(whole), results);
-                }
+                applyTogether(List.of(whole), results);
                 afterOwnTransaction(whole, versionBefore);
-                prebuilds.after(Objects.requireNonNull(whole.command()));
                 heap.close();
             } else {
                 claimHeap(work);
@@ -212,11 +205,6 @@ final class BatchApplier {
             if (failure instanceof FailedEntryException && (!awaitsRepair || damage.isFoundSound())) {
                 database.reopen();
                 WriteAheadLog.discardRolledBack(database.writer());
-                if (drops.isAhead()) { // a failed entry could be given up, but this one can't be undone
-                    String message = "can't complete the entry at index " + index + ", which has dropped a column: "
-                            + failure.getMessage() + ". Restart this node.";
-                    return new NodeFault(message, failure);
-                }
             }
         } catch (SQLException | RuntimeException e) {
             failure.addSuppressed(e);
@@ -337,9 +325,6 @@ final class BatchApplier {
         DecodedEntry first = batch.get(0);
         if (first.command() instanceof Command.Load load && first.refusal().isEmpty()) {
             return load(first, load);
-        } else if (ColumnDrops.isColumnDrop(first, database)) {
-            begin(first);
-            drops.runAhead(first);
         }
         List<List<StatementResult>> done = new ArrayList<>(batch.size());
         List<AppliedState> states = new ArrayList<>(batch.size());
@@ -401,9 +386,7 @@ final class BatchApplier {
         applying = work.entry().index();
         running.start(work, database.writer());
         try {
-            return prebuilds.hasTreeFor(work.command())
-                    ? prebuilds.applyWithTree(() -> Objects.requireNonNull(entries.execute(work, from)))
-                    : entries.execute(work, from);
+            return entries.execute(work, from);
         } finally {
             running.stopInterrupts();
             running.checkNotCancelled(); // overrides any result or failure, which the interrupt may have caused

@@ -26,7 +26,6 @@ import io.lightraft.sql.text.SqlText;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,15 +63,11 @@ public final class CommandExecutor implements AutoCloseable {
     private final EntrySavepoint savepoint;
     private final KnownFailures known;
     private final TableRebuild rebuild;
-    private final LargeDeletes deletes;
     private final Rules rules;
     private final ChangeRecorder feed;
     private final RowidPins pins;
     private final ReachLimits reach;
     private final SchemaOverlays overlays;
-    /** A script of small DELETEs, each with its own text, would take twice as long if all were checked for their size. */
-    private final Set<@Nullable String> tablesWithSmallDeletes = new HashSet<>();
-
     private boolean changedSchema;
     private boolean ranSetting;
     /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
@@ -95,7 +90,6 @@ public final class CommandExecutor implements AutoCloseable {
         savepoint = new EntrySavepoint(counts, rules);
         known = new KnownFailures(writer);
         rebuild = new TableRebuild(writer, counts);
-        deletes = new LargeDeletes(writer, runner, counts);
         feed = new ChangeRecorder(writer, rules, runner.budget(), applies);
         pins = new RowidPins(writer, runner.currentSchema(), counts, feed);
         reach = new ReachLimits(writer, counts, feed);
@@ -226,7 +220,6 @@ public final class CommandExecutor implements AutoCloseable {
         changedSchema = false;
         ranSetting = false;
         keysOff = false;
-        tablesWithSmallDeletes.clear();
     }
 
     /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
@@ -298,17 +291,6 @@ public final class CommandExecutor implements AutoCloseable {
         return run(recorded, Shortcuts.ALL);
     }
 
-    /** Runs and commits a recorded schema change, after {@link #start} and outside a transaction. */
-    StatementResult runInAutoCommitMode(RecordedStatement recorded) throws SQLException {
-        Optional<StatementResult.Failed> refusal = known.check(recorded.statement(), 0);
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        CachedStatement text = writer.cache().get(recorded.statement().sql());
-        counts.prepareForStatement();
-        return runner.execute(recorded.statement(), text, text.head(), recorded.moment(), 0);
-    }
-
     /** Continues as after a schema change that has succeeded, and returns its result. */
     StatementResult skipSchemaChange() {
         changedSchema = true;
@@ -372,35 +354,7 @@ public final class CommandExecutor implements AutoCloseable {
     }
 
     private StatementResult runBySize(Call call) throws TransactionLost, SQLException {
-        return StatementFacts.of(call.text).mayChangeManyRows() ? runLarge(call) : runRecorded(call);
-    }
-
-    private StatementResult runLarge(Call call) throws TransactionLost, SQLException {
-        StatementResult result = mayBeLargeDelete(call)
-                ? deletes.run(
-                        call.statement,
-                        call.text,
-                        call.moment,
-                        /* undoable= */ call.shortcuts != Shortcuts.ALL,
-                        instead -> runWithBulkCache(new Call(
-                                instead, writer.cache().get(instead.sql()), call.moment, call.number, call.shortcuts)))
-                : runWithBulkCache(call);
-        StatementFacts facts = StatementFacts.of(call.text);
-        facts.changedRows(counts.rowsAffected());
-        if (!facts.mayChangeManyRows() && call.text.head().verb().equals("DELETE")) {
-            tablesWithSmallDeletes.add(call.text.head().table());
-        }
-        return result;
-    }
-
-    private boolean mayBeLargeDelete(Call call) throws SQLException {
-        return call.shortcuts != Shortcuts.NONE
-                && call.text.head().verb().equals("DELETE")
-                && !tablesWithSmallDeletes.contains(call.text.head().table())
-                && !feed.isWatching()
-                && StatementFacts.of(call.text).mayBeBulkWrite()
-                && runner.isPlainWrite(call.text)
-                && known.check(call.statement, call.number).isEmpty();
+        return StatementFacts.of(call.text).mayChangeManyRows() ? runWithBulkCache(call) : runRecorded(call);
     }
 
     /** The size of the cache shows in no result: SQLite's sorter, which it also bounds, is stable. */
@@ -408,7 +362,9 @@ public final class CommandExecutor implements AutoCloseable {
         PageCache.BULK.applyTo(writer.connection());
         Cleanup shrink = () -> PageCache.LARGE.applyTo(writer.connection());
         try (shrink) {
-            return runRecorded(call);
+            StatementResult result = runRecorded(call);
+            StatementFacts.of(call.text).changedRows(counts.rowsAffected());
+            return result;
         }
     }
 

@@ -121,13 +121,13 @@ final class DecodedEntry {
         fresh = true;
     }
 
-    /** Whether its statements count as having succeeded; see {@link ColumnDrops}. */
+    /** Whether its statements count as having succeeded; see {@link DropNote}. */
     boolean skipsStatements() {
         return skipsStatements;
     }
 
-    void skipStatements(boolean skips) {
-        skipsStatements = skips;
+    void skipStatements() {
+        skipsStatements = true;
     }
 
     /** Whether no node can apply the entry, so that it is refused without being run. */

@@ -3,6 +3,8 @@ package io.lightraft.sql.apply;
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.node.api.state.EntryHeader;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.InternalTables;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -12,8 +14,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a file needs to complete an entry of {@link ColumnDrops} by itself. It is in the registry of this node alone, and
- * only until that entry is applied.
+ * What an earlier release has left in a node's registry if it crashed during a DROP COLUMN. It committed this note, then
+ * the statement, and then the rest of the entry. So the file may be ahead of its applied index, until the entry is applied
+ * without its statement.
  *
  * @param definition that of the table before the statement
  */
@@ -22,19 +25,19 @@ record DropNote(CommittedEntry entry, String definition) {
     private static final String ENTRY = "dropping/entry";
     private static final String DEFINITION = "dropping/definition";
 
-    /** The index and the term, which the entry's data follows. */
-    private static final int POSITION_BYTES = 2 * Long.BYTES;
-
     static Optional<DropNote> read(WriteConnection writer) {
         Map<String, String> registry = InternalTables.registry(writer.jdbc());
         return Optional.ofNullable(registry.get(ENTRY))
                 .map(entry -> new DropNote(decode(entry), Objects.requireNonNull(registry.get(DEFINITION))));
     }
 
-    /** Call it within a transaction. */
-    void write(WriteConnection writer) throws SQLException {
-        InternalTables.register(writer, ENTRY, encode(entry));
-        InternalTables.register(writer, DEFINITION, definition);
+    /** @param work the note's entry, which is a transaction of one statement */
+    boolean isColumnGone(DecodedEntry work, OpenDatabase database) throws SQLException {
+        String name = Objects.requireNonNull(work.heads().get(0).table());
+        SchemaObject table = SchemaReader.of(database.writer().connection()).findTable(name);
+        return entry.index() == database.state().index() + 1
+                && table != null
+                && !table.sql().equals(definition);
     }
 
     /** Removes the note, if there is one. Call it within a transaction. */
@@ -43,17 +46,7 @@ record DropNote(CommittedEntry entry, String definition) {
         InternalTables.register(writer, DEFINITION, null);
     }
 
-    private static String encode(CommittedEntry entry) {
-        byte[] command = new byte[entry.command().remaining()];
-        entry.command().duplicate().get(command);
-        byte[] data = Objects.requireNonNull(entry.header()).prepend(command);
-        ByteBuffer bytes = ByteBuffer.allocate(POSITION_BYTES + data.length)
-                .putLong(entry.index())
-                .putLong(entry.term())
-                .put(data);
-        return Base64.getEncoder().encodeToString(bytes.array());
-    }
-
+    /** The text has the entry's index, its term and its data. */
     private static CommittedEntry decode(String text) {
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
         long index = bytes.getLong();

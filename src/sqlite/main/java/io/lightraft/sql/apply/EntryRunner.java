@@ -119,7 +119,7 @@ final class EntryRunner {
         if (work.parts() != null) {
             CommandParts.remove(database.writer(), work.parts());
         }
-        if (ColumnDrops.isColumnDrop(work, database)) {
+        if (work.skipsStatements()) {
             DropNote.remove(database.writer());
         }
         if (work.givenUp()) {
@@ -233,7 +233,7 @@ final class EntryRunner {
         } else if (command instanceof Command.SetStatistics statistics) {
             StatisticsTables.replace(writer, statistics);
             return CommandOutcome.answered(List.of(StatementResult.NOTHING), from);
-        } else if (command instanceof Command.Prebuild) { // its work begins once the entry is committed
+        } else if (command instanceof Command.Prebuild) {
             return CommandOutcome.answered(List.of(), from);
         } else if (command instanceof Command.HashContent) {
             return CommandOutcome.answered(List.of(indexAsRow(work, from)), from);

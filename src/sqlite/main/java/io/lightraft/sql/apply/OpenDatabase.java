@@ -294,11 +294,6 @@ final class OpenDatabase {
         return opening.readLock();
     }
 
-    /** Returns a lock that excludes {@link #copyTo}. */
-    Lock lockAgainstCopies() {
-        return replaceLock.writeLock();
-    }
-
     /** Registers another user of the file, to be suspended while the file is replaced. */
     void addUser(FileUser user) {
         users.add(user);

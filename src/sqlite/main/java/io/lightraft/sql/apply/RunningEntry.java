@@ -7,7 +7,6 @@ import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
@@ -62,12 +61,6 @@ final class RunningEntry {
     /** Must be called before the transaction is committed or rolled back. */
     synchronized void stopInterrupts() {
         interruptible = null;
-    }
-
-    /** Call it once the entry can't be undone any more. A cancellation that has come too late is forgotten. */
-    synchronized void forbidCancelling() {
-        activity = Objects.requireNonNull(activity).notCancellable();
-        cancelled = false;
     }
 
     synchronized void checkNotCancelled() throws SQLException {

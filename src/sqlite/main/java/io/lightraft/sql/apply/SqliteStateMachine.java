@@ -17,7 +17,6 @@ import io.lightraft.node.api.state.StateMachine.AppliedPosition;
 import io.lightraft.node.api.state.StateMachine.DiskSpaceWaiter;
 import io.lightraft.node.api.state.UnappliableEntryException;
 import io.lightraft.node.api.state.WriteBlocker;
-import io.lightraft.sql.analysis.CommandWrites;
 import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
@@ -36,6 +35,7 @@ import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.function.MathFingerprint;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -46,7 +46,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
@@ -72,7 +71,6 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     private final SqliteHashes hashes;
     private final WriteGate gate = new WriteGate();
     private final RunningEntry running = new RunningEntry();
-    private final Prebuilds prebuilds;
     private final BatchApplier applier;
     private final BackgroundSync backgroundSync;
     private final BackgroundCheckpoint backgroundCheckpoint;
@@ -91,9 +89,8 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
         database.addUser(analyzer);
         database.addUser(hashes);
         database.addUser(hashes.damage());
-        prebuilds = new Prebuilds(database, () -> new CommandWrites(analyzer, gate.generation()));
-        database.addUser(prebuilds);
-        applier = new BatchApplier(database, hashes, prebuilds, gate, running);
+        new File(database.file() + ".prebuilt").delete(); // an earlier release may have left this scratch file
+        applier = new BatchApplier(database, hashes, gate, running);
         backgroundSync = new BackgroundSync(database.file());
         backgroundCheckpoint = new BackgroundCheckpoint(database.handle());
         database.addUser(backgroundCheckpoint);
@@ -185,16 +182,6 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
      */
     public boolean allowsGroupCommit() {
         return new Rules(database.rulesVersion()).allowsGroupCommit() && !database.hasDeferredKeys();
-    }
-
-    /** Whether all nodes know {@link Command.Prebuild}. Thread-safe. */
-    public boolean allowsPrebuilds() {
-        return new Rules(database.rulesVersion()).allowsUpkeepBesideWrites();
-    }
-
-    /** Returns a future that completes when the work for the last {@link Command.Prebuild} has ended. Thread-safe. */
-    public CompletableFuture<?> whenPrebuilt() {
-        return prebuilds.whenBuilt();
     }
 
     /** Sets who is told of each row that an entry writes to these tables; see {@code WriteConnection.onRowWritten}. */
@@ -381,7 +368,6 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
 
     @Override
     public void interrupt() {
-        prebuilds.discard();
         SqliteConnections.interrupt(database.writer().connection());
     }
 
@@ -514,7 +500,6 @@ public final class SqliteStateMachine implements StateMachine<List<StatementResu
     @Override
     public void close() {
         try {
-            prebuilds.close();
             backgroundSync.close();
             backgroundCheckpoint.finish();
             analyzer.close();

@@ -120,11 +120,6 @@ final class StatementRunner implements AutoCloseable {
         return current;
     }
 
-    /** See {@link StatementErrors#asResult}. */
-    StatementResult.Failed asResult(SQLException e, SqlHead head) throws SQLException {
-        return errors.asResult(e, head);
-    }
-
     void stopWhen(BooleanSupplier condition) {
         budget.stopWhen(condition);
     }
@@ -336,8 +331,7 @@ final class StatementRunner implements AutoCloseable {
         return largest.before(head, statement).map(message -> new StatementResult.Failed(SqlErrors.REFUSED, message));
     }
 
-    /** Returns the failure of a statement that was rewritten for another schema. */
-    Optional<StatementResult.Failed> staleness(CachedStatement text) throws SQLException {
+    private Optional<StatementResult.Failed> staleness(CachedStatement text) throws SQLException {
         return rules.checksAssumedSchema() ? StatementFacts.of(text).staleness(current) : Optional.empty();
     }
 

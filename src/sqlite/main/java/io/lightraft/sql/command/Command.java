@@ -209,10 +209,7 @@ public sealed interface Command {
         public record Size(int rows, int runs, int droppedKeys) {}
     }
 
-    /**
-     * Changes nothing: it announces a transaction with only this CREATE INDEX, so that each node may sort the keys
-     * while other writes continue.
-     */
+    /** Changes nothing. An earlier release announced a large CREATE INDEX with it, so logs and backups may have one. */
     record Prebuild(String sql) implements Command {}
 
     /** Replaces the planner's statistics of a table by those that one node has measured. */

@@ -249,7 +249,7 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
-    /** Whether a node may commit a DROP COLUMN before the rest of its entry, as every node can complete such a file. */
+    /** Whether a DROP COLUMN is not checked after it has run, as an earlier release may have committed it by then. */
     public boolean dropsColumnsInAutoCommitMode() {
         return areAtLeast(8);
     }

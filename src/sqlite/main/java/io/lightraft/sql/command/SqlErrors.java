@@ -61,7 +61,7 @@ public final class SqlErrors {
     /** A statement reads an R-tree while it writes to it. */
     static final int LOCKED_VTAB = 518;
     /** An index doesn't match its table, which REINDEX repairs. The fault came with the data, so every node has it. */
-    public static final int CORRUPT_INDEX = 779;
+    static final int CORRUPT_INDEX = 779;
     /** A foreign key is violated. A deferred one reports that at COMMIT. */
     public static final int FOREIGN_KEY = 787;
     /** The index of the write-ahead log can't be enlarged. */

@@ -24,10 +24,6 @@ public enum PageCache {
         this.kibibytes = kibibytes;
     }
 
-    public long bytes() {
-        return kibibytes * 1024L;
-    }
-
     /** Gives a connection this size. Pages beyond it are freed at once. */
     public void applyTo(Connection connection) throws SQLException {
         SqliteConnections.execute(connection, "PRAGMA cache_size=-" + kibibytes);

@@ -51,9 +51,6 @@ public final class SqliteConnections {
     private static final String LONGEST_DEFINITION = "SELECT coalesce(max(octet_length(sql) + 2 * octet_length(name)"
             + " + octet_length(tbl_name)), 0) + 100 FROM sqlite_schema";
 
-    /** Large pages save system calls in a file that is written and read in order. */
-    private static final int SCRATCH_PAGE_BYTES = 65_536;
-
     /** On macOS, a plain fsync leaves the data in the drive's cache. */
     private static final boolean NEEDS_FULL_FSYNC =
             System.getProperty("os.name").startsWith("Mac");
@@ -81,27 +78,6 @@ public final class SqliteConnections {
                 "journal_mode=MEMORY",
                 "synchronous=OFF",
                 "locking_mode=EXCLUSIVE");
-    }
-
-    /** Opens a new file that nobody needs after a failure. A write that would take it beyond a size fails as on a full disk. */
-    public static SQLiteConnection openScratch(Path file, ClusterLimits limits, long maxBytes) throws SQLException {
-        return configure(
-                withOwnFunctions(open(file.toString(), new SQLiteConfig())),
-                limits,
-                "encoding='UTF-8'",
-                "page_size=" + SCRATCH_PAGE_BYTES,
-                "max_page_count=" + Math.min(maxBytes / SCRATCH_PAGE_BYTES, Integer.MAX_VALUE),
-                "journal_mode=OFF",
-                "synchronous=OFF");
-    }
-
-    /** Attaches a file for reading, until the connection is closed. */
-    public static void attachReadOnly(SQLiteConnection connection, Path file, String name) throws SQLException {
-        connection.setLimit(SQLiteLimits.SQLITE_LIMIT_ATTACHED, 1);
-        try (PreparedStatement attach = ((Connection) connection).prepareStatement("ATTACH ? AS " + name)) {
-            attach.setString(1, file.toAbsolutePath().toUri() + "?mode=ro");
-            attach.execute();
-        }
     }
 
     public static SQLiteConnection openReader(Path file, ClusterLimits limits) throws SQLException {

@@ -97,11 +97,6 @@ public final class WriteConnection implements AutoCloseable {
         connection.addUpdateListener(allListeners);
     }
 
-    /** Tells the listeners of a row that was deleted while they were paused. */
-    public void reportDeleted(String table, long rowid) {
-        tellListeners(SQLiteUpdateListener.Type.DELETE, "main", table, rowid);
-    }
-
     /** Keeps the listeners from hearing of rows above these rowids, by table, until it is called again. */
     public void hideRowsAbove(Map<String, Long> rowids) {
         hiddenAbove = rowids;

@@ -99,11 +99,6 @@ public final class SchemaEditor {
                 update("name = ?, tbl_name = ?, sql = ? WHERE type = 'index' AND name = ?", name, table, sql, index));
     }
 
-    /** Gives a table another b-tree. It must get its own back before anything is dropped or committed. */
-    public void setRootPage(String table, int rootPage) throws SQLException {
-        edit(() -> update("rootpage = ? WHERE type = 'table' AND name = ?", rootPage, table));
-    }
-
     /** Adds objects whose b-trees belong to others. They must be removed before anything is dropped or committed. */
     public void addAliases(List<SchemaObject> aliases) throws SQLException {
         edit(() -> {

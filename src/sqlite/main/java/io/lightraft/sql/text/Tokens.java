@@ -9,11 +9,6 @@ import java.util.stream.IntStream;
 /** The tokens of a statement, for finding its clauses. Ranges exclude their end. Immutable. */
 public final class Tokens {
 
-    /** The words that a parenthesis may follow in an expression that can't fail. */
-    private static final String[] SAFE_BEFORE_PARENTHESIS = {
-        "AND", "OR", "NOT", "IN", "IS", "BETWEEN", "DATE", "TIME", "DATETIME", "JULIANDAY", "UNIXEPOCH"
-    };
-
     private final List<Token> tokens;
     private final Token beyond;
 
@@ -149,22 +144,5 @@ public final class Tokens {
         return IntStream.range(from, to)
                 .anyMatch(at ->
                         areAt(at, "SELECT") || (areAt(at, "IN") && !get(at + 1).isOther('(')));
-    }
-
-    /**
-     * Whether an expression only compares and computes numbers and dates. It then can't fail or draw a random number, so
-     * it doesn't matter in which order, and on which rows, a plan evaluates it. Its columns must be stored ones.
-     */
-    public boolean onlyCompares(int from, int to) {
-        return !hasSubquery(from, to) && IntStream.range(from, to).noneMatch(at -> callsFunction(at, from));
-    }
-
-    /** Some operators do, too. A concatenation counts, as it can be too long. */
-    private boolean callsFunction(int at, int start) {
-        if (get(at).isOther('(')) {
-            return at > start && isName(at - 1) && !isAnyAt(at - 1, SAFE_BEFORE_PARENTHESIS);
-        }
-        boolean isArrow = get(at).isOther('-') && get(at + 1).isOther('>');
-        return isArrow || get(at).isOther('|') || isAnyAt(at, "LIKE", "GLOB", "REGEXP", "MATCH");
     }
 }

@@ -273,15 +273,8 @@ final class StatementLoop {
 
     private void rehearse() throws SQLException, TransactionLost, TransactionEndedException {
         writer.freshness().await(deadline.get());
-        RequestDeadline endOfWork = deadline.endOfWork();
-        accept(timed(() -> {
-            Outcome outcome = transaction.onCommittedState(
-                    reader -> new Rehearsal(statements.nextText(), reader, workTime, leader::spareDiskBytes).run());
-            if (outcome.equals(new Outcome.Unfit(Finding.REHEARSED))) {
-                new PrebuildWait(transaction, leader).run(statements.next().sql(), endOfWork);
-            }
-            return outcome;
-        }));
+        accept(transaction.onCommittedState(
+                reader -> timed(new Rehearsal(statements.nextText(), reader, workTime, leader::spareDiskBytes)::run)));
     }
 
     private boolean locksRows() {

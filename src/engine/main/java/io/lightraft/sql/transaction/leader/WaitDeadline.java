@@ -21,14 +21,6 @@ final class WaitDeadline {
         return deadline;
     }
 
-    /** Returns until when the request may work and then still wait. If its timeout covers both, they share what is left. */
-    RequestDeadline endOfWork() {
-        Duration time = creditNanos > 0
-                ? Duration.ofNanos(creditNanos)
-                : deadline.remaining().dividedBy(2);
-        return RequestDeadline.in(time, deadline.time());
-    }
-
     void worked(long nanos) {
         long credited = Math.min(nanos, creditNanos);
         creditNanos -= credited;

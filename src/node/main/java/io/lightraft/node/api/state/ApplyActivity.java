@@ -25,8 +25,4 @@ public record ApplyActivity(
     public ApplyActivity with(Obstacle newObstacle) {
         return new ApplyActivity(index, term, header, cancellable, limitMillis, newObstacle);
     }
-
-    public ApplyActivity notCancellable() {
-        return new ApplyActivity(index, term, header, /* cancellable= */ false, limitMillis, obstacle);
-    }
 }
