@@ -5,6 +5,7 @@ import io.lightraft.sql.command.ImportStep;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
+import io.lightraft.sql.schema.Dependencies;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
@@ -15,8 +16,9 @@ import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlTexts;
 import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.text.Token;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Collects the tables that some commands may write, judging by the schema before them. A command that changes the
@@ -41,7 +43,7 @@ public final class CommandWrites {
     /** Tables that get a unique index, after which a REPLACE may delete from them, and so write to others. */
     private TableSet newlyUnique = TableSet.NONE;
 
-    /** The names of tables that are altered or dropped, and of their views. */
+    /** The names of tables that are created, altered or dropped, or lose an index, and of the views that use them. */
     private TableSet redefined = TableSet.NONE;
 
     private SchemaCatalog catalog = SchemaCatalog.EMPTY;
@@ -58,7 +60,7 @@ public final class CommandWrites {
 
     /**
      * Whether the commands may change a query's answer. SQLite doesn't read a table whose join makes no difference, but
-     * that depends on the table's definition.
+     * that depends on the table's definition and its unique indexes. So DDL counts for every table that a query names.
      *
      * @param reads the tables that the query reads in the schema before them
      */
@@ -137,7 +139,7 @@ public final class CommandWrites {
             return;
         }
         SqlText text = SqlTexts.one(sql);
-        noteRedefined(text.head());
+        noteRedefined(text);
         if (text.kind() == SqlText.Kind.WRITE && creates("TABLE", sql)) {
             addIfIsolated(text.head());
             return;
@@ -177,17 +179,25 @@ public final class CommandWrites {
         return text.head().countsRows() && !text.head().changesSchema();
     }
 
-    private void noteRedefined(SqlHead head) {
+    /** A new index is left out: it changes no answer, and a query that names it can't be compiled yet. */
+    private void noteRedefined(SqlText text) {
+        SqlHead head = text.head();
         String name = head.table();
-        boolean redefines = head.verb().equals("ALTER") || head.verb().equals("DROP");
-        SchemaObject table = redefines && name != null && head.word().equals("TABLE") ? catalog.find(name) : null;
-        if (table != null) {
-            List<String> views = catalog.objects(SchemaObject.Type.VIEW).stream()
-                    .filter(view -> catalog.objectsNamedIn(view.sql()).contains(table))
-                    .map(SchemaObject::name)
-                    .toList();
-            redefined = redefined.union(TableSet.of(table.name())).union(TableSet.of(views));
+        if (name == null || head.countsRows()) {
+            return;
         }
+        Set<String> tables = new HashSet<>();
+        SchemaObject existing = catalog.find(name);
+        if (head.word().equals("TABLE")) {
+            tables.add(AsciiCase.lower(name)); // even a new table may hide a function, such as json_each
+            SchemaText.newNameOfTable(text.sql()).map(AsciiCase::lower).ifPresent(tables::add);
+        } else if (head.verb().equals("DROP") && existing != null) {
+            tables.add(AsciiCase.lower(existing.table()));
+        } else {
+            return;
+        }
+        Dependencies views = Dependencies.byNames(catalog.objects(SchemaObject.Type.VIEW));
+        redefined = redefined.union(TableSet.of(views.usersOf(tables).keySet()));
     }
 
     private void addDropped(SqlHead head) {
