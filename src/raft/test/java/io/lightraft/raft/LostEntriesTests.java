@@ -9,6 +9,7 @@ import io.lightraft.raft.confchange.ConfChange.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elections with a node that has lost an entry which it had acknowledged. */
@@ -111,6 +112,68 @@ class LostEntriesTests {
         cluster.tickAll(TEN_ELECTION_TIMEOUTS);
 
         assertThat(cluster.applied()).containsOnly(List.of("written"));
+    }
+
+    /** @param lostEntries the write alone, or all back to the promotion of the node that has the other copy */
+    @ParameterizedTest
+    @CsvSource({"1, 1", "1, 2", "3, 1", "3, 2"})
+    void noLeaderIsElectedWhileTheOnlyCopyIsOnANewVoter(int lostEntries, long firstCandidate) {
+        TestCluster cluster = TestCluster.of(2);
+        cluster.elect(1);
+        cluster.add(3, cluster.raft(1).confState());
+        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_LEARNER, 3));
+        cluster.tickAll(3);
+        long beforePromotion = cluster.raft(1).lastIndex();
+        cluster.node(2).stallApply(true);
+        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_VOTER, 3));
+        cluster.settle();
+        cluster.raft(1).transferLeadership(3);
+        cluster.settle();
+        cluster.isolate(1L);
+        cluster.run(3, "written");
+        assertThat(cluster.node(3).applied()).containsExactly("written");
+
+        MemoryLogStorage disk = cluster.node(2).storage;
+        disk.save(new HardState(cluster.raft(2).term(), 3, beforePromotion)); // a commit alone isn't stored
+        for (int i = 0; i < lostEntries; i++) {
+            disk.damageLastEntry();
+        }
+        cluster.node(2).crashAndRestart();
+        assertThat(cluster.raft(2).confState().voters()).containsExactly(1L, 2L);
+        cluster.heal();
+        cluster.isolate(3L);
+        cluster.lose(message -> message instanceof Message.Committed);
+        cluster.node(1).crashAndRestart(); // it forgets its leader
+        cluster.tick(firstCandidate, TEN_ELECTION_TIMEOUTS);
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+
+        assertThat(cluster.raft(1).leaderId()).isZero();
+        assertThat(cluster.raft(2).leaderId()).isZero();
+
+        cluster.heal();
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+
+        assertThat(cluster.applied()).containsOnly(List.of("written"));
+    }
+
+    @Test
+    void theClusterGoesOnIfTheNewVoterLacksTheEntryToo() {
+        TestCluster cluster = TestCluster.of(2);
+        cluster.elect(1);
+        cluster.add(3, cluster.raft(1).confState());
+        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_LEARNER, 3));
+        cluster.tickAll(3);
+        cluster.isolate(2L);
+        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_VOTER, 3));
+        cluster.settle();
+        cluster.isolate(3L);
+        writeAndDamage(cluster, List.of(1L));
+        cluster.heal();
+
+        cluster.tickAll(TEN_ELECTION_TIMEOUTS);
+        cluster.run(cluster.raft(1).leaderId(), "next");
+
+        assertThat(cluster.applied()).containsOnly(List.of("next"));
     }
 
     private static void writeAndDamage(TestCluster cluster, List<Long> damaged) {

@@ -28,7 +28,9 @@ class MemoryLogStorage implements LogStorage {
 
     void damageLastEntry() {
         Entry lost = entries.remove(entries.size() - 1);
-        endBeforeDamage = Optional.of(new LogEnd(lost.index(), lost.term()));
+        LogEnd end = new LogEnd(lost.index(), lost.term());
+        endBeforeDamage = Optional.of(
+                endBeforeDamage.filter(earlier -> earlier.isAtLeast(end)).orElse(end));
         hardState = new HardState(hardState.term() + 1, 0, Math.min(hardState.commit(), lastIndex()));
     }
 

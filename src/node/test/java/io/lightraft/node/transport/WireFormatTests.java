@@ -106,6 +106,15 @@ class WireFormatTests {
         }
     }
 
+    @Test
+    void aCandidateAddsItsVotersAsAFieldThatOlderReleasesIgnore() throws Exception {
+        Frame request = raft(new Message.RequestPreVote(1, 2, 5, 3, 9, List.of(1L, 2L, 4L)));
+
+        assertThat(line(request)).isEqualTo(golden.text("line-pre").replace("}", ",\"voters\":[1,2,4]}"));
+        assertThat(codec.decode(line(request).getBytes(StandardCharsets.US_ASCII)))
+                .isEqualTo(request);
+    }
+
     /** Older releases ignore a field that they don't know. */
     @Test
     void theWaitForReadLeasesIsOneMoreFieldOfAMessage() throws Exception {

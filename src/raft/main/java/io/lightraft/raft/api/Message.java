@@ -54,8 +54,22 @@ public sealed interface Message {
 
     record RequestVoteResponse(long from, long to, long term, boolean reject) implements Message {}
 
-    /** Asks whether the sender would get a vote (thesis §9.6). {@code term} is the term that it would campaign in. */
-    record RequestPreVote(long from, long to, long term, long lastLogTerm, long lastLogIndex) implements Message {}
+    /**
+     * Asks whether the sender would get a vote (thesis §9.6). {@code term} is the term that it would campaign in.
+     *
+     * @param voters those of all configurations in the sender's log, from the one in force on. An older release sends none
+     */
+    record RequestPreVote(long from, long to, long term, long lastLogTerm, long lastLogIndex, List<Long> voters)
+            implements Message {
+
+        public RequestPreVote {
+            voters = List.copyOf(voters);
+        }
+
+        public RequestPreVote(long from, long to, long term, long lastLogTerm, long lastLogIndex) {
+            this(from, to, term, lastLogTerm, lastLogIndex, List.of());
+        }
+    }
 
     /** The answer to a {@link RequestPreVote}. A grant carries the requested term, a rejection the voter's own term. */
     record RequestPreVoteResponse(long from, long to, long term, boolean reject) implements Message {}

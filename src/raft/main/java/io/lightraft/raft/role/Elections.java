@@ -12,6 +12,7 @@ import io.lightraft.raft.log.LogStorage;
 import io.lightraft.raft.tracker.Progress;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Runs this node's campaigns, and answers the vote requests of others (Raft §5.2, §5.4.1). */
 public final class Elections {
@@ -88,19 +89,33 @@ public final class Elections {
             announceCommitted();
         }
         long term = state.term() + 1;
-        for (long voter : state.tracker.voters().ids()) {
+        List<Long> possibleVoters = List.copyOf(state.membership.possibleVoters());
+        for (long voter : askedForVotes()) {
             state.outbox.send(
                     voter == state.id()
                             ? new RequestPreVoteResponse(voter, voter, term, /* reject= */ false)
-                            : new RequestPreVote(state.id(), voter, term, state.log.lastTerm(), state.log.lastIndex()));
+                            : new RequestPreVote(
+                                    state.id(),
+                                    voter,
+                                    term,
+                                    state.log.lastTerm(),
+                                    state.log.lastIndex(),
+                                    possibleVoters));
         }
+    }
+
+    /** A node that has lost entries also needs an answer from those whose votes don't count yet. */
+    private Set<Long> askedForVotes() {
+        return lost.areMissingFrom(logEnd())
+                ? state.membership.possibleVoters()
+                : state.tracker.voters().ids();
     }
 
     /** Starts an election. The node's own vote is sent like any other, so it counts only once it is on disk. */
     void election(boolean transfer, String reason) {
         state.becomeCandidate(reason);
         long term = state.term();
-        for (long voter : state.tracker.voters().ids()) {
+        for (long voter : askedForVotes()) {
             state.outbox.send(
                     voter == state.id()
                             ? new RequestVoteResponse(voter, voter, term, /* reject= */ false)
@@ -111,10 +126,10 @@ public final class Elections {
 
     /** Whether this node may lead with these votes. Whoever grants one shows that it has no newer log. */
     boolean mayLeadWith(Map<Long, Boolean> votes) {
-        List<Long> others = state.tracker.voters().ids().stream()
+        List<Long> others = askedForVotes().stream()
                 .filter(voter -> !votes.getOrDefault(voter, false))
                 .toList();
-        return lost.allowVoteFor(logEnd(), others);
+        return lost.allowLeaderWith(logEnd(), others);
     }
 
     private LogEnd logEnd() {
@@ -131,10 +146,12 @@ public final class Elections {
         }
     }
 
-    private boolean isUpToDate(long lastIndex, long lastTerm) {
+    private boolean isUpToDate(long candidate, long lastIndex, long lastTerm) {
         return state.log.isUpToDate(lastIndex, lastTerm)
                 && lost.allowVoteFor(
-                        new LogEnd(lastIndex, lastTerm), state.tracker.voters().ids());
+                        candidate,
+                        new LogEnd(lastIndex, lastTerm),
+                        state.tracker.voters().ids());
     }
 
     /**
@@ -145,8 +162,8 @@ public final class Elections {
      */
     public void onRequestVote(RequestVote request) {
         boolean free = state.vote() == 0 && state.leaderId() == 0;
-        boolean grant =
-                (free || state.vote() == request.from()) && isUpToDate(request.lastLogIndex(), request.lastLogTerm());
+        boolean grant = (free || state.vote() == request.from())
+                && isUpToDate(request.from(), request.lastLogIndex(), request.lastLogTerm());
         state.outbox.send(new RequestVoteResponse(state.id(), request.from(), state.term(), !grant));
         if (grant) {
             state.grantVote(request.from());
@@ -161,7 +178,7 @@ public final class Elections {
         state.timer.waiveGrace(); // the candidate may be unable to win, as with a shorter log
         boolean free = state.vote() == 0 && state.leaderId() == 0;
         boolean grant = (free || state.vote() == request.from() || request.term() > state.term())
-                && isUpToDate(request.lastLogIndex(), request.lastLogTerm());
+                && isUpToDate(request.from(), request.lastLogIndex(), request.lastLogTerm());
         long term = grant ? request.term() : state.term();
         state.outbox.send(new RequestPreVoteResponse(state.id(), request.from(), term, !grant));
         if (!grant) {

@@ -14,6 +14,7 @@ import io.lightraft.raft.quorum.JointConfig;
 import io.lightraft.raft.tracker.Progress;
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Puts configurations into force: at the start, when a change is applied, when a snapshot arrives (Raft §6). */
 public final class Membership {
@@ -48,6 +49,24 @@ public final class Membership {
         } catch (LogStorage.TemporarilyUnavailableException | ConfChangeException e) {
             return true;
         }
+    }
+
+    /**
+     * Returns the voters of the configuration in force, and of all later ones in the log. If the entries can't be read
+     * right now, any learner may be among them.
+     */
+    SortedSet<Long> possibleVoters() {
+        SortedSet<Long> voters = state.tracker.voters().ids();
+        Configuration next = current();
+        try {
+            for (Entry entry : state.log.unappliedConfChanges(state.log.lastIndex() + 1)) {
+                next = next.apply(ConfChange.decode(entry));
+                voters.addAll(JointConfig.of(next.confState()).ids());
+            }
+        } catch (LogStorage.TemporarilyUnavailableException | ConfChangeException e) {
+            voters.addAll(next.confState().members());
+        }
+        return voters;
     }
 
     /**

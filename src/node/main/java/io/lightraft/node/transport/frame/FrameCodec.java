@@ -74,6 +74,7 @@ public final class FrameCodec {
                 .addMixIn(Snapshot.class, WithoutKind.class)
                 .addMixIn(ContentDigest.Part.class, WithoutKind.class)
                 .addMixIn(Frame.Hash.class, HashLine.Format.class)
+                .addMixIn(Message.RequestPreVote.class, PreVoteLine.Format.class)
                 .addMixIn(Message.AppendEntries.class, CommitBeforeEntries.class)
                 .addModule(new RaftDataModule());
         WireNames.KINDS.forEach((type, kind) -> builder.registerSubtypes(new NamedType(type, kind)));
