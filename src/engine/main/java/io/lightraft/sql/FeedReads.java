@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class FeedReads implements FeedDatabase {
     /** Runs {@code PRAGMA changes} outside a transaction. */
     void run(RequestContext call, ParsedStatement statement, ResultSink sink) throws IOException {
         Session session = call.session();
-        Rows rows = new Rows(sink);
+        Rows rows = new Rows(session, sink);
         long start = System.nanoTime();
         // A wait is no work: it is neither slow nor one of the user's running statements.
         session.limits().end();
@@ -90,7 +91,9 @@ final class FeedReads implements FeedDatabase {
             boolean started = reader.start(end.remaining(), rows);
             if (started && !query.isSnapshot()) {
                 int limit = Objects.requireNonNullElse(query.limit(), DEFAULT_LIMIT);
-                for (FeedEvent change : reader.next(end.remaining(), limit)) {
+                List<FeedEvent.TableChange> changes = reader.next(end.remaining(), limit);
+                call.session().checkLogin();
+                for (FeedEvent change : changes) {
                     rows.accept(change);
                 }
             }
@@ -106,16 +109,19 @@ final class FeedReads implements FeedDatabase {
 
     /** Sends the columns with the first row, so that an earlier failure is the whole answer. */
     private static final class Rows implements FeedEvent.Sink {
+        private final Session session;
         private final ResultSink sink;
         private boolean begun;
 
-        Rows(ResultSink sink) {
+        Rows(Session session, ResultSink sink) {
+            this.session = session;
             this.sink = sink;
         }
 
         @Override
         public void accept(FeedEvent event) throws IOException {
             if (!begun) {
+                session.checkLogin();
                 begun = true;
                 sink.columns(FeedEvent.COLUMNS);
             }

@@ -36,6 +36,7 @@ final class PagedResults {
                         transaction.nextPage(query, Deadline.in(call.options().timeout()), end.remaining());
                 if (!reply.results().isEmpty() && reply.results().get(0) instanceof StatementResult.Rows rows) {
                     if (page == 0) {
+                        call.session().checkLogin();
                         sink.columns(rows.columns());
                     }
                     for (List<@Nullable Object> row : rows.rows()) {

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -284,6 +285,12 @@ final class ReadConnection extends ProgressHandler {
         @Override
         protected ResultSink target() {
             return client;
+        }
+
+        @Override
+        public void columns(List<Column> columns) throws IOException {
+            Objects.requireNonNull(session).checkLogin(); // the query has taken its first step
+            client.columns(columns);
         }
 
         @Override

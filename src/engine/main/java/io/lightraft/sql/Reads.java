@@ -198,9 +198,15 @@ final class Reads {
         try {
             return readers.read(call, describe);
         } catch (SqlFailure e) {
-            await(replicator.readIndex(call.deadline().remaining()), call.deadline());
+            awaitAllWrites(call.deadline());
+            call.session().checkLogin();
             return readers.read(call, describe);
         }
+    }
+
+    /** Waits until this node has applied every write that was acknowledged before. */
+    void awaitAllWrites(Deadline deadline) {
+        await(replicator.readIndex(deadline.remaining()), deadline);
     }
 
     /** Returns why SQLite rejects a statement that names no table, if it does. */

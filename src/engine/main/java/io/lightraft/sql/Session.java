@@ -21,6 +21,7 @@ import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,7 @@ public final class Session {
     private volatile boolean runsOnLease;
 
     private Supplier<String> user = () -> "this node";
+    private BooleanSupplier isLoginValid = () -> true;
 
     public Session() {}
 
@@ -158,6 +160,24 @@ public final class Session {
     /** Sets who uses the session, and from where. The supplier is called only when the log needs it. */
     public void usedBy(Supplier<String> newUser) {
         user = newUser;
+    }
+
+    /** Sets how to check again the login with which the session's request was admitted. */
+    public void checkLoginWith(BooleanSupplier isValid) {
+        isLoginValid = isValid;
+    }
+
+    /**
+     * Call it once a query has its snapshot, and before the client sees a row. The query may have waited since its login
+     * was checked, and must not show what was written after its user was removed.
+     *
+     * @throws ReplicaException.Rejected if the login is no longer valid
+     */
+    void checkLogin() {
+        if (!isLoginValid.getAsBoolean()) {
+            throw new ReplicaException.Rejected(
+                    "the login is no longer valid, so the query was refused. Log in again.");
+        }
     }
 
     public String user() {
@@ -431,6 +451,12 @@ public final class Session {
         } else if (result instanceof StatementResult.Changed changed) {
             deliverCount(changed, statement.text().head().countsRows(), sink);
         } else if (result instanceof StatementResult.Rows rows) {
+            if (kind != Kind.WRITE) {
+                checkLogin();
+            } else if (!isLoginValid.getAsBoolean()) {
+                throw new ReplicaException.OutcomeUnknown("outcome unknown: the login is no longer valid, so the result"
+                        + " of the write is withheld. Log in again, and check before retrying.");
+            }
             deliverRows(rows, statement.text().head().countsRows(), sink);
         } else {
             throw new IllegalStateException("unexpected statement result type: " + result.getClass());

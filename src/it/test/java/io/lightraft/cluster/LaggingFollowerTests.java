@@ -385,6 +385,51 @@ class LaggingFollowerTests {
 
     @Test
     @SuppressWarnings("try")
+    void theLeaderAnswersNoQueryThatHasWaitedThereForAChangeOfLogins() throws Exception {
+        try (LocalCluster cluster = LocalCluster.shared()) {
+            int leader = cluster.awaitLeader();
+            int follower = (leader + 1) % ClusterFiles.NODES;
+            int third = (leader + 2) % ClusterFiles.NODES;
+            Registrar registry = ((Database) cluster.engine(leader)).commands()::register;
+            registry.register(
+                    "token/revoked", "{\"user\":\"ann\",\"hash\":\"\",\"expiresAtMillis\":0}", LocalCluster.TIMEOUT);
+            cluster.http(leader).run("CREATE TABLE t(name)");
+            cluster.awaitSameIndex();
+
+            try (NcClient client = cluster.nc(follower);
+                    Connection behind = stopApplying(cluster, follower);
+                    Connection alsoBehind = stopApplying(cluster, third)) {
+                cluster.http(leader).run("INSERT INTO t VALUES('earlier')");
+                for (int node : new int[] {follower, third}) { // so that neither can take over
+                    LocalCluster.soon()
+                            .until(() -> cluster.http(node)
+                                    .get("/actuator/raft")
+                                    .text()
+                                    .contains("holds a lock"));
+                }
+                try (Connection busy = stopApplying(cluster, leader)) {
+                    assertThatThrownBy(() -> registry.register("token/revoked", null, Duration.ofSeconds(1)))
+                            .isInstanceOf(ReplicaException.OutcomeUnknown.class);
+                    assertThat(cluster.http(leader)
+                                    .execute("1s", "INSERT INTO t VALUES('secret')")
+                                    .text())
+                            .contains("outcome unknown");
+
+                    client.type("SELECT name FROM t;");
+                    LocalCluster.soon()
+                            .until(() -> cluster.http(leader)
+                                    .get("/admin/transactions")
+                                    .text()
+                                    .contains("\"id\""));
+                }
+                assertThat(client.answer()).contains("still catching up");
+            }
+            cluster.awaitSameIndex();
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
     void theDriverConnectsToItOnlyIfItFindsNoOtherNode() throws Exception {
         try (LocalCluster cluster = LocalCluster.shared()) {
             int leader = cluster.awaitLeader();

@@ -4,6 +4,7 @@ import io.lightraft.sql.Session;
 import io.lightraft.sql.api.UserLimits;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a client has shown to log in. A connection that outlasts its HTTP request checks it for each statement. */
@@ -15,6 +16,7 @@ public final class Credentials {
     public static final String FEED_PATH = "/db/changes";
 
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final String RECHECK = Credentials.class.getName();
 
     private final @Nullable String authorization;
     private final String address;
@@ -59,6 +61,28 @@ public final class Credentials {
                     user.name() + " has the role " + user.role() + ", but this request needs " + needed + ".");
         }
         return user;
+    }
+
+    /** Returns a check of whether {@link #admit} would still succeed. */
+    public BooleanSupplier recheck(Login login, UserRole needed) {
+        return () -> {
+            try {
+                admit(login, needed);
+                return true;
+            } catch (LoginRefusedException e) {
+                return false;
+            }
+        };
+    }
+
+    /** Attaches the {@link #recheck} to the request that was admitted, for {@link #recheckOf}. */
+    public void rememberRecheck(HttpServletRequest request, Login login, UserRole needed) {
+        request.setAttribute(RECHECK, recheck(login, needed));
+    }
+
+    /** Returns the check of a request's login. It always passes for a path that is open to anybody. */
+    public static BooleanSupplier recheckOf(HttpServletRequest request) {
+        return request.getAttribute(RECHECK) instanceof BooleanSupplier check ? check : () -> true;
     }
 
     private User logIn(Login login) {

@@ -22,6 +22,7 @@ public record User(String name, UserRole role, UserLimits limits) {
     /** Lets a session run for the user who sent a request, within that user's limits. */
     public static void applyTo(Session session, HttpServletRequest request) {
         new Credentials(request).applyTo(session, of(request));
+        session.checkLoginWith(Credentials.recheckOf(request));
     }
 
     /** Describes who sent a request, and from where, for the log. */

@@ -170,6 +170,7 @@ final class FrameSession implements UpgradedConnection.Handler {
     /** Checks the login, which may have changed since the last frame, and that the node can take new work. */
     private void admit(ClientStream opened) {
         credentials.applyTo(opened.session, credentials.admit(endpoint.login, UserRole.READ));
+        opened.session.checkLoginWith(credentials.recheck(endpoint.login, UserRole.READ));
         if (!opened.isInTransaction()) {
             endpoint.clients.checkCapacity();
         }

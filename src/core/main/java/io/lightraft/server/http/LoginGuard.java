@@ -35,7 +35,9 @@ final class LoginGuard {
     boolean admits(HttpServletRequest request, HttpServletResponse response, UserRole needed) throws IOException {
         if (needed != UserRole.ANYBODY) {
             try {
-                User user = new Credentials(request).admit(login, needed);
+                Credentials credentials = new Credentials(request);
+                User user = credentials.admit(login, needed);
+                credentials.rememberRecheck(request, login, needed);
                 if (user != null) {
                     user.remember(request);
                 }

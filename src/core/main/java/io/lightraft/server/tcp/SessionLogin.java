@@ -29,6 +29,7 @@ final class SessionLogin {
         this.session = session;
         this.address = address;
         session.usedBy(() -> User.describe(user, address));
+        session.checkLoginWith(() -> !isMissing());
     }
 
     /** Whether the client has to log in before anything runs. Also true if its earlier login is no longer valid. */

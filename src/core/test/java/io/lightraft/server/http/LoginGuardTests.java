@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.web.HttpRequestHandler;
@@ -115,6 +117,26 @@ class LoginGuardTests extends HttpApiTestBase {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /db/query?level=strong | ["SELECT text FROM note"]
+            /db/request            | ["UPDATE note SET text = text RETURNING text"]
+            /v2/pipeline           | {"requests":[{"type":"execute","stmt":{"sql":"DELETE FROM note RETURNING text"}}]}
+            """)
+    void showsNoRowsToAUserWhoIsRemovedWhileTheRequestWaits(String target, String body) throws IOException {
+        execute("[\"CREATE TABLE note(text)\", \"INSERT INTO note VALUES('secret')\"]");
+        users.save("ann", UserRole.WRITE, PASSWORD, TIMEOUT);
+        node.onProposal = () -> {
+            node.onProposal = () -> {};
+            users.remove("ann", TIMEOUT);
+        };
+
+        RawHttp.Reply reply =
+                new RawHttp(listener.port()).send("POST " + target + " HTTP/1.1", basic("ann", PASSWORD), body);
+
+        assertThat(reply.body()).contains("the login is no longer valid").doesNotContain("secret");
     }
 
     @Test

@@ -83,6 +83,9 @@ public final class TransactionServer implements FileUser, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(TransactionServer.class);
 
+    private static final TransactionReply NOT_ADMITTED =
+            TransactionReply.of(Status.GONE, "its node lacks a change of the users or views");
+
     private static final long POLL_MILLIS = 50;
     private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
 
@@ -283,7 +286,18 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             return closeForSession(request.transaction());
         }
         ServedTransaction served = find(request.transaction());
-        return served != null ? answer(served, request) : begin(origin, request);
+        TransactionReply reply = served != null ? answer(served, request) : begin(origin, request);
+        // The query may have waited for the removal of its user. Only a result in pages runs it a second time.
+        if (request.sequence() <= 2 && !reply.results().isEmpty() && !isAdmitted(request)) {
+            closeForSession(request.transaction());
+            return NOT_ADMITTED;
+        }
+        return reply;
+    }
+
+    private boolean isAdmitted(TransactionRequest request) {
+        String admittedBy = request.options().admittedBy();
+        return admittedBy.isEmpty() || admittedBy.equals(admission.current());
     }
 
     /** Answers NOT_LEADER if the transaction has given no reason to keep its statement from the next leader. */
@@ -307,9 +321,8 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         if (!replicator.leadership().isLeader()) {
             return TransactionReply.of(Status.NOT_LEADER, "");
         }
-        String admittedBy = request.options().admittedBy();
-        if (!admittedBy.isEmpty() && !admittedBy.equals(admission.current())) {
-            return TransactionReply.of(Status.GONE, "its node lacks a change of the users or views");
+        if (!isAdmitted(request)) {
+            return NOT_ADMITTED;
         }
         int replacedBefore = replacedFiles.get();
         TransactionReply reply = openAndAnswer(origin, request);

@@ -99,7 +99,7 @@ public record TransactionRequest(
      *
      * @param client who uses the session, for operators; empty after the first request
      * @param nesting whether another transaction of its client may be waiting for it
-     * @param admittedBy unless it is empty, the transaction begins only if the leader has the same logins and views
+     * @param admittedBy unless it is empty, the query is answered only if the leader has the same logins and views
      */
     public record Options(
             boolean concurrent,
