@@ -1538,4 +1538,5 @@ components:
         foreignKeys: { type: [integer, boolean] }
         changeKeepMs: { type: integer, format: int64 }
         changeBytes: { type: integer, format: int64 }
+        autoAnalyze: { type: [integer, boolean], description: "Whether the leader keeps the planner's statistics current." }
         readLeases: { type: string, enum: [none, leader, all], description: "Which nodes may hold a read lease." }

@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,11 @@ public final class ClusterCommands {
 
     /** The first version of the rules in which a command can be sent in parts. */
     private static final int RULES_WITH_PARTS = 2;
+
+    /** The setting that switches automatic statistics. No entry depends on it, so it is kept in the registry. */
+    public static final String AUTO_ANALYZE = "autoAnalyze";
+
+    private static final String AUTO_ANALYZE_OFF = "off/" + AUTO_ANALYZE;
 
     private final Replicator<List<StatementResult>> replicator;
     private final ReaderPool readers;
@@ -66,7 +72,13 @@ public final class ClusterCommands {
      * steps}, {@code statementBytes} and others. {@code foreignKeys} is 0 or 1.
      */
     public Map<String, Long> settings() {
-        return readers.limits().settingsByName();
+        Map<String, Long> settings = new LinkedHashMap<>(readers.limits().settingsByName());
+        settings.put(AUTO_ANALYZE, analyzesAutomatically() ? 1L : 0L);
+        return settings;
+    }
+
+    boolean analyzesAutomatically() {
+        return !readers.registry().containsKey(AUTO_ANALYZE_OFF);
     }
 
     /**
@@ -76,8 +88,19 @@ public final class ClusterCommands {
      */
     public void changeSettings(Map<String, Long> changes, Duration timeout) {
         checkTrusted();
-        changes.forEach(readers.limits()::check);
-        propose(new Command.ChangeSettings(changes), Deadline.in(timeout));
+        Map<String, Long> limits = new LinkedHashMap<>(changes);
+        Long autoAnalyze = limits.remove(AUTO_ANALYZE);
+        limits.forEach(readers.limits()::check);
+        if (autoAnalyze != null && autoAnalyze != 0 && autoAnalyze != 1) {
+            throw new ReplicaException.Rejected(
+                    AUTO_ANALYZE + " must be 0 or 1, but is " + autoAnalyze + ". Nothing was changed.");
+        }
+        if (!limits.isEmpty()) {
+            propose(new Command.ChangeSettings(limits), Deadline.in(timeout));
+        }
+        if (autoAnalyze != null) {
+            register(AUTO_ANALYZE_OFF, autoAnalyze == 0 ? "1" : null, timeout);
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.lightraft.sql;
 
+import io.lightraft.common.Disks;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
@@ -17,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -89,6 +91,14 @@ public final class ReaderPool implements FileUser, AutoCloseable {
     /** How many reads may run at once. */
     int size() {
         return size;
+    }
+
+    long freeDiskBytes() {
+        return Disks.freeBytesBeside(machine.file());
+    }
+
+    Map<String, String> registry() {
+        return machine.registry();
     }
 
     long appliedIndex() {

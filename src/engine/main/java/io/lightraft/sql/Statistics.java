@@ -2,9 +2,13 @@ package io.lightraft.sql;
 
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.IndexStatistics.Sample;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.SqliteConnections;
@@ -15,12 +19,16 @@ import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
-import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +46,7 @@ final class Statistics {
     /** By how much a table must have grown or shrunk since its last ANALYZE; the same as in SQLite. */
     private static final int FACTOR = 10;
 
-    /** Up to this size SQLite's own ANALYZE is quick. Unlike a {@link TableMeasurer}, it also samples the indexes' keys. */
+    /** Up to this size ANALYZE is so quick that other writes may wait for it. */
     private static final long MAX_BYTES_FOR_SQLITE = 32 << 20;
 
     /** Until a table is this large, plans matter little, and no statistics appear in a database unasked. */
@@ -57,8 +65,13 @@ final class Statistics {
 
     /** Lists the analyzed tables, with their number of rows then, and of analyzed indexes that cover all rows. */
     private static final String ANALYZED = """
-            SELECT s.tbl, max(CAST(s.stat AS INTEGER)), count(s.idx) FILTER (WHERE i.partial IS NOT 1)
+            SELECT s.tbl,
+              ifnull(max(CAST(s.stat AS INTEGER)) FILTER (WHERE NOT i.partial), max(CAST(s.stat AS INTEGER))),
+              count(s.idx) FILTER (WHERE i.partial IS NOT 1)
             FROM sqlite_stat1 s LEFT JOIN pragma_index_list(s.tbl) i ON i.name = s.idx GROUP BY s.tbl""";
+
+    /** Changes no table's statistics. It creates SQLite's tables for them, and makes all connections read those again. */
+    private static final Command RELOAD = new Command.SetStatistics("_lightraft_state", List.of());
 
     /** @param indexes the number of those that cover all rows */
     private record TableSize(long rows, long indexes) {
@@ -79,6 +92,9 @@ final class Statistics {
     private final Reads reads;
     private final ReaderPool readers;
     private final ClusterCommands commands;
+
+    /** The rows without samples that each table had when it was last measured in the background. */
+    private final Map<String, List<IndexStatistics>> examined = new ConcurrentHashMap<>();
 
     Statistics(SqlEngine engine, Reads reads, ReaderPool readers, ClusterCommands commands) {
         this.engine = engine;
@@ -103,23 +119,100 @@ final class Statistics {
         }
     }
 
-    /** Like {@link #update}, for the leader itself. It delays no write, and leaves a small database alone. */
+    /** Like {@link #update}, for the leader itself. It leaves a small database alone, and the rows of an operator. */
     void updateInBackground() throws IOException {
+        if (!commands.analyzesAutomatically()) {
+            return;
+        }
         Session session = new Session();
         Map<String, TableSize> sizes = sizes(session, LOCAL);
         if (sizes.values().stream().allMatch(size -> size.rows < MIN_ROWS_FOR_BACKGROUND)) {
             return;
         }
-        for (String name : outdated(session, LOCAL, sizes)) {
+        List<String> outdated = outdated(session, LOCAL, sizes);
+        for (String name : sizes.keySet()) {
             SchemaObject table = readers.analyzer().schema().catalog().find(name);
             try {
                 if (table != null && table.isStoredTable()) {
-                    measure(session, LOCAL, table);
+                    updateInBackground(session, table, outdated.contains(name));
                 }
             } catch (SqlFailure e) { // the other tables may do better
                 log.warn("Can't update the statistics of the table {}: {}", name, e.getMessage());
             }
         }
+    }
+
+    private void updateInBackground(Session session, SchemaObject table, boolean isOutdated) throws IOException {
+        List<IndexStatistics> stored = stored(session, table);
+        List<IndexStatistics> ofKeys =
+                stored.stream().filter(row -> !row.needsNoSamples()).toList();
+        boolean isMeasured = ofKeys.stream().allMatch(IndexStatistics::followsFromSamples);
+        boolean lacksSamples =
+                !isMeasured && ofKeys.stream().allMatch(row -> row.samples().isEmpty());
+        boolean isDue = isMeasured ? isOutdated : lacksSamples && !stored.equals(examined.get(table.name()));
+        if (!isDue) {
+            return;
+        }
+        List<IndexStatistics> measured = new TableMeasurer(readers, reads.call(session, LOCAL)).measure(table);
+        Optional<List<IndexStatistics>> updated = isMeasured ? Optional.of(measured) : withSamples(ofKeys, measured);
+        if (updated.isPresent() && stored.equals(stored(session, table))) {
+            store(LOCAL, Map.of(table.name(), withTableRow(updated.get(), stored)));
+        }
+        examined.put(table.name(), stored);
+    }
+
+    /**
+     * Rows without samples come from a dump, from an earlier release, or from an operator, so they stay as they are. They
+     * get samples if they are about right, as averages alone can give worse plans than no statistics.
+     */
+    private static Optional<List<IndexStatistics>> withSamples(
+            List<IndexStatistics> stored, List<IndexStatistics> measured) {
+        List<IndexStatistics> all = new ArrayList<>();
+        for (IndexStatistics fresh : measured) {
+            IndexStatistics kept =
+                    stored.stream().filter(fresh::isOfSameIndexAs).findAny().orElse(fresh);
+            if (!kept.resembles(fresh)) {
+                return Optional.empty();
+            }
+            all.add(new IndexStatistics(kept.index(), kept.stat(), fresh.samples()));
+        }
+        stored.stream()
+                .filter(row -> measured.stream().noneMatch(row::isOfSameIndexAs))
+                .forEach(all::add);
+        return Optional.of(all);
+    }
+
+    /** Keeps a row for the table itself, which may be an operator's. It comes first, as the last row that SQLite reads wins. */
+    private static List<IndexStatistics> withTableRow(List<IndexStatistics> updated, List<IndexStatistics> stored) {
+        Stream<IndexStatistics> kept = stored.stream()
+                .filter(row -> row.index() == null && updated.stream().noneMatch(row::isOfSameIndexAs));
+        return Stream.concat(kept, updated.stream()).toList();
+    }
+
+    private List<IndexStatistics> stored(Session session, SchemaObject table) throws IOException {
+        SchemaCatalog catalog = readers.analyzer().schema().catalog();
+        if (catalog.find("sqlite_stat1") == null) {
+            return List.of();
+        }
+        String ofTable = " WHERE tbl = ? COLLATE NOCASE ORDER BY rowid";
+        List<List<@Nullable Object>> samples = catalog.find("sqlite_stat4") == null
+                ? List.of()
+                : query(
+                        session,
+                        LOCAL,
+                        "SELECT neq, nlt, ndlt, hex(sample), idx FROM sqlite_stat4" + ofTable,
+                        table.name());
+        List<IndexStatistics> all = new ArrayList<>();
+        for (List<@Nullable Object> row :
+                query(session, LOCAL, "SELECT idx, stat FROM sqlite_stat1" + ofTable, table.name())) {
+            String index = Objects.toString(row.get(0), null);
+            List<Sample> own = samples.stream()
+                    .filter(sample -> String.valueOf(sample.get(4)).equalsIgnoreCase(index))
+                    .map(Sample::of)
+                    .toList();
+            all.add(new IndexStatistics(index, String.valueOf(row.get(1)), own));
+        }
+        return all;
     }
 
     /** Runs a client's ANALYZE without delaying writes. Returns empty if it is left to SQLite, as an ordinary write. */
@@ -135,12 +228,18 @@ final class Statistics {
             if (tables.isEmpty()) {
                 return Optional.empty();
             }
+            Map<String, List<IndexStatistics>> measured = new LinkedHashMap<>();
             for (SchemaObject table : tables) {
-                measure(session, call.options(), table);
+                measured.put(table.name(), new TableMeasurer(readers, call).measure(table));
             }
+            store(call.options(), measured);
             return Optional.of(new StatementResult.Changed(0, session.lastInsertRowid()));
         } catch (SqlFailure e) {
-            return Optional.of(new StatementResult.Failed(e.code(), String.valueOf(e.getMessage())));
+            // SQLite's own needs no copy of the keys, and no sample in a statement.
+            boolean lacksRoom = e.code() == SqlErrors.FULL || e.code() == SqlErrors.TOO_BIG;
+            return lacksRoom
+                    ? Optional.empty()
+                    : Optional.of(new StatementResult.Failed(e.code(), String.valueOf(e.getMessage())));
         }
     }
 
@@ -163,22 +262,49 @@ final class Statistics {
                 .toList();
     }
 
-    private void measure(Session session, ReadOptions options, SchemaObject table) throws IOException {
-        TableMeasurer measurer = new TableMeasurer((sql, values) -> {
-            try {
-                return query(session, options, sql, values);
-            } catch (IOException e) {
-                throw new SQLException(e);
+    /** Replaces the statistics of tables, each with an ordinary write. */
+    private void store(ReadOptions options, Map<String, List<IndexStatistics>> byTable) throws IOException {
+        commands.propose(RELOAD, Deadline.in(options.timeout()));
+        for (Map.Entry<String, List<IndexStatistics>> table : byTable.entrySet()) {
+            Session session = new Session();
+            Collector results = new Collector(session);
+            List<Statement> writes = replacing(table.getKey(), table.getValue());
+            engine.execute(session, writes, new WriteOptions(/* atomic= */ true, options.timeout()), results);
+            StatementResult.Failed failure = HeavyWrites.lastFailure(results.results());
+            if (failure != null) {
+                throw new SqlFailure(failure.code(), failure.message());
             }
-        });
-        try {
-            List<StatementResult> results = commands.propose(measurer.measure(table), Deadline.in(options.timeout()));
-            if (results.get(0) instanceof StatementResult.Failed failed) {
-                throw new SqlFailure(failed.code(), failed.message());
-            }
-        } catch (SQLException e) {
-            throw new IOException("can't measure the table " + table.name(), e);
         }
+        commands.propose(RELOAD, Deadline.in(options.timeout()));
+    }
+
+    /** Leaves out what was dropped since it was measured. */
+    private List<Statement> replacing(String table, List<IndexStatistics> rows) {
+        SchemaCatalog catalog = readers.analyzer().schema().catalog();
+        List<Statement> writes = new ArrayList<>();
+        writes.add(statement("DELETE FROM sqlite_stat1 WHERE tbl = ? COLLATE NOCASE", table));
+        writes.add(statement("DELETE FROM sqlite_stat4 WHERE tbl = ? COLLATE NOCASE", table));
+        for (IndexStatistics row : rows) {
+            if (catalog.find(Objects.requireNonNullElse(row.index(), table)) == null) {
+                continue;
+            }
+            writes.add(statement("INSERT INTO sqlite_stat1 VALUES(?, ?, ?)", table, row.index(), row.stat()));
+            for (Sample sample : row.samples()) {
+                writes.add(statement(
+                        "INSERT INTO sqlite_stat4 VALUES(?, ?, ?, ?, ?, unhex(?))",
+                        table,
+                        row.index(),
+                        sample.equal(),
+                        sample.before(),
+                        sample.distinctBefore(),
+                        sample.keyInHex()));
+            }
+        }
+        return writes;
+    }
+
+    private static Statement statement(String sql, @Nullable Object... values) {
+        return new Statement(sql, Arrays.asList(values), Map.of());
     }
 
     /** Returns the size of each table that has indexes. */

@@ -1,88 +1,158 @@
 package io.lightraft.sql;
 
-import io.lightraft.sql.command.Command.SetStatistics;
-import io.lightraft.sql.command.Command.SetStatistics.Row;
+import io.lightraft.node.api.Deadline;
+import io.lightraft.sql.IndexStatistics.Sample;
+import io.lightraft.sql.api.SqlFailure;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.Queries;
+import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.schema.HelperIndex;
+import io.lightraft.sql.schema.IndexColumn;
 import io.lightraft.sql.schema.IndexDefinition;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.TableDefinition;
 import io.lightraft.sql.schema.UnfinishedIndex;
-import io.lightraft.sql.schema.UniqueIndex.Term;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes with queries what ANALYZE would store in {@code sqlite_stat1}, so that no write waits for it. SQLite's own
- * shortcut, {@code analysis_limit}, estimates from the shape of a b-tree, which differs between nodes.
+ * Gets a table's statistics from SQLite's own ANALYZE, without the write lock that it needs in the database. So a reader
+ * copies the keys of each index to a temporary table, and analyzes that. SQLite's shortcut, {@code analysis_limit}, takes
+ * no samples, and its averages alone hide a rare value among frequent ones.
+ *
+ * @param call has the time limit for each index
  */
-final class TableMeasurer {
+record TableMeasurer(ReaderPool readers, RequestContext call) {
 
-    private final SchemaReader.Source queries;
-    private final SchemaReader schema;
+    private static final String KEYS = SqlText.RESERVED_PREFIX + "_keys";
+    private static final int PAGE_BYTES = 4096;
 
-    TableMeasurer(SchemaReader.Source queries) {
-        this.queries = queries;
-        schema = new SchemaReader(queries);
+    private interface Query<T> {
+        T on(Connection reader) throws SQLException;
     }
 
-    SetStatistics measure(SchemaObject table) throws SQLException {
-        String from = " FROM main." + Token.quoted(table.name());
-        long tableRows = count(from);
-        List<Row> rows = new ArrayList<>();
-        if (tableRows == 0) {
-            return new SetStatistics(table.name(), rows);
-        }
-        List<IndexDefinition> indexes = schema.indexes(table.name());
-        boolean hasRowid = schema.table(table).hasRowid();
-        for (IndexDefinition index : indexes) {
-            if (isPartOfBuild(schema.find(index.name()))) {
-                continue; // no plan uses it
-            }
-            String covered = index.where() == null ? from : from + " WHERE " + index.where();
-            long entries = index.where() == null ? tableRows : count(covered);
-            String name = index.primary() && !hasRowid ? table.name() : index.name();
-            rows.add(new Row(name, stat(index, covered, entries)));
-        }
+    /** @throws SqlFailure if the time or the disk space is not enough */
+    List<IndexStatistics> measure(SchemaObject table) throws IOException {
+        List<IndexDefinition> indexes = read(reader -> SchemaReader.of(reader).indexes(table.name()));
+        List<IndexStatistics> all = new ArrayList<>();
         if (indexes.stream().allMatch(index -> index.where() != null)) {
-            rows.add(new Row(null, Long.toString(tableRows)));
+            String count = "SELECT count(*) FROM main." + Token.quoted(table.name()) + " HAVING count(*) > 0";
+            all.addAll(read(reader ->
+                    Queries.list(reader, count, row -> new IndexStatistics(null, row.getString(1), List.of()))));
         }
-        return new SetStatistics(table.name(), rows);
+        for (IndexDefinition index : indexes) {
+            all.addAll(read(reader -> measure(reader, table, index.name())));
+        }
+        return all;
+    }
+
+    /** The end of the reader's snapshot also removes its temporary tables. */
+    private <T> T read(Query<T> query) throws IOException {
+        Deadline wait = Deadline.in(call.options().timeout());
+        return readers.read(new RequestContext(call.session(), call.options(), wait, call.work()), reader -> {
+            try {
+                return query.on(reader.connection);
+            } catch (SQLException e) {
+                throw new SqlFailure(SqlErrors.code(e), SqlErrors.message(e));
+            }
+        });
+    }
+
+    /** Returns no row for an empty index, nor for one that no plan uses. */
+    private List<IndexStatistics> measure(Connection reader, SchemaObject table, String name) throws SQLException {
+        SchemaReader schema = SchemaReader.of(reader);
+        IndexDefinition index = schema.indexes(table.name()).stream()
+                .filter(current -> current.name().equals(name))
+                .findAny()
+                .orElse(null);
+        if (index == null || isPartOfBuild(schema.find(name))) {
+            return List.of();
+        }
+        TableDefinition definition = schema.table(table);
+        boolean isTable = index.primary() && !definition.hasRowid();
+        List<IndexColumn> columns = schema.indexColumns(name).stream()
+                .filter(column -> column.key() || !isTable)
+                .toList();
+        List<String> values = new ArrayList<>();
+        for (IndexColumn column : columns) {
+            if (column.key()) {
+                values.add(index.terms().get(values.size()).sql());
+            } else if (column.isColumn()) {
+                values.add(
+                        Token.quoted(definition.columns().get(column.position()).name()));
+            } else {
+                values.add(Objects.requireNonNullElse(schema.rowidName(table), "NULL"));
+            }
+        }
+        copyKeys(reader, table, index, columns, values);
+        SqliteConnections.execute(reader, "ANALYZE temp." + KEYS);
+
+        // The copy has a rowid of its own, and so one more column than the index.
+        List<Sample> samples = Queries.list(
+                reader,
+                "SELECT neq, nlt, ndlt, hex(sample) FROM temp.sqlite_stat4 ORDER BY rowid",
+                row -> new Sample(
+                        first(columns.size(), row.getString(1)),
+                        first(columns.size(), row.getString(2)),
+                        first(columns.size(), row.getString(3)),
+                        row.getString(4)));
+        return Queries.list(
+                reader,
+                "SELECT stat FROM temp.sqlite_stat1 WHERE idx NOTNULL",
+                row -> new IndexStatistics(
+                        isTable ? table.name() : name, first(1 + index.terms().size(), row.getString(1)), samples));
+    }
+
+    /** Copies them in the index's order, so that nothing is sorted, and each page is written once. */
+    private void copyKeys(
+            Connection reader,
+            SchemaObject table,
+            IndexDefinition index,
+            List<IndexColumn> columns,
+            List<String> values)
+            throws SQLException {
+        StringJoiner names = new StringJoiner(", ");
+        StringJoiner terms = new StringJoiner(", ");
+        StringJoiner order = new StringJoiner(", ");
+        for (int i = 1; i <= columns.size(); i++) {
+            IndexColumn column = columns.get(i - 1);
+            String sorting = " COLLATE " + Token.quoted(column.collation()) + (column.descending() ? " DESC" : "");
+            names.add("k" + i);
+            terms.add("k" + i + sorting);
+            if (column.key()) {
+                order.add(i + sorting);
+            }
+        }
+        boolean isPartial = index.where() != null;
+        for (String sql : List.of(
+                "PRAGMA temp.max_page_count = " + Math.min(readers.freeDiskBytes() / 2 / PAGE_BYTES, Integer.MAX_VALUE),
+                "CREATE TEMP TABLE " + KEYS + "(" + names + ")",
+                "CREATE INDEX temp." + KEYS + "_index ON " + KEYS + "(" + terms + ")" + (isPartial ? " WHERE 1" : ""),
+                "INSERT INTO temp." + KEYS + " SELECT " + String.join(", ", values) + " FROM main."
+                        + Token.quoted(table.name()) + (isPartial ? " WHERE " + index.where() : "") + " ORDER BY "
+                        + order)) {
+            SqliteConnections.execute(reader, sql);
+        }
+    }
+
+    private static String first(int count, String numbers) {
+        return Arrays.stream(numbers.split(" ", -1)).limit(count).collect(Collectors.joining(" "));
     }
 
     private static boolean isPartOfBuild(@Nullable SchemaObject index) {
         return index != null
                 && (UnfinishedIndex.of(index).isPresent()
                         || HelperIndex.of(index).isPresent());
-    }
-
-    /** Returns the number of entries, and how many of them share the first term, the first two, and so on. */
-    private String stat(IndexDefinition index, String covered, long entries) throws SQLException {
-        StringJoiner stat = new StringJoiner(" ").add(Long.toString(entries));
-        StringJoiner prefix = new StringJoiner(", ");
-        long distinct = 0;
-        for (Term term : index.terms()) {
-            prefix.add("(" + term.sql() + ") COLLATE " + Token.quoted(term.collation()));
-            if (distinct < entries) { // otherwise they all differ already
-                distinct = count(" FROM (SELECT DISTINCT " + prefix + covered + ")");
-            }
-            stat.add(Long.toString(entriesPerKey(entries, Math.max(1, distinct))));
-        }
-        return stat.toString();
-    }
-
-    /** Rounds up, as SQLite does, except for keys that are nearly all unique. */
-    private static long entriesPerKey(long entries, long distinct) {
-        boolean isNearlyUnique = entries > 0 && entries * 10 <= distinct * 11;
-        return isNearlyUnique ? 1 : (entries + distinct - 1) / distinct;
-    }
-
-    private long count(String from) throws SQLException {
-        return (Long) Objects.requireNonNull(
-                queries.rows("SELECT count(*)" + from).get(0).get(0));
     }
 }

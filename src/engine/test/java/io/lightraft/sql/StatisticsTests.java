@@ -2,19 +2,24 @@ package io.lightraft.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StatisticsTests {
 
@@ -137,6 +142,99 @@ class StatisticsTests {
         run("INSERT INTO empty VALUES(1), (2)");
         node.database.upkeep().updateStatistics();
         assertThat(statistics()).contains("sqlite_autoindex_empty_1: 2 1");
+    }
+
+    private static final String POLL =
+            "EXPLAIN QUERY PLAN SELECT * FROM task WHERE state IN (1, 2) ORDER BY id LIMIT 5";
+    private static final String OF_TASKS =
+            "SELECT group_concat(idx || ': ' || stat) FROM sqlite_stat1 WHERE tbl = 'task'";
+
+    /** Nearly all tasks have the state 0. */
+    private void createTasks() throws IOException {
+        run(FILL.formatted(100_000));
+        run("CREATE TABLE task(id INTEGER PRIMARY KEY, state, body); CREATE INDEX of_state ON task(state)");
+        run("INSERT INTO task SELECT rowid, rowid <= 4, '' FROM \"a t\" LIMIT 5000");
+    }
+
+    @Test
+    @Tag("thorough")
+    void theLeadersStatisticsKeepAnIndexForARareValueAndNotForAFrequentOne() throws IOException {
+        createTasks();
+        run("CREATE INDEX of_body ON task(body)");
+        String frequent = "EXPLAIN QUERY PLAN SELECT * FROM task WHERE state = 1 AND body = ''";
+
+        node.database.upkeep().updateStatistics();
+
+        assertThat(run(OF_TASKS)).contains("of_state: 5000 2500");
+        assertThat(run(POLL)).contains("of_state");
+        assertThat(run(frequent)).contains("of_state");
+        assertThat(run(POLL.replace("(1, 2)", "(0, 1)"))).contains("SCAN task");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ANALYZE sqlite_schema; INSERT INTO sqlite_stat1 VALUES('task', 'of_state', '10 1')",
+                "ANALYZE sqlite_schema; INSERT INTO sqlite_stat1 VALUES('TASK', 'of_state', '5000 2')",
+                "ANALYZE sqlite_schema; INSERT INTO sqlite_stat1 VALUES('task', 'of_state', '4000 2000')",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = '9000000 2500'",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = '5000 2499'",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = stat || ' unordered'"
+            })
+    @Tag("thorough")
+    void theLeaderLeavesAnOperatorsRowsAlone(String edit) throws IOException {
+        createTasks();
+        run(edit);
+        String own = "SELECT stat FROM sqlite_stat1 WHERE idx = 'of_state'";
+        String edited = run(own);
+
+        node.database.upkeep().updateStatistics();
+        run("DELETE FROM task WHERE id > 20");
+        node.database.upkeep().updateStatistics();
+
+        assertThat(run(own)).isEqualTo(edited);
+    }
+
+    @Test
+    @Tag("thorough")
+    void theLeaderUpdatesWhatAnalyzeHasWrittenOnceItIsOutdated() throws IOException {
+        createTasks();
+        run("ANALYZE task; DELETE FROM task WHERE id > 20");
+
+        node.database.upkeep().updateStatistics();
+
+        assertThat(run(OF_TASKS)).contains("of_state: 20 10");
+    }
+
+    @Test
+    @Tag("thorough")
+    void averagesOfAnEarlierReleaseGetSamples() throws IOException {
+        createTasks();
+        Command averages =
+                new Command.SetStatistics("task", List.of(new Command.SetStatistics.Row("of_state", "4900 2450")));
+        node.database.commands().propose(averages, Deadline.in(Duration.ofSeconds(30)));
+        assertThat(run(POLL)).contains("SCAN task");
+
+        node.database.upkeep().updateStatistics();
+
+        assertThat(run(POLL)).contains("of_state");
+        assertThat(run(OF_TASKS)).contains("of_state: 4900 2450");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aSettingSwitchesTheLeadersStatisticsOffAndOn() throws IOException {
+        createTasks();
+        ClusterCommands commands = node.database.commands();
+
+        commands.changeSettings(Map.of("autoAnalyze", 0L), Duration.ofSeconds(30));
+        node.database.upkeep().updateStatistics();
+        assertThat(commands.settings()).containsEntry("autoAnalyze", 0L);
+        assertThat(statistics()).contains("no such table");
+
+        commands.changeSettings(Map.of("autoAnalyze", 1L), Duration.ofSeconds(30));
+        node.database.upkeep().updateStatistics();
+        assertThat(statistics()).contains("of_state");
     }
 
     @Test

@@ -80,6 +80,7 @@ class TransactionsEndpointTests {
             connection.setAutoCommit(true);
             assertConsumersAreShownAndRemoved(endpoint, statement, meters);
             assertReadLeasesAreShownAndChanged(endpoint, meters);
+            assertAutomaticStatisticsAreSwitched(endpoint);
             assertTheOperatorsToolsAnswer(endpoint);
         }
     }
@@ -107,6 +108,12 @@ class TransactionsEndpointTests {
         assertThat(post(endpoint, "leases", "{\"readLeases\":\"some\"}").body()).contains("none, leader or all");
         assertThat(post(endpoint, "leases", "{\"readLeases\":\"none\"}").body()).contains("\"readLeases\":\"none\"");
         await().until(() -> meters.get("lightraft.read.lease.held").gauge().value() == 0);
+    }
+
+    private void assertAutomaticStatisticsAreSwitched(URI endpoint) throws Exception {
+        assertThat(post(endpoint, "statistics", "{}").statusCode()).isEqualTo(400);
+        assertThat(post(endpoint, "statistics", "{\"autoAnalyze\":false}").body())
+                .contains("\"autoAnalyze\":false");
     }
 
     private void assertConsumersAreShownAndRemoved(URI endpoint, Statement statement, MeterRegistry meters)

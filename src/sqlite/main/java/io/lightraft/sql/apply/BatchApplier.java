@@ -292,9 +292,16 @@ final class BatchApplier {
             hashes.hashContent(); // the nodes may have computed differently until now
         }
         boolean othersSeeNewSchema = changedSchema && !hasKeptVersion(work, versionBefore);
-        if (changedCluster || othersSeeNewSchema) {
+        if (othersSeeNewSchema && onlyWritesStatistics(work)) {
+            gate.nextCompatibleGeneration();
+        } else if (changedCluster || othersSeeNewSchema) {
             gate.nextGeneration(); // every concurrent transaction that has written conflicts
         }
+    }
+
+    private static boolean onlyWritesStatistics(DecodedEntry work) {
+        return !work.heads().isEmpty()
+                && work.heads().stream().allMatch(head -> head.countsRows() && head.isStatisticsTable());
     }
 
     /** The version stays after TEMP objects, and after CREATE TABLE IF NOT EXISTS for a table that exists. */

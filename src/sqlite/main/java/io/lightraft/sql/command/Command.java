@@ -212,7 +212,7 @@ public sealed interface Command {
     /** Changes nothing. An earlier release announced a large CREATE INDEX with it, so logs and backups may have one. */
     record Prebuild(String sql) implements Command {}
 
-    /** Replaces the planner's statistics of a table by those that one node has measured. */
+    /** Replaces the planner's statistics of a table, without samples, and makes all connections read them again. */
     record SetStatistics(String table, List<Row> rows) implements Command {
 
         /**

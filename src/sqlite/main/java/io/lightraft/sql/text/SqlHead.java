@@ -160,8 +160,11 @@ public record SqlHead(String verb, String word, @Nullable String table, boolean 
 
     /** Whether the statement changes the schema or the query planner's statistics. */
     public boolean changesSchema() {
-        boolean isStatisticsTable = table != null && table.regionMatches(true, 0, STATISTICS, 0, STATISTICS.length());
-        return CHANGES_SCHEMA.contains(verb) || isSchemaTable() || isStatisticsTable;
+        return CHANGES_SCHEMA.contains(verb) || isSchemaTable() || isStatisticsTable();
+    }
+
+    public boolean isStatisticsTable() {
+        return table != null && table.regionMatches(true, 0, STATISTICS, 0, STATISTICS.length());
     }
 
     public boolean isSchemaTable() {

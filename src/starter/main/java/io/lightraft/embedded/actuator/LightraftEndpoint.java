@@ -12,6 +12,7 @@ import io.lightraft.node.api.LeaseMode;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.server.admin.ClusterAdmin;
 import io.lightraft.server.console.ClusterView;
+import io.lightraft.sql.ClusterCommands;
 import io.lightraft.sql.Database;
 import io.lightraft.sql.api.ReadOptions;
 import java.io.IOException;
@@ -50,6 +51,7 @@ import tools.jackson.databind.json.JsonMapper;
  * POST /actuator/lightraft/forget   {"consumer": "mail"}   removes a consumer
  * GET  /actuator/lightraft/leases                 who may hold a read lease
  * POST /actuator/lightraft/leases   {"readLeases": "all"}  changes that
+ * POST /actuator/lightraft/statistics {"autoAnalyze": false}   switches the planner's automatic statistics
  * POST /actuator/lightraft/verify                 compares the content of all nodes
  * POST /actuator/lightraft/trust    {"nodeId": 1}   rebuilds the nodes that differ from it
  * POST /actuator/lightraft/leader   {"nodeId": 1}   transfers leadership
@@ -117,6 +119,7 @@ public final class LightraftEndpoint {
      * @param id the transaction to roll back
      * @param consumer the consumer of changes to remove
      * @param readLeases who may hold a read lease: none, leader or all
+     * @param autoAnalyze whether the leader keeps the planner's statistics current
      * @param timeout how long verify, vacuum or an operation on a node may take, such as {@code 20m}
      */
     @WriteOperation
@@ -128,6 +131,7 @@ public final class LightraftEndpoint {
             @Nullable UUID id,
             @Nullable String consumer,
             @Nullable String readLeases,
+            @Nullable Boolean autoAnalyze,
             @Nullable Duration timeout) {
         Duration time = Objects.requireNonNullElse(timeout, TIMEOUT);
         if (time.isNegative() || time.isZero() || time.compareTo(MAX_TIMEOUT) > 0) {
@@ -155,10 +159,14 @@ public final class LightraftEndpoint {
                 readLeases == null
                         ? refusal(400, "the value is missing. Send {\"readLeases\": \"all\"}")
                         : changeLeases(readLeases);
+            case "statistics" ->
+                autoAnalyze == null
+                        ? refusal(400, "the value is missing. Send {\"autoAnalyze\": false}")
+                        : switchStatistics(autoAnalyze);
             default ->
                 refusal(
                         404,
-                        "unknown operation. Use verify, trust, vacuum, backups, leader, add, remove, skip, allow, rollback, forget or leases.");
+                        "unknown operation. Use verify, trust, vacuum, backups, leader, add, remove, skip, allow, rollback, forget, leases or statistics.");
         });
     }
 
@@ -217,6 +225,11 @@ public final class LightraftEndpoint {
                 .changeSettings(
                         Map.of(LeaseMode.SETTING, LeaseMode.ofLabel(label).number()), TIMEOUT);
         return reply(200, leases(), new Done("leases", null, null));
+    }
+
+    private WebEndpointResponse<?> switchStatistics(boolean on) {
+        part(Database.class).commands().changeSettings(Map.of(ClusterCommands.AUTO_ANALYZE, on ? 1L : 0L), TIMEOUT);
+        return reply(200, Map.of(ClusterCommands.AUTO_ANALYZE, on), new Done("statistics", null, null));
     }
 
     private Map<String, String> leases() {
