@@ -10,6 +10,7 @@ import io.lightraft.sql.command.IndexState;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
+import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.UnfinishedIndex;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 
 /**
  * Runs CREATE INDEX CONCURRENTLY, by proposing its steps one after the other. The state of a build is in the database,
@@ -200,20 +202,24 @@ final class IndexBuilds {
         private StatementResult proposeAfterRest(Step step) {
             pause(rest);
             long began = System.nanoTime();
-            StatementResult result = propose(step);
+            List<StatementResult> results = send(step);
             Duration took = Duration.ofNanos(System.nanoTime() - began);
-            size.adapt(took);
+            long nanosOnRows = LongStream.of(TimedResults.nanosOf(results)).sum();
+            size.adapt(took, Duration.ofNanos(nanosOnRows));
             // Other writes get a third of the time.
             rest = Collections.min(List.of(took.dividedBy(2), StepSize.TIME));
-            return result;
+            return results.get(0);
         }
 
         StatementResult propose(Step step) {
+            return send(step).get(0);
+        }
+
+        private List<StatementResult> send(Step step) {
             if (stopping) {
                 throw stopped();
             }
-            return commands.propose(new Command.BuildIndex(step, sql, size.next()), Deadline.in(patience))
-                    .get(0);
+            return commands.propose(new Command.BuildIndex(step, sql, size.next()), Deadline.in(patience));
         }
     }
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Chooses how much the next step of an index build does, from the times of the steps before. */
 final class StepSize {
 
-    /** How long a step's rows should take. With less, most of the time goes to what every step costs. */
+    /** How long a step's rows should take, unless the rest of the step takes longer. */
     static final Duration TIME = Duration.ofMillis(150);
 
     private static final int MIN_ROWS = 256;
@@ -22,9 +22,6 @@ final class StepSize {
 
     private int rows = MIN_ROWS;
 
-    /** The time of the fastest step. It stands for what any step costs, such as the round trip to other nodes. */
-    private long overheadNanos;
-
     int rows() {
         return rows;
     }
@@ -33,11 +30,15 @@ final class StepSize {
         return new Size(rows, RUNS_PER_MERGE, DROPPED_KEYS_PER_ROW * rows);
     }
 
-    void adapt(Duration lastStep) {
-        long nanos = Math.max(1, lastStep.toNanos());
-        // The smallest step measures it again, or a busy machine would keep the steps small.
-        overheadNanos = rows == MIN_ROWS ? nanos : Math.min(overheadNanos, nanos);
-        long fitting = rows * (TIME.toNanos() + overheadNanos) / nanos;
+    /**
+     * The rest of a step takes as long however few rows it has: the round trip, the commit, and reading the schema again.
+     * On a busy machine that varies too much to be told from the rows by the whole time alone.
+     *
+     * @param onRows the part of the last step that this node has spent on its rows
+     */
+    void adapt(Duration lastStep, Duration onRows) {
+        long allowedNanos = Math.max(TIME.toNanos(), lastStep.minus(onRows).toNanos());
+        double fitting = (double) rows * allowedNanos / Math.max(1, onRows.toNanos());
         int most = Math.min(rows + rows / 2, MAX_ROWS); // a step may be quick because it had little to do
         rows = (int) Math.max(MIN_ROWS, Math.min(fitting, most));
     }

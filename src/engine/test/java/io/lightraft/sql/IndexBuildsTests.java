@@ -3,6 +3,8 @@ package io.lightraft.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lightraft.Seeds;
+import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
@@ -10,6 +12,8 @@ import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.schema.HelperIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -319,19 +324,44 @@ class IndexBuildsTests {
     }
 
     @Test
-    void stepsGrowUntilTheirRowsTakeTheirTimeHoweverFarTheNodesAreApart() {
+    void stepsGrowUntilTheirRowsTakeTheirTimeAndShrinkWhenThoseGetSlower() {
         StepSize size = new StepSize();
         for (int i = 0; i < 100; i++) {
-            size.adapt(Duration.ofMillis(300 + size.rows() / 100));
+            Duration onRows = Duration.ofMillis(size.rows() / 100);
+            size.adapt(onRows.plusMillis(20), onRows);
         }
         assertThat(size.rows()).isBetween(13_500, 16_500);
 
-        size.adapt(Duration.ofSeconds(4));
-        assertThat(size.rows()).isBetween(1_500, 1_900);
+        size.adapt(Duration.ofMillis(1_520), Duration.ofMillis(1_500));
+        assertThat(size.rows()).isBetween(1_350, 1_650);
+    }
 
+    @Test
+    void stepsStayLargeHoweverLongAndUnevenTheirFixedCostIs() {
+        long seed = Seeds.fresh();
+        Random random = new Random(seed);
+        StepSize size = new StepSize();
         for (int i = 0; i < 100; i++) {
-            size.adapt(Duration.ofMillis(600 + size.rows() / 100));
+            Duration onRows = Duration.ofMillis(size.rows() / 100);
+            size.adapt(onRows.plusMillis(50L << random.nextInt(6)), onRows);
+
+            assertThat(i < 12 || size.rows() >= 13_500)
+                    .as("seed %d, step %d", seed, i)
+                    .isTrue();
         }
-        assertThat(size.rows()).as("after every step has become slower").isBetween(13_500, 16_500);
+    }
+
+    @Test
+    void theApplierTellsHowLongAStepsRowsHaveTaken() {
+        interruptABuild();
+
+        List<StatementResult> results = node.database
+                .commands()
+                .propose(
+                        new Command.BuildIndex(
+                                Command.BuildIndex.Step.EXTEND, "CREATE INDEX i ON t(a)", new StepSize().next()),
+                        Deadline.in(ReadOptions.DEFAULT.timeout()));
+
+        assertThat(TimedResults.nanosOf(results)[0]).isPositive();
     }
 }

@@ -36,7 +36,7 @@ final class DecodedEntry {
         if (command != null && hasStatementsInMemory(command)) {
             command.forEachStatement(statement -> add(cache.get(statement.sql()).head()));
         }
-        runNanos = new long[heads.size()];
+        runNanos = new long[command instanceof Command.BuildIndex ? 1 : heads.size()];
     }
 
     private static boolean hasStatementsInMemory(Command command) {
@@ -82,7 +82,7 @@ final class DecodedEntry {
         return lost;
     }
 
-    /** Notes how long an attempt at a statement took. Only those of {@link #heads} are timed. */
+    /** Notes how long an attempt at a statement took. Only those of {@link #heads} are timed, and a step of an index. */
     void ran(int statement, long nanos) {
         if (statement < runNanos.length) {
             runNanos[statement] += nanos;

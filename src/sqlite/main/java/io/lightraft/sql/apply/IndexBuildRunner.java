@@ -67,7 +67,8 @@ final class IndexBuildRunner {
         writer = database.writer();
         executor = database.executor();
         schema = SchemaReader.of(writer.connection());
-        trees = new IndexTrees(writer, executor, new Moment(header.clockMillis(), header.seed()));
+        trees = new IndexTrees(
+                writer, executor, new Moment(header.clockMillis(), header.seed()), nanos -> work.ran(0, nanos));
         this.work = work;
         this.command = command;
         size = command.size();

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
@@ -56,8 +57,11 @@ final class IndexTrees {
     private final SchemaReader schema;
     private final SchemaEditor editor;
     private final Moment moment;
+    private final LongConsumer rowTimer;
 
-    IndexTrees(WriteConnection writer, CommandExecutor executor, Moment moment) {
+    /** @param rowTimer gets the nanoseconds of the work that grows with the number of rows */
+    IndexTrees(WriteConnection writer, CommandExecutor executor, Moment moment, LongConsumer rowTimer) {
+        this.rowTimer = rowTimer;
         this.writer = writer;
         this.executor = executor;
         this.moment = moment;
@@ -97,13 +101,13 @@ final class IndexTrees {
                 + coverage.firstRowid() + " AND " + coverage.lastRowid()
                 + (coverage.own() == null ? "" : " AND (" + coverage.own() + ")");
         long keys = insert(coverage.rowid(), key.expressions(), rows).rowsAffected();
-        execute("CREATE INDEX " + SCRATCH_INDEX + " ON " + SCRATCH_TABLE + "(" + collated(key) + ")");
+        executeOnRows("CREATE INDEX " + SCRATCH_INDEX + " ON " + SCRATCH_TABLE + "(" + collated(key) + ")");
         redefine(SCRATCH_INDEX, name, table, definition.apply(keys));
         dropScratchTable();
     }
 
     void drop(SchemaObject index) throws TransactionLost, SQLException {
-        execute("DROP INDEX main." + Token.quoted(index.name()));
+        executeOnRows("DROP INDEX main." + Token.quoted(index.name()));
     }
 
     /**
@@ -264,10 +268,17 @@ final class IndexTrees {
     private Changed write(String sql) throws TransactionLost, SQLException {
         writer.pauseUpdateListeners(/* paused= */ true);
         try {
-            return (Changed) execute(sql);
+            return (Changed) executeOnRows(sql);
         } finally {
             writer.pauseUpdateListeners(/* paused= */ false);
         }
+    }
+
+    private StatementResult executeOnRows(String sql) throws TransactionLost, SQLException {
+        long startNanos = System.nanoTime();
+        StatementResult result = execute(sql);
+        rowTimer.accept(System.nanoTime() - startNanos);
+        return result;
     }
 
     private StatementResult execute(String sql) throws TransactionLost, SQLException {
