@@ -3,6 +3,7 @@ package io.lightraft.sql;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.analysis.StatementAnalyzer;
+import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.BuildIndex.Step;
 import io.lightraft.sql.command.ErrorCode;
@@ -13,16 +14,24 @@ import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.UnfinishedIndex;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.SchemaText;
+import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -49,41 +58,86 @@ final class IndexBuilds {
             SqlErrors.FULL,
             "disk full on the leader; the unfinished index was dropped. Building it needs space for twice the index");
 
+    private static final Failed MISREAD = new Failed(
+            SqlErrors.REFUSED,
+            "the index has a text in double quotes that its build would take for a column, and was dropped;"
+                    + " create it again, with single quotes");
+
+    /** The names that the queries of a step know besides the table's columns, and that an index's expression doesn't. */
+    private static final Pattern NAMES_OF_STEPS = Pattern.compile("id|k\\d+|rowid|oid|_rowid_");
+
     private final ClusterCommands commands;
+    private final ReaderPool readers;
     private final StatementAnalyzer analyzer;
     private volatile boolean stopping;
 
-    IndexBuilds(ClusterCommands commands, StatementAnalyzer analyzer) {
+    IndexBuilds(ClusterCommands commands, ReaderPool readers) {
         this.commands = commands;
-        this.analyzer = analyzer;
+        this.readers = readers;
+        analyzer = readers.analyzer();
     }
 
     /**
-     * Runs a client's statement to its end.
+     * Runs a client's statement to its end. Returns empty if only a plain CREATE INDEX can build that index.
      *
      * @throws ReplicaException.OutcomeUnknown if this node can't go on. The leader then finishes the build
      */
-    StatementResult run(RequestContext call, ParsedStatement statement) {
+    Optional<StatementResult> run(RequestContext call, ParsedStatement statement) {
         if (!commands.rules().allowsUpkeepBesideWrites()) {
-            return NEEDS_UPGRADE;
+            return Optional.of(NEEDS_UPGRADE);
         }
         Session session = call.session();
         String sql = SchemaText.withoutConcurrently(statement.text().sql()).orElseThrow();
         Duration patience = call.options().timeout();
-        Deadline end = Deadline.in(session.limits().work(call.options().endsWork() ? patience : MAX_TIME));
+        Deadline end = endOfBuild(call);
         AtomicBoolean cancelled = new AtomicBoolean();
         session.setCanceller(() -> cancelled.set(true));
         try {
             StatementResult begun = new Build(sql, patience).propose(Step.BEGIN);
             if (begun instanceof Failed) {
-                return begun;
+                return Optional.of(begun);
             }
             Optional<Failed> failure = IndexState.of(begun) == IndexState.FINISHED
                     ? Optional.empty()
                     : finish(sql, patience, () -> cancelled.get() || end.hasPassed());
-            return failure.isPresent() ? failure.get() : new StatementResult.Changed(0, session.lastInsertRowid());
+            if (failure.isEmpty()) {
+                return Optional.of(new StatementResult.Changed(0, session.lastInsertRowid()));
+            }
+            return failure.get().equals(MISREAD) ? Optional.empty() : Optional.of(failure.get());
         } finally {
             session.setCanceller(null);
+        }
+    }
+
+    private static Deadline endOfBuild(RequestContext call) {
+        ReadOptions options = call.options();
+        return Deadline.in(call.session().limits().work(options.endsWork() ? options.timeout() : MAX_TIME));
+    }
+
+    /**
+     * Whether the steps would compute other keys than SQLite. In {@code body || "id"}, SQLite takes "id" for a text if the
+     * table has no such column, but a step would find one of its own. What a step does is fixed by the rules.
+     */
+    private boolean wouldBeMisread(String sql, Duration patience) {
+        String name = Objects.requireNonNullElse(SqlHead.of(sql).table(), "");
+        try {
+            return readers.read(RequestContext.ofNode(patience, MAX_TIME), reader -> {
+                SchemaReader schema = SchemaReader.of(reader.connection);
+                SchemaObject index = schema.find(name);
+                if (index == null || UnfinishedIndex.of(index).isEmpty()) {
+                    return false;
+                }
+                List<String> columns = schema.columns(index.table()).stream()
+                        .map(column -> AsciiCase.lower(column.name()))
+                        .toList();
+                return schema.index(index.table(), index.name()).terms().stream()
+                        .flatMap(term -> SqlLexer.tokens(term.sql()).stream())
+                        .filter(Token::isName)
+                        .map(token -> AsciiCase.lower(token.text()))
+                        .anyMatch(word -> NAMES_OF_STEPS.matcher(word).matches() && !columns.contains(word));
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -140,6 +194,9 @@ final class IndexBuilds {
         }
 
         Optional<Failed> extendToEnd(BooleanSupplier isCancelled) {
+            if (wouldBeMisread(sql, patience)) {
+                return giveUp(MISREAD);
+            }
             while (!isCancelled.getAsBoolean()) {
                 StatementResult result;
                 try {

@@ -8,6 +8,8 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
 import io.lightraft.sql.text.Isolation;
+import io.lightraft.sql.text.SchemaText;
+import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
 import io.lightraft.sql.text.TransactionControl;
 import io.lightraft.sql.transaction.protocol.TransactionStatus;
@@ -129,7 +131,14 @@ final class StatementRouter {
         } else if (session.isInTransaction() || session.hasKey()) {
             answers.failed(SqlErrors.REFUSED, ParsedStatement.INDEX_BUILD_NOT_ALONE);
         } else {
-            session.deliver(statement, builds.run(call, statement), answers);
+            Optional<StatementResult> result = builds.run(call, statement);
+            if (result.isPresent()) {
+                session.deliver(statement, result.get(), answers);
+            } else {
+                String plain =
+                        SchemaText.withoutConcurrently(statement.text().sql()).orElseThrow();
+                autoCommit(call, Step.of(ParsedStatement.of(SqlText.parse(plain))), answers);
+            }
         }
     }
 
