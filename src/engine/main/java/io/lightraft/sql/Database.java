@@ -104,7 +104,7 @@ public final class Database implements SqlEngine {
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
         Statistics statistics = new Statistics(this, reads, readers, commands);
-        IndexBuilds builds = new IndexBuilds(commands, readers);
+        IndexBuilds builds = new IndexBuilds(commands, reads, readers);
         upkeep = new Upkeep(replicator, readers, commands, builds, statistics);
         router = new StatementRouter(reads, writes, transactions, feed, statistics, builds);
         runner = new PlanRunner(router, reads, checks, drops, log.statementStats());

@@ -13,6 +13,7 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.plan.ParsedStatement;
+import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.schema.UnfinishedIndex;
@@ -21,6 +22,7 @@ import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.Token;
+import io.lightraft.sql.transaction.protocol.TransactionStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -67,12 +69,14 @@ final class IndexBuilds {
     private static final Pattern NAMES_OF_STEPS = Pattern.compile("id|k\\d+|rowid|oid|_rowid_");
 
     private final ClusterCommands commands;
+    private final Reads reads;
     private final ReaderPool readers;
     private final StatementAnalyzer analyzer;
     private volatile boolean stopping;
 
-    IndexBuilds(ClusterCommands commands, ReaderPool readers) {
+    IndexBuilds(ClusterCommands commands, Reads reads, ReaderPool readers) {
         this.commands = commands;
+        this.reads = reads;
         this.readers = readers;
         analyzer = readers.analyzer();
     }
@@ -112,6 +116,50 @@ final class IndexBuilds {
     private static Deadline endOfBuild(RequestContext call) {
         ReadOptions options = call.options();
         return Deadline.in(call.session().limits().work(options.endsWork() ? options.timeout() : MAX_TIME));
+    }
+
+    /**
+     * Waits for the builds of the indexes that statements create IF NOT EXISTS. SQLite would take an unfinished index for
+     * one that exists. The leader refuses such a statement if a build begins after this wait.
+     *
+     * @return the call with which the statements go on
+     * @throws ReplicaException.Busy if the wait was cancelled or has timed out
+     */
+    RequestContext awaitIndexesOf(RequestContext call, List<ParsedStatement> statements) {
+        Session session = call.session();
+        List<String> indexes = statements.stream()
+                .flatMap(statement -> SchemaText.indexUnlessItExists(statement.text()).stream())
+                .toList();
+        // No build advances while the session holds the write lock.
+        if (indexes.isEmpty()
+                || session.transactionStatus() == TransactionStatus.LOCKED
+                || !isBuilding(call, indexes)) {
+            return call;
+        }
+        Deadline end = endOfBuild(call);
+        AtomicBoolean cancelled = new AtomicBoolean();
+        session.setCanceller(() -> cancelled.set(true));
+        try {
+            do {
+                if (stopping) {
+                    throw stopped();
+                } else if (cancelled.get() || end.hasPassed()) {
+                    throw new ReplicaException.Busy("nothing was done: the index is still being built, as PRAGMA"
+                            + " index_builds shows. Try again.");
+                }
+                pause(StepSize.TIME);
+            } while (isBuilding(call, indexes));
+        } finally {
+            session.setCanceller(null);
+        }
+        return call.options().endsWork() ? call : reads.call(session, call.options());
+    }
+
+    private boolean isBuilding(RequestContext call, List<String> indexes) {
+        reads.awaitAllWrites(Deadline.in(call.options().timeout()));
+        SchemaCatalog catalog = analyzer.schema().catalog();
+        return indexes.stream()
+                .anyMatch(name -> UnfinishedIndex.of(catalog.find(name)).isPresent());
     }
 
     /**

@@ -72,7 +72,7 @@ final class StatementRouter {
         switch (step.kind()) {
             case ENTRY -> autoCommit(call, step, answers);
             case SNAPSHOT -> reads.read(call, step, answers);
-            case TRANSACTION -> transactions.within(call, step, answers);
+            case TRANSACTION -> transactions.within(builds.awaitIndexesOf(call, step.statements()), step, answers);
             case ALONE -> run(call, step.statements().get(0), answers);
         }
     }
@@ -102,7 +102,7 @@ final class StatementRouter {
         if (readOnly != null) {
             answers.failed(readOnlyCode(call.session()), READ_ONLY + readOnly);
         } else if (call.session().isInTransaction()) {
-            transactions.within(call, Step.of(statement), answers);
+            transactions.within(builds.awaitIndexesOf(call, List.of(statement)), Step.of(statement), answers);
         } else if (statement.kind() == Kind.TEMPORARY) {
             answers.failed(SqlErrors.REFUSED, TEMPORARY_OUTSIDE_TRANSACTION);
         } else {
@@ -119,7 +119,7 @@ final class StatementRouter {
         if (result.isPresent()) {
             call.session().deliver(first, result.get(), answers);
         } else {
-            writes.write(call, step, answers);
+            writes.write(builds.awaitIndexesOf(call, step.statements()), step, answers);
         }
     }
 

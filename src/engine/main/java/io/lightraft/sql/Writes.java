@@ -10,6 +10,9 @@ import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.StatementPlan;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.schema.UnfinishedIndex;
+import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -94,7 +97,7 @@ final class Writes {
         boolean maySkipEntry = step.key() == null && step.statements().size() == 1;
         String sql = step.statements().get(0).text().sql();
         boolean wasJustTooHeavy = maySkipEntry && recentlyHeavy.contains(sql);
-        if (!wasJustTooHeavy) {
+        if (!wasJustTooHeavy && step.statements().stream().noneMatch(this::mayMeetIndexBuild)) {
             List<StatementResult> results = commands.propose(write, call.deadline(), applyTime(call, step));
             WriteOutcome outcome = WriteOutcome.of(call.session().meter().ran(results));
             if (!(outcome instanceof WriteOutcome.TooHeavy)) {
@@ -110,6 +113,16 @@ final class Writes {
                 && commands.rules().hasSchemaLocks()
                 && Rehearsal.isPossibleFor(step.statements().get(0).text());
         return heavy.run(call, write, concurrent || isRehearsed);
+    }
+
+    /** An entry would take an index whose build has just begun for one that exists. The leader's trial doesn't. */
+    private boolean mayMeetIndexBuild(ParsedStatement statement) {
+        return SchemaText.indexUnlessItExists(statement.text())
+                .filter(name -> {
+                    SchemaObject index = readers.analyzer().schema().catalog().find(name);
+                    return index == null || UnfinishedIndex.of(index).isPresent();
+                })
+                .isPresent();
     }
 
     /** Whether a statement can't be part of an entry, or takes so long to prepare that one node should try it first. */

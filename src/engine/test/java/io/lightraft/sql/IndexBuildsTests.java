@@ -2,10 +2,12 @@ package io.lightraft.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.lightraft.Seeds;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.WriteOptions;
 import io.lightraft.sql.apply.Log;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -363,5 +366,73 @@ class IndexBuildsTests {
                         Deadline.in(ReadOptions.DEFAULT.timeout()));
 
         assertThat(TimedResults.nanosOf(results)[0]).isPositive();
+    }
+
+    private static final String UNLESS_IT_EXISTS = "CREATE UNIQUE INDEX IF NOT EXISTS main.\"I\" ON t(a)";
+
+    private void beginUniqueIndex() {
+        node.database
+                .commands()
+                .propose(
+                        new Command.BuildIndex(
+                                Command.BuildIndex.Step.BEGIN, "CREATE UNIQUE INDEX i ON t(a)", new StepSize().next()),
+                        Deadline.in(ReadOptions.DEFAULT.timeout()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "%s, true",
+        "%s, false",
+        "UPDATE t SET b = 1 WHERE id = 1; %s, true",
+        "BEGIN; %s; COMMIT, true",
+        "BEGIN; SELECT 1; %s; SELECT 2; COMMIT, true",
+        "BEGIN ISOLATION LEVEL READ COMMITTED; UPDATE t SET b = 1 WHERE id = 1; SELECT 1; %s; COMMIT, false"
+    })
+    void ifNotExistsWaitsUntilTheBuildHasEnded(String script, boolean buildSucceeds) {
+        beginUniqueIndex();
+        int before = node.readIndexes;
+        CompletableFuture<String> answer = CompletableFuture.supplyAsync(
+                () -> run(session, script.formatted(UNLESS_IT_EXISTS)), task -> new Thread(task).start());
+        await().atMost(Duration.ofMinutes(1)).until(() -> answer.isDone() || node.readIndexes > before + 4);
+        assertThat(answer).isNotDone();
+
+        run(new Session(), buildSucceeds ? "CREATE UNIQUE INDEX CONCURRENTLY i ON t(a)" : "DROP INDEX i");
+
+        assertThat(answer.join()).doesNotContain("failed");
+        assertThat(run(session, "INSERT INTO t(a) VALUES(1000)")).contains("UNIQUE constraint failed");
+    }
+
+    @Test
+    void ifNotExistsFailsInATransactionWhoseWriteLockStopsTheBuild() {
+        beginUniqueIndex();
+        run(session, "BEGIN IMMEDIATE");
+        run(session, "CREATE TABLE u(a)");
+
+        assertThat(run(session, UNLESS_IT_EXISTS)).contains("still being built");
+        assertThat(run(session, "DROP INDEX i; " + UNLESS_IT_EXISTS)).startsWith("changed");
+    }
+
+    @Test
+    void ifNotExistsFailsIfABuildBeginsAfterItHasLooked() {
+        CompletableFuture<?> others = new CompletableFuture<>();
+        node.othersWrite = others;
+        CompletableFuture<String> answer =
+                CompletableFuture.supplyAsync(() -> run(session, UNLESS_IT_EXISTS), task -> new Thread(task).start());
+        await().atMost(Duration.ofMinutes(1)).until(() -> others.getNumberOfDependents() > 0);
+
+        beginUniqueIndex();
+        others.complete(null);
+
+        assertThat(answer.join()).contains("still being built");
+    }
+
+    @Test
+    void ifNotExistsWaitsNoLongerThanItsClientAllows() {
+        beginUniqueIndex();
+        ReadOptions brief = new ReadOptions(ReadLevel.LINEARIZABLE, null, Duration.ofMillis(300), /* endsWork= */ true);
+
+        assertThatThrownBy(() -> node.database.run(session, Statement.of(UNLESS_IT_EXISTS), brief, new RecordingSink()))
+                .hasMessageContaining("still being built");
+        assertThat(rows("PRAGMA index_builds")).hasSize(1);
     }
 }

@@ -84,7 +84,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     Duration lastApplyTime = Duration.ZERO;
 
     int proposals;
-    int readIndexes;
+    volatile int readIndexes;
     private final Log log;
     private @Nullable RuntimeException nextFailure;
 

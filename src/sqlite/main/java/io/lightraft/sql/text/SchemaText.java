@@ -72,6 +72,28 @@ public final class SchemaText {
         return dropsColumn ? Optional.ofNullable(text.head().table()) : Optional.empty();
     }
 
+    /** Returns the new name in an ALTER TABLE … RENAME TO. */
+    public static Optional<String> newNameOfTable(String sql) {
+        Tokens tokens = new Tokens(sql);
+        int to = tokens.find(0, tokens.size(), "TO");
+        return tokens.areAt(to - 1, "RENAME", "TO")
+                ? Optional.of(tokens.get(to + 1).text())
+                : Optional.empty();
+    }
+
+    /** Returns the index of a CREATE INDEX IF NOT EXISTS without CONCURRENTLY. */
+    public static Optional<String> indexUnlessItExists(SqlText text) {
+        SqlHead head = text.head();
+        if (text.kind() != SqlText.Kind.WRITE
+                || !head.verb().equals("CREATE")
+                || !head.word().equals("INDEX")) {
+            return Optional.empty();
+        }
+        Tokens tokens = new Tokens(text.sql());
+        int index = tokens.find(0, tokens.size(), "INDEX");
+        return tokens.areAt(index + 1, "IF", "NOT", "EXISTS") ? Optional.ofNullable(head.table()) : Optional.empty();
+    }
+
     /** Returns the name that follows ON in a CREATE INDEX. */
     public static Optional<String> indexedTable(String sql) {
         return SqlLexer.tokens(sql).stream()

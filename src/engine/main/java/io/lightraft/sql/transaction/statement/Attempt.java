@@ -4,13 +4,17 @@ import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.guard.ShadowTables;
+import io.lightraft.sql.schema.SchemaReader;
+import io.lightraft.sql.schema.UnfinishedIndex;
 import io.lightraft.sql.text.FeedPragma;
 import io.lightraft.sql.text.LockingClause;
+import io.lightraft.sql.text.SchemaText;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.text.SqlText.Kind;
@@ -61,6 +65,11 @@ public final class Attempt {
      */
     public record Request(
             Statement statement, SqlText text, LockTable.IfTaken ifTaken, Logging logging, int lockMark) {}
+
+    private static final StatementResult.Failed INDEX_UNFINISHED = new StatementResult.Failed(
+            ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY),
+            "the index is still being built, and can't advance while this statement holds the write lock."
+                    + " Try again once PRAGMA index_builds no longer lists it");
 
     static final Outcome RETRY = new Outcome.Unfit(Finding.ROWIDS_TAKEN);
 
@@ -126,6 +135,9 @@ public final class Attempt {
     /** Records a statement whose {@link Rehearsal} has succeeded, without running it. It needs the write lock. */
     public Outcome keepRehearsed() throws SQLException, TransactionEndedException {
         TransactionConnection connection = workspace.any();
+        if (findsUnfinishedIndex(request.text)) {
+            return answer(INDEX_UNFINISHED);
+        }
         record.inheritRowid(connection);
         record.makeUnreplayable();
         Execution unrun = withoutRunning(connection, now(request.statement));
@@ -239,6 +251,8 @@ public final class Attempt {
         String violation = ShadowTables.isSuspect(head) ? workspace.any().violation(statement.sql()) : null;
         if (violation != null) {
             return answer(new StatementResult.Failed(SqlErrors.REFUSED, violation));
+        } else if (findsUnfinishedIndex(text)) {
+            return answer(INDEX_UNFINISHED);
         } else if (text.kind() == Kind.TEMPORARY && record.locksRows()) {
             return temporaryTables().create(statement);
         } else if (head.changesSchema()) {
@@ -249,6 +263,14 @@ public final class Attempt {
             return runBarrier(statement);
         }
         return runAsWritten(statement);
+    }
+
+    /** Whether a CREATE INDEX IF NOT EXISTS would succeed although its index refuses no duplicates yet, and may fail. */
+    private boolean findsUnfinishedIndex(SqlText text) throws SQLException, TransactionEndedException {
+        Optional<String> index = SchemaText.indexUnlessItExists(text);
+        return index.isPresent()
+                && UnfinishedIndex.of(SchemaReader.of(workspace.any().sqlite()).find(index.get()))
+                        .isPresent();
     }
 
     private TemporaryTables temporaryTables() {
