@@ -180,6 +180,14 @@ public final class Session {
         }
     }
 
+    /** Like {@link #checkLogin}, for the rows of a write that can no longer be refused. */
+    void checkLoginAfterWrite() {
+        if (!isLoginValid.getAsBoolean()) {
+            throw new ReplicaException.OutcomeUnknown("outcome unknown: the login is no longer valid, so the result"
+                    + " of the write is withheld. Log in again, and check before retrying.");
+        }
+    }
+
     public String user() {
         return user.get();
     }
@@ -451,11 +459,10 @@ public final class Session {
         } else if (result instanceof StatementResult.Changed changed) {
             deliverCount(changed, statement.text().head().countsRows(), sink);
         } else if (result instanceof StatementResult.Rows rows) {
-            if (kind != Kind.WRITE) {
+            if (kind == Kind.WRITE) {
+                checkLoginAfterWrite();
+            } else {
                 checkLogin();
-            } else if (!isLoginValid.getAsBoolean()) {
-                throw new ReplicaException.OutcomeUnknown("outcome unknown: the login is no longer valid, so the result"
-                        + " of the write is withheld. Log in again, and check before retrying.");
             }
             deliverRows(rows, statement.text().head().countsRows(), sink);
         } else {

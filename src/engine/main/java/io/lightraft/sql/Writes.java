@@ -73,7 +73,11 @@ final class Writes {
         if (outcome instanceof WriteOutcome.RolledBack && mayRunSeparately(step)) {
             runSeparately(call, step, answers);
         } else {
-            deliver(call.session(), step, outgoing.answers(results(outcome, write)), answers);
+            List<StatementResult> results = results(outcome, write);
+            if (results.stream().anyMatch(StatementResult.Rows.class::isInstance)) {
+                call.session().checkLoginAfterWrite(); // a query among the writes must not fail as if nothing was done
+            }
+            deliver(call.session(), step, outgoing.answers(results), answers);
         }
         call.session().transactionEnded();
     }

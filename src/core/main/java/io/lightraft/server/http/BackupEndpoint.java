@@ -2,7 +2,6 @@ package io.lightraft.server.http;
 
 import io.lightraft.backup.dump.Backups;
 import io.lightraft.backup.dump.Backups.Backup;
-import io.lightraft.server.access.Credentials;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import jakarta.servlet.http.HttpServletRequest;
@@ -30,9 +29,7 @@ record BackupEndpoint(Backups backups, String defaultFormat) implements ApiHandl
         boolean packed = query.has("compress");
         ReadLevel level = query.has("noleader") ? ReadLevel.NONE : ReadLevel.LINEARIZABLE;
         try (Backup backup = take(new ReadOptions(level, null, query.timeout()), query.has("vacuum"))) {
-            if (!Credentials.recheckOf(request).getAsBoolean()) { // the copy may be from after its user's removal
-                throw new HttpError(HttpServletResponse.SC_UNAUTHORIZED, "the login is no longer valid. Log in again.");
-            }
+            LoginGuard.checkAgain(request); // the copy may be from after its user's removal
             response.setContentType(text && !packed ? "application/sql" : "application/octet-stream");
             if (!text && !packed) {
                 response.setContentLengthLong(backup.bytes());

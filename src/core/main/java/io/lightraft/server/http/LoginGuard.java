@@ -68,4 +68,11 @@ final class LoginGuard {
     private static void logCall(HttpServletRequest request) {
         audit.info("{} {} by {}", request.getMethod(), request.getRequestURI(), User.describe(request));
     }
+
+    /** @throws HttpError if the login with which a request was admitted is no longer valid */
+    static void checkAgain(HttpServletRequest request) {
+        if (!Credentials.recheckOf(request).getAsBoolean()) {
+            throw new HttpError(HttpServletResponse.SC_UNAUTHORIZED, "the login is no longer valid. Log in again.");
+        }
+    }
 }

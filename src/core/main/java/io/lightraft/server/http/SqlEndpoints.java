@@ -177,6 +177,9 @@ final class SqlEndpoints {
                     ? QualifiedColumns.wrap(results, engine, session, statements, options)
                     : results;
             work.callEngine(session, sink);
+        } catch (ReplicaException.Rejected e) {
+            LoginGuard.checkAgain(request); // if the login was the reason, answer as for a wrong one
+            throw e;
         } finally {
             stopWatching.run();
             engine.close(session);

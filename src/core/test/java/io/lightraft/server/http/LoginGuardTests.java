@@ -121,11 +121,12 @@ class LoginGuardTests extends HttpApiTestBase {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            /db/query?level=strong | ["SELECT text FROM note"]
-            /db/request            | ["UPDATE note SET text = text RETURNING text"]
-            /v2/pipeline           | {"requests":[{"type":"execute","stmt":{"sql":"DELETE FROM note RETURNING text"}}]}
+            /db/query?level=strong | 401 | ["SELECT text FROM note"]
+            /db/request            | 200 | ["UPDATE note SET text = text RETURNING text"]
+            /db/request            | 200 | ["INSERT INTO note VALUES('')", "SELECT text FROM note"]
+            /v2/pipeline           | 200 | {"requests":[{"type":"execute","stmt":{"sql":"DELETE FROM note RETURNING text"}}]}
             """)
-    void showsNoRowsToAUserWhoIsRemovedWhileTheRequestWaits(String target, String body) throws IOException {
+    void showsNoRowsToAUserWhoIsRemovedWhileTheRequestWaits(String target, int status, String body) throws IOException {
         execute("[\"CREATE TABLE note(text)\", \"INSERT INTO note VALUES('secret')\"]");
         users.save("ann", UserRole.WRITE, PASSWORD, TIMEOUT);
         node.onProposal = () -> {
@@ -136,6 +137,7 @@ class LoginGuardTests extends HttpApiTestBase {
         RawHttp.Reply reply =
                 new RawHttp(listener.port()).send("POST " + target + " HTTP/1.1", basic("ann", PASSWORD), body);
 
+        assertThat(reply.status()).isEqualTo(status);
         assertThat(reply.body()).contains("the login is no longer valid").doesNotContain("secret");
     }
 
