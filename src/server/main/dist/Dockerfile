@@ -1,5 +1,5 @@
 # docker build -t lightraft .
-# docker run --read-only --tmpfs /tmp -v DIRECTORY:/data lightraft 0
+# docker run --stop-timeout 20 --read-only --tmpfs /tmp -v DIRECTORY:/data lightraft 0
 #
 # DIRECTORY must contain lightraft.toml, and be owned by user 10001. For clusters see helm/, kubernetes/ and compose/.
 FROM docker.io/library/eclipse-temurin:25-jre

@@ -24,7 +24,6 @@ import org.springframework.context.annotation.Import;
 class NcConfiguration {
 
     private static final long CLIENT_WRITE_TIMEOUT_MILLIS = 600_000;
-    private static final long SHUTDOWN_GRACE_MILLIS = 3_000;
 
     @Bean
     QueryListener.Binding queryBinding(NodeConfig node, @Nullable Tls clientTls) {
@@ -34,7 +33,7 @@ class NcConfiguration {
                 clientTls == null ? null : clientTls.context().getSocketFactory());
     }
 
-    @Bean(destroyMethod = "stop")
+    @Bean(destroyMethod = "close")
     QueryListener queryListener(
             ClusterConfig cluster,
             QueryListener.Binding binding,
@@ -50,11 +49,7 @@ class NcConfiguration {
                 memory,
                 replica::status,
                 new QueryListenerOptions(
-                        limits.lineBytes(),
-                        limits.sessions(),
-                        CLIENT_WRITE_TIMEOUT_MILLIS,
-                        limits.timeoutMs(),
-                        SHUTDOWN_GRACE_MILLIS),
+                        limits.lineBytes(), limits.sessions(), CLIENT_WRITE_TIMEOUT_MILLIS, limits.timeoutMs()),
                 login);
     }
 }

@@ -1,5 +1,6 @@
 package io.lightraft.app;
 
+import io.lightraft.app.StopSchedule.Step;
 import io.lightraft.backup.save.ContinuousBackup;
 import io.lightraft.node.Replica;
 import io.lightraft.node.api.Deadline;
@@ -23,14 +24,6 @@ import org.springframework.context.SmartLifecycle;
 
 /** Starts a node once all its beans exist, and stops it in an order that lets clients get their answers. */
 final class NodeLifecycle implements SmartLifecycle {
-
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
-    /** How long a stop waits for the last save of the backup. A follower leaves that save to the leader. */
-    private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(2);
-    /** How long a read may still run when the node is told to stop. */
-    private static final long READ_GRACE_SECONDS = 3;
-    /** How long a stop waits for answers to requests that are still under way. */
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(4);
 
     private final HttpTransport transport;
     private final Replica<?> replica;
@@ -98,6 +91,7 @@ final class NodeLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
+        StopSchedule schedule = new StopSchedule(System::nanoTime);
         upkeep.stop();
         if (httpListener != null) {
             httpListener.stopAccepting();
@@ -106,25 +100,27 @@ final class NodeLifecycle implements SmartLifecycle {
         if (backup != null) {
             backup.prepareStop();
         }
-        handOver();
+        handOver(schedule);
+        Duration ofStatements = schedule.timeFor(Step.STATEMENTS);
         // The http port waits for its requests at the end of the stop. A long query would hold it up for minutes.
-        CompletableFuture.delayedExecutor(READ_GRACE_SECONDS, TimeUnit.SECONDS).execute(readers::close);
+        CompletableFuture.delayedExecutor(ofStatements.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(readers::close);
         try {
             if (queryListener != null) {
-                queryListener.stop();
+                queryListener.stop(ofStatements);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
             transactions.close();
-            replica.drain(DRAIN_TIMEOUT);
+            replica.drain(schedule.timeFor(Step.WRITES));
             if (backup != null) {
-                backup.finish(BACKUP_TIMEOUT);
+                backup.finish(schedule.timeFor(Step.BACKUP));
                 backup.close();
             }
             replica.close();
             if (httpListener != null) {
-                httpListener.stop(ANSWER_TIMEOUT);
+                httpListener.stop(schedule.timeFor(Step.ANSWERS));
             }
         }
     }
@@ -133,15 +129,15 @@ final class NodeLifecycle implements SmartLifecycle {
      * Transfers leadership while this node still answers, so that its clients' work finishes under the next leader. A node
      * that is not ready waits for no transaction, as it could hardly finish any.
      */
-    private void handOver() {
+    private void handOver(StopSchedule schedule) {
         boolean isReady = replica.status().ready();
         Deadline ofOpenWork = Deadline.in(TransactionDrain.GRACE);
         Duration drainTime = isReady ? TransactionDrain.LIMIT : Duration.ZERO;
         try (TransactionDrain drain = transactions.newDrain(drainTime)) {
-            replica.handOver(drain, drainTime);
+            replica.handOver(drain, drainTime, schedule.timeFor(Step.HANDOVER));
         }
         if (isReady) {
-            unfinished.await(ofOpenWork, TransactionDrain.GRACE);
+            unfinished.await(ofOpenWork, TransactionDrain.GRACE, schedule.timeFor(Step.TRANSACTIONS));
         }
     }
 

@@ -28,12 +28,19 @@ public final class UnfinishedWork {
         };
     }
 
-    /** Waits for what is unfinished now: until the deadline, or until it has had the grace time if that is later. */
-    public void await(Deadline deadline, Duration grace) {
+    /**
+     * Waits for what is unfinished now: until the deadline, or until it has had the grace time if that is later.
+     *
+     * @param limit ends the wait in any case
+     */
+    public void await(Deadline deadline, Duration grace, Duration limit) {
+        Deadline end = Deadline.in(limit);
         for (Work work : List.copyOf(unfinished)) {
             long now = System.nanoTime();
             long nanos = Math.max(deadline.nanoTime() - now, work.startNanos + grace.toNanos() - now);
-            work.end.completeOnTimeout(false, nanos, TimeUnit.NANOSECONDS).join();
+            work.end
+                    .completeOnTimeout(false, Math.min(nanos, end.remaining().toNanos()), TimeUnit.NANOSECONDS)
+                    .join();
         }
     }
 }

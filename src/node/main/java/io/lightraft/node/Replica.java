@@ -256,11 +256,13 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
      * follower lets its read lease run out. Waits for the drain, one lease and two election timeouts at most.
      *
      * @param drainTime how long the drain may take
+     * @param limit ends the wait for the successor in any case
      */
-    public void handOver(Drain drain, Duration drainTime) {
-        long timeoutMillis = (long) config.electionTimeoutTicks() * config.tickMillis()
+    public void handOver(Drain drain, Duration drainTime, Duration limit) {
+        long neededMillis = (long) config.electionTimeoutTicks() * config.tickMillis()
                 + stateMachine.readLeases().waitMillis()
                 + drainTime.toMillis();
+        long timeoutMillis = Math.min(neededMillis, limit.toMillis());
         long leaseMillis = loop.answer("retire", core.leases::retire, 0L);
         CompletableFuture<Boolean> leaseRanOut =
                 new CompletableFuture<Boolean>().completeOnTimeout(true, leaseMillis, TimeUnit.MILLISECONDS);

@@ -43,12 +43,6 @@ import org.springframework.web.context.support.AnnotationConfigWebApplicationCon
 public final class Launcher {
 
     private static final Logger log = LoggerFactory.getLogger(Launcher.class);
-    /**
-     * How long a stop waits for the nodes. Docker and others kill a process ten seconds after asking it to stop. A node
-     * that is still busy then loses no more than in a crash: nothing that was acknowledged.
-     */
-    private static final long STOP_TIMEOUT_SECONDS = 7;
-
     private final PrintStream errors;
 
     private final Queue<Node> running = new ConcurrentLinkedQueue<>();
@@ -164,8 +158,9 @@ public final class Launcher {
         }
     }
 
+    /** A node that is still busy at the limit loses no more than in a crash: nothing that was acknowledged. */
     private static void await(List<Thread> closers) {
-        Deadline deadline = Deadline.in(Duration.ofSeconds(STOP_TIMEOUT_SECONDS));
+        Deadline deadline = Deadline.in(StopSchedule.LIMIT);
         for (Thread closer : closers) {
             try {
                 // 0 would wait forever.
@@ -175,7 +170,7 @@ public final class Launcher {
                 return;
             }
             if (closer.isAlive()) {
-                log.warn("{} did not finish within {} s", closer.getName(), STOP_TIMEOUT_SECONDS);
+                log.warn("{} did not finish within {} s", closer.getName(), StopSchedule.LIMIT.toSeconds());
             }
         }
     }

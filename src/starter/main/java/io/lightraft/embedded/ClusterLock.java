@@ -7,6 +7,7 @@ import io.lightraft.common.RepeatedTask;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.api.Registrar;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.transaction.TransactionDrain;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -101,23 +102,26 @@ final class ClusterLock {
         }
     }
 
-    /** Releases the lock, even if other threads of this instance still hold it. */
+    /** Releases the lock for a stop, which has little time, even if other threads of this instance still hold it. */
     synchronized void release() {
         if (holders > 0) {
-            holders = 1;
-            unlock();
+            holders = 0;
+            giveUp(TransactionDrain.GRACE);
         }
     }
 
     synchronized void unlock() {
-        if (holders == 0 || --holders > 0) {
-            return;
+        if (holders > 0 && --holders == 0) {
+            giveUp(TIMEOUT);
         }
+    }
+
+    private void giveUp(Duration timeout) {
         if (beats != null) {
             beats.shutdown();
         }
         try {
-            registrar.register(PREFIX + node, null, TIMEOUT);
+            registrar.register(PREFIX + node, null, timeout);
         } catch (ReplicaException e) {
             log.debug("could not release the schema lock; the other instances will wait until it expires", e);
         }

@@ -222,11 +222,16 @@ public final class QueryListener {
         }
     }
 
+    /** Like {@link #stop}, but cancels running statements at once. */
+    public void close() throws IOException {
+        stop(Duration.ZERO);
+    }
+
     /**
      * Accepts no more clients, and lets running statements finish within the grace period. Then it cancels them, and
      * closes all connections as soon as their clients have been told. Afterwards nobody can connect.
      */
-    public void stop() throws IOException {
+    public void stop(Duration grace) throws IOException {
         if (isStopped()) {
             return;
         }
@@ -234,7 +239,7 @@ public final class QueryListener {
         stopCounting.run();
         server.close();
         sessions.forEach(QuerySession::stop);
-        Deadline deadline = Deadline.in(Duration.ofMillis(options.shutdownGraceMillis()));
+        Deadline deadline = Deadline.in(grace);
         try {
             awaitAcceptorsEnd();
             awaitSessionsEnd(deadline);
@@ -249,7 +254,7 @@ public final class QueryListener {
     /** Waits for the acceptor thread. The kernel keeps a closed port open while a thread is blocked in accept. */
     private void awaitAcceptorsEnd() throws InterruptedException {
         if (acceptor != null) {
-            acceptor.join(Math.max(1, options.shutdownGraceMillis()));
+            acceptor.join(SHUTDOWN_TIMEOUT.toMillis());
         }
     }
 

@@ -8,11 +8,6 @@ package io.lightraft.server.tcp;
  * @param maxSessions the most sessions at once; further clients are refused with an error
  * @param writeTimeoutMillis a session ends when its client reads nothing for this long
  * @param statementTimeoutMillis the timeout of each statement
- * @param shutdownGraceMillis how long running statements may take when the listener stops
  */
 public record QueryListenerOptions(
-        int maxStatementBytes,
-        int maxSessions,
-        long writeTimeoutMillis,
-        long statementTimeoutMillis,
-        long shutdownGraceMillis) {}
+        int maxStatementBytes, int maxSessions, long writeTimeoutMillis, long statementTimeoutMillis) {}

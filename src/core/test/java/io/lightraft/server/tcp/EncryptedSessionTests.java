@@ -35,9 +35,8 @@ class EncryptedSessionTests extends ListenerTestSupport {
     void aStopWaitsForNobodyWhoIsSilent() throws Exception {
         try (NcClient silent = NcClient.connect(listener.port(), tls.context().getSocketFactory())) {
             long start = System.nanoTime();
-            listener.stop();
-            assertThat(Duration.ofNanos(System.nanoTime() - start))
-                    .isLessThan(Duration.ofMillis(OPTIONS.shutdownGraceMillis() / 2));
+            listener.stop(GRACE);
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(GRACE.dividedBy(2));
             assertThat(silent.socket.isConnected()).isTrue();
         }
     }

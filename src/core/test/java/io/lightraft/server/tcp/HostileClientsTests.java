@@ -235,7 +235,7 @@ class HostileClientsTests extends ListenerTestSupport {
 
     @Test
     void fiveHundredSessionsAtOnceAllAreServed() throws IOException {
-        QueryListenerOptions patient = new QueryListenerOptions(10_000, 600, 10_000, 10_000, 5_000);
+        QueryListenerOptions patient = new QueryListenerOptions(10_000, 600, 10_000, 10_000);
         QueryListener listener = listen(patient);
         List<NcClient> clients = new ArrayList<>();
         try {
@@ -257,7 +257,7 @@ class HostileClientsTests extends ListenerTestSupport {
 
     @Test
     void oneSessionTooManyIsRefusedInOneLineUntilThereIsRoom() throws IOException {
-        QueryListenerOptions options = new QueryListenerOptions(10_000, 2, 500, 10_000, 5_000);
+        QueryListenerOptions options = new QueryListenerOptions(10_000, 2, 500, 10_000);
         QueryListener listener = listen(options);
         try (NcClient first = NcClient.connect(listener.port())) {
             try (NcClient second = NcClient.connect(listener.port())) {
@@ -280,7 +280,7 @@ class HostileClientsTests extends ListenerTestSupport {
 
     @Test
     void thousandsOfConnectionsThatDoNothingHarmNobody() throws IOException {
-        QueryListenerOptions options = new QueryListenerOptions(10_000, 50, 500, 10_000, 5_000);
+        QueryListenerOptions options = new QueryListenerOptions(10_000, 50, 500, 10_000);
         QueryListener listener = listen(options);
         try (NcClient first = NcClient.connect(listener.port())) {
             List<NcClient> idle = new ArrayList<>();

@@ -17,7 +17,7 @@ import org.slf4j.MDC;
 
 class ListenerLifecycleTests extends ListenerTestSupport {
 
-    private static final QueryListenerOptions SHORT_GRACE = new QueryListenerOptions(10_000, 600, 500, 10_000, 100);
+    private static final Duration SHORT_GRACE = Duration.ofMillis(100);
 
     private final CountDownLatch started = new CountDownLatch(1);
     private final CompletableFuture<Void> finish = new CompletableFuture<>();
@@ -35,7 +35,7 @@ class ListenerLifecycleTests extends ListenerTestSupport {
         QueryListener listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {
             client.send("INSERT INTO half");
-            listener.stop();
+            listener.stop(GRACE);
             assertThat(client.readToEnd())
                     .isEqualTo("\n" + error("this node is shutting down. Connect to another one."));
         }
@@ -47,7 +47,7 @@ class ListenerLifecycleTests extends ListenerTestSupport {
     void onceStoppedNobodyCanConnect() throws IOException {
         QueryListener listener = listen();
         NcClient.connect(listener.port()).close();
-        listener.stop();
+        listener.stop(GRACE);
         assertThatThrownBy(() -> NcClient.dial(listener.port())).isInstanceOf(ConnectException.class);
     }
 
@@ -58,7 +58,7 @@ class ListenerLifecycleTests extends ListenerTestSupport {
         try (NcClient client = NcClient.connect(listener.port())) {
             client.send("CREATE TABLE t (a); SELECT 2 AS a;\nSELECT 3 AS a;\n");
             await().until(() -> started.getCount() == 0);
-            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener));
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener, GRACE));
             int port = listener.port();
             await().untilAsserted(
                             () -> assertThatThrownBy(() -> NcClient.dial(port)).isInstanceOf(ConnectException.class));
@@ -73,11 +73,11 @@ class ListenerLifecycleTests extends ListenerTestSupport {
     @Test
     void stoppingClosesTheConnectionOfAStatementThatTakesLongerThanTheGrace() throws IOException {
         holdWrites();
-        QueryListener listener = listen(SHORT_GRACE);
+        QueryListener listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {
             client.send("CREATE TABLE t (a);\n");
             await().until(() -> started.getCount() == 0);
-            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener));
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener, SHORT_GRACE));
             await().atMost(Duration.ofSeconds(5)).until(stopped::isDone);
             assertThat(client.readToEnd()).isEmpty();
         } finally {
@@ -90,11 +90,11 @@ class ListenerLifecycleTests extends ListenerTestSupport {
     @Test
     void stoppingCancelsAStatementThatTakesLongerThanTheGraceAndTellsItsClient() throws IOException {
         engine.hook(call -> call.run(row -> started.countDown()));
-        QueryListener listener = listen(SHORT_GRACE);
+        QueryListener listener = listen();
         try (NcClient client = NcClient.connect(listener.port())) {
             client.send(WITH_ENDLESS_N + "SELECT i FROM n WHERE i = 1;\n");
             await().until(() -> started.getCount() == 0);
-            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener));
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> stop(listener, SHORT_GRACE));
             assertThat(client.readToEnd())
                     .endsWith(error("query timeout", 1) + NcClient.PROMPT + "\n"
                             + error("this node is shutting down. Connect to another one."));
@@ -112,9 +112,9 @@ class ListenerLifecycleTests extends ListenerTestSupport {
         }
     }
 
-    private static void stop(QueryListener listener) {
+    private static void stop(QueryListener listener, Duration grace) {
         try {
-            listener.stop();
+            listener.stop(grace);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -33,7 +33,9 @@ public abstract class ListenerTestSupport {
     static final Login NOBODY = new Login(TestUsers.of(null));
 
     /** Limits small enough for tests to reach: 10,000 bytes per statement, 600 sessions, half a second per write. */
-    static final QueryListenerOptions OPTIONS = new QueryListenerOptions(10_000, 600, 500, 10_000, 5_000);
+    static final Duration GRACE = Duration.ofSeconds(5);
+
+    static final QueryListenerOptions OPTIONS = new QueryListenerOptions(10_000, 600, 500, 10_000);
 
     /** The start of a query on the table {@code n(i)}, which counts from 1 without end. */
     static final String WITH_ENDLESS_N = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) ";
@@ -137,7 +139,7 @@ public abstract class ListenerTestSupport {
     @AfterEach
     void stopListenersAndNode() throws IOException {
         for (QueryListener listener : listeners) {
-            listener.stop();
+            listener.stop(GRACE);
         }
         node.close();
     }

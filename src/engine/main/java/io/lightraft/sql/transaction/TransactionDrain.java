@@ -37,8 +37,8 @@ public final class TransactionDrain implements Drain, AutoCloseable {
     /** In their order. A phase ends early once the transactions that it waits for are over. */
     private enum Phase {
         WAITING(GRACE, false),
-        HOLDING(Duration.ofMillis(600), true),
-        YIELDING(Duration.ofSeconds(1), false),
+        HOLDING(GRACE.dividedBy(5), true),
+        YIELDING(GRACE.dividedBy(3), false),
         HOLDING_AGAIN(GRACE, true),
         DONE(Duration.ZERO, true);
 
