@@ -18,7 +18,7 @@ import io.lightraft.server.console.ConsolePages;
 import io.lightraft.server.http.HttpListener;
 import io.lightraft.sql.SqlEngine;
 import java.io.PrintStream;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -76,11 +76,12 @@ public final class Launcher {
             RequestMemory memory = RequestMemory.ofHeap(nodes.size());
             ApplicationContext settings = settings(options.springArguments());
             boolean ready = nodes.stream()
-                    .allMatch(node -> !stopping && succeeds(node, () -> start(node, cluster, memory, settings)));
-            boolean started =
-                    ready && running.stream().allMatch(node -> succeeds(node.config(), () -> startManagement(node)));
+                    .allMatch(
+                            node -> !stopping && succeeds(cluster, node, () -> start(node, cluster, memory, settings)));
+            boolean started = ready
+                    && running.stream().allMatch(node -> succeeds(cluster, node.config(), () -> startManagement(node)));
             if (started) {
-                succeeds(nodes.get(0), () -> nameConsole(cluster, nodes.get(0)));
+                succeeds(cluster, nodes.get(0), () -> nameConsole(cluster, nodes.get(0)));
                 stayAlive();
             } else {
                 stop();
@@ -225,13 +226,13 @@ public final class Launcher {
     }
 
     /** Runs a startup step. If it fails, prints the reason and returns false. */
-    private boolean succeeds(NodeConfig node, Runnable step) {
+    private boolean succeeds(ClusterConfig cluster, NodeConfig node, Runnable step) {
         MDC.put("node", node.id().toString());
         try {
             step.run();
             return true;
         } catch (RuntimeException | Error e) {
-            reportFailure(e, node);
+            reportFailure(e, node, cluster.driver().directory());
             return false;
         } finally {
             MDC.remove("node");
@@ -254,12 +255,12 @@ public final class Launcher {
         ender.start();
     }
 
-    private void reportFailure(Throwable failure, NodeConfig node) {
+    private void reportFailure(Throwable failure, NodeConfig node, Path data) {
         if (stopping) {
             // Being stopped during startup is not a failure.
             return;
         }
-        StartupFailure told = StartupFailure.of(failure, node);
+        StartupFailure told = StartupFailure.of(failure, node, data);
         errors.println(told.line());
         if (told.unexpected()) {
             log.error("Startup failed unexpectedly", failure);

@@ -183,7 +183,7 @@ public final class EmbeddedNode implements AutoCloseable {
         try {
             node.start();
         } catch (RuntimeException e) {
-            throw StartChecks.inWords(e, cluster.own());
+            throw StartChecks.inWords(e, cluster);
         }
         threads.keepIdle(true);
         try {

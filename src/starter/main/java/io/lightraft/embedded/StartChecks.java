@@ -37,8 +37,9 @@ final class StartChecks {
      * Turns a known failure into a {@link StartupException}. An unexpected one is returned as it is, for its stack
      * trace.
      */
-    static RuntimeException inWords(RuntimeException failure, NodeConfig own) {
-        StartupFailure known = StartupFailure.of(failure, own);
+    static RuntimeException inWords(RuntimeException failure, EmbeddedCluster cluster) {
+        StartupFailure known = StartupFailure.of(
+                failure, cluster.own(), cluster.config().driver().directory());
         return known.unexpected() ? failure : new StartupException(known.line());
     }
 }

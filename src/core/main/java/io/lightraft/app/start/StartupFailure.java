@@ -3,8 +3,10 @@ package io.lightraft.app.start;
 import io.lightraft.app.config.FileErrors;
 import io.lightraft.app.config.NodeConfig;
 import io.lightraft.app.config.StartupException;
+import io.lightraft.common.Disks;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param unexpected whether this looks like a bug: Lightraft has no message for it, so the stack trace is useful
  */
 public record StartupFailure(String line, boolean unexpected) {
+
+    /** A failed start removes what it has written, so a full disk may have this much left. */
+    private static final long FULL_BYTES = 1 << 20;
 
     public static StartupFailure of(Throwable failure, NodeConfig node) {
         Throwable deepest = failure;
@@ -37,6 +42,30 @@ public record StartupFailure(String line, boolean unexpected) {
                 ? oneLine(FileErrors.reason(deepest))
                 : deepest.getClass().getName() + ": " + oneLine(deepest);
         return new StartupFailure("node " + node.index() + " can't start: " + what, !environment);
+    }
+
+    /**
+     * Like {@link #of(Throwable, NodeConfig)}, but names a full disk, which SQLite reports as any other I/O error.
+     *
+     * @param data the node's data directory
+     */
+    public static StartupFailure of(Throwable failure, NodeConfig node, Path data) {
+        StartupFailure known = of(failure, node);
+        if (!isFull(data)) {
+            return known;
+        }
+        return new StartupFailure(
+                known.line + "; the disk of " + data.toAbsolutePath().normalize()
+                        + " is full. Free some space there, but keep the node's own files, and start it again",
+                false);
+    }
+
+    private static boolean isFull(Path data) {
+        try {
+            return Disks.freeBytes(data) < FULL_BYTES;
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     private static boolean isInOwnWords(Throwable cause) {
