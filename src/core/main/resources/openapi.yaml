@@ -1513,7 +1513,7 @@ components:
       properties:
         reason:
           type: string
-          enum: [BEGIN_IMMEDIATE, FIRST_WRITE, FOR_UPDATE, HEAVY_WRITE, SCHEMA_CHANGE, GENERATED_ROWIDS, UNREPEATABLE_WRITE, TOO_MANY_ROWS, SLOW_STATEMENT, REPLAY_BUDGET]
+          enum: [BEGIN_IMMEDIATE, FIRST_WRITE, FOR_UPDATE, HEAVY_WRITE, SCHEMA_CHANGE, GENERATED_ROWIDS, UNREPEATABLE_WRITE, TOO_MANY_ROWS, SLOW_STATEMENT, REPLAY_BUDGET, LOW_DISK_SPACE]
         explanation: { type: string }
         statement: { type: string }
     NewMember:

@@ -1,8 +1,11 @@
 package io.lightraft.sql;
 
+import io.lightraft.common.NodeId;
 import io.lightraft.node.api.ContentHashes;
 import io.lightraft.node.api.Deadline;
+import io.lightraft.node.api.Fault;
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteHashes;
 import io.lightraft.sql.command.Command;
@@ -147,6 +150,13 @@ public final class ClusterCommands {
     /** Returns the rules that are in force on all nodes. */
     Rules rules() {
         return new Rules(rulesVersion.getAsInt());
+    }
+
+    /** Whether the leader is short of disk space, but still applies entries. */
+    boolean isLeaderOnlyLowOnDisk() {
+        ReplicaStatus status = replicator.status();
+        NodeId leader = status.leaderId();
+        return leader != null && status.faultOf(leader) == Fault.LOW_DISK_SPACE;
     }
 
     /** @throws ReplicaException.Stopped when this node is in quarantine */

@@ -4,6 +4,7 @@ import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
+import io.lightraft.sql.command.ErrorCode;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
@@ -87,12 +88,19 @@ final class HeavyWrites {
      * @throws ReplicaException.Busy if a retry may succeed
      */
     static WriteOutcome notDone(RequestContext call, Command.Write write, TransactionReply trial) {
+        checkDiskSpace(trial);
         boolean timedOut = call.options().endsWork() && call.deadline().hasPassed();
         int code = timedOut ? SqlErrors.TIMED_OUT : trial.errorCode();
         if (code == SqlErrors.NOT_DONE) {
             throw new ReplicaException.Busy("nothing was done: " + trial.message() + ". Try again.");
         }
         return failedAsWhole(write, new Failed(code, "nothing was done: " + trial.message()));
+    }
+
+    private static void checkDiskSpace(TransactionReply reply) {
+        if (ErrorCode.causeOf(reply.errorCode()) == ErrorCode.DISK_FULL) {
+            throw new ReplicaException.DiskFull(reply.message() + ". Nothing was done.");
+        }
     }
 
     /** Returns the outcome of a write of which no statement has run. */
@@ -107,6 +115,7 @@ final class HeavyWrites {
 
     /** Returns the outcome of a write from the reply to its COMMIT. */
     static WriteOutcome outcomeOf(TransactionReply reply, @Nullable IdempotencyKey key, List<StatementResult> trial) {
+        checkDiskSpace(reply);
         if (reply.status() != Status.COMMITTED && reply.status() != Status.ENDED) {
             throw new ReplicaException.Busy(SessionTransactions.refusal(reply).message());
         }

@@ -393,7 +393,8 @@ final class SessionTransactions {
 
     /** Advises a retry only if one can succeed. */
     private static String rolledBack(int code, String why) {
-        return ROLLED_BACK + why + (code == SqlErrors.TOO_BIG ? "." : AGAIN);
+        boolean failsAgain = code == SqlErrors.TOO_BIG || ErrorCode.causeOf(code) == ErrorCode.DISK_FULL;
+        return ROLLED_BACK + why + (failsAgain ? "." : AGAIN);
     }
 
     private void commit(RequestContext call, OpenTransaction open, AnswerCounter answers) throws IOException {

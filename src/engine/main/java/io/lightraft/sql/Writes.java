@@ -102,7 +102,16 @@ final class Writes {
         String sql = step.statements().get(0).text().sql();
         boolean wasJustTooHeavy = maySkipEntry && recentlyHeavy.contains(sql);
         if (!wasJustTooHeavy && step.statements().stream().noneMatch(this::mayMeetIndexBuild)) {
-            List<StatementResult> results = commands.propose(write, call.deadline(), applyTime(call, step));
+            List<StatementResult> results;
+            try {
+                results = commands.propose(write, call.deadline(), applyTime(call, step));
+            } catch (ReplicaException.DiskFull e) {
+                if (!commands.isLeaderOnlyLowOnDisk()) {
+                    throw e;
+                }
+                // Only running it shows whether it needs space: a start may send CREATE TABLE IF NOT EXISTS.
+                return heavy.run(call, write, false);
+            }
             WriteOutcome outcome = WriteOutcome.of(call.session().meter().ran(results));
             if (!(outcome instanceof WriteOutcome.TooHeavy)) {
                 return outcome;

@@ -436,6 +436,11 @@ public final class Replica<R> implements Replicator<R>, AutoCloseable {
         space.low(shortage);
     }
 
+    @Override
+    public boolean isLowOnDisk() {
+        return space.isLow();
+    }
+
     private void shortageChanged(@Nullable String shortage, boolean workerWaits) {
         loop.post("disk shortage: " + shortage, () -> core.health.shortage(shortage, workerWaits));
     }

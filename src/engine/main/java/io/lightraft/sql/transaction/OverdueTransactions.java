@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 /** Ends the transactions that have exceeded a limit, would fill the disk, or hold others up for a lost client. */
 final class OverdueTransactions {
 
+    /** More than the log grows by during an application's start, whose statements must not be stopped. */
+    private static final long FILLING_BYTES = 1 << 20;
+
     private static final Logger log = LoggerFactory.getLogger(OverdueTransactions.class);
 
     /** Lets a request whose wait has ended at the deadline say so, which leaves its transaction open. */
@@ -44,10 +47,14 @@ final class OverdueTransactions {
     private enum DiskRoom {
         ALL,
         DELETIONS,
-        NONE;
+        READS;
 
         boolean allows(TransactionRequest request) {
-            return this == ALL || (this == DELETIONS && Deletions.addsNothing(request.command()));
+            return switch (this) {
+                case ALL -> true;
+                case DELETIONS -> Deletions.addsNothing(request.command());
+                case READS -> Deletions.onlyReads(request.command());
+            };
         }
     }
 
@@ -58,6 +65,9 @@ final class OverdueTransactions {
     private final long minFreeBytes;
     /** Since when nodes have been unreachable. It is kept only while somebody waits. */
     private final Map<NodeId, Long> goneSinceNanos = new HashMap<>();
+
+    /** The most free disk space since the disk was last seen filling; 0 while no transaction is open. */
+    private long mostFreeBytes;
 
     OverdueTransactions(LeaderServices leader, TransactionLimits limits) {
         replicator = leader.replicator();
@@ -70,6 +80,7 @@ final class OverdueTransactions {
     synchronized void endAmong(Collection<ServedTransaction> open, long nowNanos, Executor background) {
         if (open.isEmpty()) {
             goneSinceNanos.clear();
+            mostFreeBytes = 0;
             return;
         }
         DiskRoom room = diskRoom();
@@ -203,14 +214,15 @@ final class OverdueTransactions {
 
     /**
      * Measures the disk. This is the only limit on what one statement writes, and it keeps space free for
-     * the log and for others.
+     * the log and for others. While the disk gets no fuller, nobody is stopped before COMMIT.
      */
     private DiskRoom diskRoom() {
         long freeBytes = Disks.freeBytesBeside(machine.file());
-        boolean isKnown = freeBytes > 0;
-        if (!isKnown || !Disks.isShort(freeBytes, minFreeBytes, machine::reusableBytes)) {
+        boolean isFilling = freeBytes > 0 && mostFreeBytes - freeBytes > FILLING_BYTES;
+        mostFreeBytes = isFilling ? freeBytes : Math.max(mostFreeBytes, freeBytes);
+        if (!isFilling || !Disks.isShort(freeBytes, minFreeBytes, machine::reusableBytes)) {
             return DiskRoom.ALL;
         }
-        return freeBytes < minFreeBytes / 4 ? DiskRoom.NONE : DiskRoom.DELETIONS;
+        return freeBytes < minFreeBytes / 4 ? DiskRoom.READS : DiskRoom.DELETIONS;
     }
 }

@@ -63,6 +63,7 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     private boolean applyPaused;
     private volatile long term = 1;
     private volatile boolean deposed;
+    private volatile boolean lowOnDisk;
 
     /** @param onChange runs after entries were appended */
     ScriptedLog(SqliteStateMachine machine, ScriptedTime time, Runnable onChange) {
@@ -81,6 +82,15 @@ final class ScriptedLog implements Replicator<List<StatementResult>>, AutoClosea
     synchronized void pauseApplying(boolean paused) {
         applyPaused = paused;
         advanceLater();
+    }
+
+    void runLowOnDisk() {
+        lowOnDisk = true;
+    }
+
+    @Override
+    public boolean isLowOnDisk() {
+        return lowOnDisk;
     }
 
     /** Lets this node win another election. */

@@ -119,6 +119,11 @@ public interface Replicator<R> {
 
     ReplicaStatus status();
 
+    /** Whether this node has less free disk space than its minimum. Answers at once. */
+    default boolean isLowOnDisk() {
+        return false;
+    }
+
     /** Returns who leads. Unlike {@link #status}, it is cheap enough to call for every statement. */
     default Leadership leadership() {
         ReplicaStatus status = status();

@@ -36,10 +36,10 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /**
-     * Describes that free space is below the minimum; null if it is not. This and the following fields are guarded by
-     * this.
+     * Describes that free space is below the minimum; null if it is not. This and the following fields are changed
+     * only under this object's lock.
      */
-    private @Nullable String low;
+    private volatile @Nullable String low;
 
     private int waitingWorkers;
     private int tries;
@@ -65,6 +65,10 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
             logShortage();
         }
         reportChange();
+    }
+
+    public boolean isLow() {
+        return low != null;
     }
 
     private void logShortage() {

@@ -207,7 +207,7 @@ public final class ProposalOrigin<R> {
             case DISK_FULL ->
                 "disk full on node " + NodeId.ofRaftId(leaderId)
                         + ", the leader, so it accepts no writes. Nothing was done; free some disk space there, or"
-                        + " DELETE rows or DROP a table, and retry. If its disk is not full, its database is locked by another program or it can't"
+                        + " DELETE rows or DROP a table. If its disk is not full, its database is locked by another program or it can't"
                         + " apply a log entry: see the field impediment in its GET /actuator/raft.";
             case UNREADABLE ->
                 "node " + NodeId.ofRaftId(leaderId)

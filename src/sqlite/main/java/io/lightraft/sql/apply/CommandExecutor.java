@@ -215,6 +215,11 @@ public final class CommandExecutor implements AutoCloseable {
         counts.begin(rowid != null ? rowid : previousRowid, session.changes(), 0);
     }
 
+    /** Returns how many rows the statements on this connection and their triggers have changed so far. */
+    public long totalChanges() throws SQLException {
+        return counts.totalChanges();
+    }
+
     private void beginCommand(long steps, boolean cached) {
         runner.begin(steps, cached);
         changedSchema = false;

@@ -19,7 +19,8 @@ public final class Deletions {
 
     /**
      * Whether the command deletes, and writes nothing else, apart from what its triggers do. The schema lock counts too,
-     * as no instance of an application could start without it.
+     * as no instance of an application could start without it. So does a transaction: it has run on the leader, which
+     * has seen what it does.
      */
     public static boolean isOnly(Command command) {
         if (command instanceof Command.BuildIndex build) {
@@ -28,6 +29,8 @@ public final class Deletions {
             return register.isOfSchemaLock();
         } else if (command instanceof Command.Assembled whole) {
             return whole.onlyDrops();
+        } else if (command instanceof Command.Transaction) {
+            return true;
         }
         Set<String> verbs = writingVerbs(command);
         return !verbs.isEmpty() && DELETING.containsAll(verbs);
@@ -36,6 +39,10 @@ public final class Deletions {
     /** Whether some statements write nothing, or only delete. */
     public static boolean addsNothing(Command.Write statements) {
         return DELETING.containsAll(writingVerbs(statements));
+    }
+
+    public static boolean onlyReads(Command.Write statements) {
+        return writingVerbs(statements).isEmpty();
     }
 
     private static Set<String> writingVerbs(Command command) {

@@ -51,6 +51,9 @@ final class SessionCounts {
     /** Whether SQLite's own count is the session's. If not, a count of 0 means that no statement has set it. */
     private boolean isCountExact;
 
+    /** How many rows {@link #set} has inserted and deleted so far. */
+    private long ownChanges;
+
     SessionCounts(WriteConnection writer) throws SQLException {
         this.writer = writer;
         database = writer.connection().getDatabase();
@@ -117,6 +120,11 @@ final class SessionCounts {
     /** Returns the number of rows affected by the last statement that counts rows. */
     long rowsAffected() {
         return rowsAffected;
+    }
+
+    /** Returns SQLite's total_changes(), without the rows that were changed only to set its counts. */
+    long totalChanges() throws SQLException {
+        return database.total_changes() - ownChanges;
     }
 
     /** Whether changes() is not 0, so that {@link #prepareForTriggers} may be needed. */
@@ -258,6 +266,7 @@ final class SessionCounts {
         }
         writer.execute("INSERT INTO _lightraft_rowid VALUES(?)", wantedRowid);
         writer.execute("DELETE FROM _lightraft_rowid");
+        ownChanges += 2 * Math.max(1, wantedChanges);
         if (wantedChanges == 0) {
             writer.execute("DELETE FROM _lightraft_rowid WHERE 0"); // resets the count to 0
         }

@@ -22,6 +22,8 @@ public enum ErrorCode {
     NO_LEADER(6),
     NODE_STOPPED(7),
     STALE_READ(8),
+    /** A transaction was rolled back for lack of disk space. A retry fails too, until somebody frees some. */
+    DISK_FULL(9),
     /** Transactions waited for each other, and this one was rolled back. */
     DEADLOCK(16);
 

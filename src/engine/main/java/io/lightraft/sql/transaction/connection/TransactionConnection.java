@@ -100,6 +100,7 @@ public final class TransactionConnection {
     private @Nullable SQLiteUpdateListener onRowChanged;
     private @Nullable SQLiteUpdateListener onRowReplayed;
     private boolean beganAsWriter;
+    private long changesAtStart;
     private PageCache cache = PageCache.LARGE;
     private WorkLimit workLimit = WorkLimit.NONE;
 
@@ -237,6 +238,7 @@ public final class TransactionConnection {
         // Reading the rowid takes the snapshot, so do it only for a session without a rowid of its own.
         long inheritedRowid = session.rowid() == null ? writer.number(LAST_ROWID) : 0;
         executor.start(session, inheritedRowid);
+        changesAtStart = executor.totalChanges();
     }
 
     /** Takes SQLite's write lock. Returns false if the snapshot is stale. */
@@ -294,6 +296,16 @@ public final class TransactionConnection {
     /** Returns a number that every change of the schema raises, except for one of TEMP objects. */
     public long schemaVersion() throws SQLException {
         return writer.number("PRAGMA main.schema_version");
+    }
+
+    /** Returns how many pages of the file are in use, with this transaction's writes. */
+    public long usedPages() throws SQLException {
+        return writer.number("PRAGMA main.page_count") - writer.number("PRAGMA main.freelist_count");
+    }
+
+    /** Whether a statement or a trigger has changed a row since {@link #start}. */
+    public boolean hasChangedRows() throws SQLException {
+        return executor.totalChanges() != changesAtStart;
     }
 
     public int generation() {

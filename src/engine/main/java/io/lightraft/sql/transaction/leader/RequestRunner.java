@@ -217,6 +217,7 @@ public final class RequestRunner {
                 if (reason.isPresent()) {
                     writer.takeLock(reason.get(), deadline);
                 }
+                new LowDiskCheck(transaction, leader, writer).run(deadline);
                 return;
             } catch (RowsTakenException e) {
                 taken = Optional.of(e);

@@ -39,7 +39,13 @@ public enum EndReason {
     LEADER_STOPPING("the leader is shutting down"),
     FILE_REPLACED("the leader's database file was replaced"),
     ENTRY_WAITING("another log entry, such as a membership change, had to be applied first"),
-    DISK_FULL("it would have filled the leader's disk (write or delete fewer rows at a time, or free some space)"),
+    DISK_FULL(
+            "it would have filled the leader's disk (write or delete fewer rows at a time, or free some space)",
+            ErrorCode.DISK_FULL.refine(SqlErrors.NOT_DONE)),
+    LOW_DISK_SPACE(
+            "disk full on node %s, the leader, so it takes only writes that free space. Free some disk space there, or"
+                    + " DELETE rows or DROP a table",
+            ErrorCode.DISK_FULL.refine(SqlErrors.NOT_DONE)),
     TOO_MANY_FILES("the leader has reached its limit on open files (ulimit -n)"),
     TOO_MANY_STUCK("too many full-text or json_patch statements are stuck on the leader and can't be interrupted"),
     REPLY_LOST("a response was lost, and the leader did not have enough memory to keep a copy"),

@@ -1,11 +1,13 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.apply.Deletions;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.SessionValues;
+import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.table.RunningHash;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +51,14 @@ final class RecordedLog {
 
     RecordedStatement get(int position) {
         return CommandCodec.decodeRecorded(encoded.get(position));
+    }
+
+    /** Whether its statements only read and delete. */
+    boolean onlyDeletes() {
+        List<Statement> statements = encoded.stream()
+                .map(statement -> CommandCodec.decodeRecorded(statement).statement())
+                .toList();
+        return Deletions.addsNothing(new Command.Write(statements, Command.Mode.ATOMIC));
     }
 
     /** Replaces a statement by one that has the same result. */

@@ -864,6 +864,11 @@ public final class TransactionRecord {
 
     // The COMMIT.
 
+    /** Whether the statements that its COMMIT appends only read and delete. */
+    public boolean onlyDeletes() {
+        return log.onlyDeletes();
+    }
+
     /** Whether COMMIT and ROLLBACK would be the same. */
     public boolean isEmpty() {
         return locksRows() && log.end().statements() == 0 && locker.count() == 0;

@@ -12,7 +12,8 @@ public enum LockReason {
 
     TOO_MANY_ROWS("it writes too many rows to lock each"),
     SLOW_STATEMENT("a statement is too slow to run beside other transactions"),
-    REPLAY_BUDGET("it has become too large to replay");
+    REPLAY_BUDGET("it has become too large to replay"),
+    LOW_DISK_SPACE("the disk is almost full, so its COMMIT must show that it needs no space");
 
     private final String explanation;
 

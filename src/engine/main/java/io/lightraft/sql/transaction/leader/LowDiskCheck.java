@@ -1,0 +1,43 @@
+package io.lightraft.sql.transaction.leader;
+
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
+import io.lightraft.sql.transaction.outcome.EndReason;
+import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.protocol.RequestDeadline;
+import io.lightraft.sql.transaction.report.LockReason;
+import java.sql.SQLException;
+
+/**
+ * Decides which transactions commit on a leader whose disk is almost full: those that only delete, that change nothing, or
+ * that leave the database smaller. The last two are measured, as a text can't tell them: a migration tool locks and reads
+ * at every start, and the JDBC driver updates a table's sequence before it drops both.
+ */
+record LowDiskCheck(LeaderTransaction transaction, LeaderServices leader, WriterAccess writer) {
+
+    private record Size(long pages, long schemaVersion) {
+        static Size of(TransactionConnection connection) throws SQLException {
+            return new Size(connection.usedPages(), connection.schemaVersion());
+        }
+    }
+
+    /** Returns if the transaction may commit, for which it may have taken the write lock. */
+    void run(RequestDeadline deadline) throws SQLException, TransactionLost, TransactionEndedException {
+        if (!leader.replicator().isLowOnDisk() || transaction.record().onlyDeletes()) {
+            return;
+        }
+        if (transaction.state() instanceof TransactionState.Optimistic) {
+            writer.takeLock(LockReason.LOW_DISK_SPACE, deadline);
+        } else if (!(transaction.state() instanceof TransactionState.Exclusive)) {
+            return; // it has only read
+        }
+        Size before = transaction.onCommittedState(Size::of);
+        Size after = transaction.onOwnConnection(Size::of);
+        boolean isUnchanged =
+                after.equals(before) && !transaction.onOwnConnection(TransactionConnection::hasChangedRows);
+        if (!isUnchanged && after.pages >= before.pages) {
+            throw EndReason.LOW_DISK_SPACE.exception(
+                    leader.replicator().status().nodeId());
+        }
+    }
+}
