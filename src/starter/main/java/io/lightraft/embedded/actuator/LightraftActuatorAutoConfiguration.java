@@ -1,5 +1,6 @@
 package io.lightraft.embedded.actuator;
 
+import io.lightraft.app.config.ClusterConfig;
 import io.lightraft.app.meter.BackupMeters;
 import io.lightraft.app.meter.DivergenceHealth;
 import io.lightraft.app.meter.DivergenceMeters;
@@ -34,13 +35,22 @@ import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.application.DiskSpaceHealthIndicator;
+import org.springframework.boot.health.autoconfigure.application.DiskSpaceHealthIndicatorProperties;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /** Adds the node's health, metrics and operations to the application's actuator, if it has one. */
-@AutoConfiguration(after = LightraftAutoConfiguration.class)
+@AutoConfiguration(
+        after = LightraftAutoConfiguration.class,
+        beforeName =
+                "org.springframework.boot.health.autoconfigure.application.DiskSpaceHealthContributorAutoConfiguration")
 @ConditionalOnClass({Endpoint.class, HealthIndicator.class})
 @ConditionalOnBean(EmbeddedNode.class)
 public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
@@ -58,6 +68,20 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
     @Bean
     HealthIndicator lightraftBackupHealthIndicator(EmbeddedNode node) {
         return new BackupHealth(() -> node.part(ContinuousBackup.class));
+    }
+
+    /** Spring Boot's own would watch the working directory, which in a container is on another disk than the data. */
+    @Bean
+    @ConditionalOnMissingBean(name = "diskSpaceHealthIndicator")
+    @ConditionalOnEnabledHealthIndicator("diskspace")
+    DiskSpaceHealthIndicator diskSpaceHealthIndicator(EmbeddedNode node, Environment environment) {
+        DiskSpaceHealthIndicatorProperties disk = new DiskSpaceHealthIndicatorProperties();
+        ClusterConfig cluster = node.part(ClusterConfig.class);
+        if (cluster != null) {
+            disk.setPath(cluster.driver().directory().toFile());
+        }
+        Binder.get(environment).bind("management.health.diskspace", Bindable.ofInstance(disk));
+        return new DiskSpaceHealthIndicator(disk.getPath(), disk.getThreshold());
     }
 
     @Bean
