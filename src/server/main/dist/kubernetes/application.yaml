@@ -51,7 +51,7 @@ spec:
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: 8080}
             periodSeconds: 5
-            failureThreshold: 36
+            failureThreshold: 720  # an hour to catch up; without a leader, the instance ends by itself
           livenessProbe:           # not the raft indicator: a restart doesn't bring back a majority
             httpGet: {path: /actuator/health/liveness, port: 8080}
             timeoutSeconds: 5

@@ -56,6 +56,7 @@ public final class EmbeddedNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedNode.class);
     private static final Duration GROWTH_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final EmbeddedCluster cluster;
     private final Duration startTimeout;
@@ -172,7 +173,7 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /**
-     * Starts the node and waits for a leader.
+     * Starts the node, and waits until it has a leader and has caught up.
      *
      * @throws StartupException if the node can't start, or there is no leader in time. The node is stopped then.
      */
@@ -234,19 +235,37 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     private void awaitLeader() {
-        Deadline deadline = Deadline.in(startTimeout);
-        while (true) {
-            Duration left = deadline.remaining();
-            String impediment = readiness.await(left.compareTo(LOG_INTERVAL) < 0 ? left : LOG_INTERVAL);
-            if (impediment == null) {
-                return;
-            }
+        StartPatience patience = new StartPatience(startTimeout, lastStatus().lastApplied(), System::nanoTime);
+        Deadline nextLog = Deadline.in(LOG_INTERVAL);
+        for (String impediment = readiness.await(POLL); impediment != null; impediment = readiness.await(POLL)) {
             ReplicaStatus now = status();
-            if (deadline.hasPassed() || now == null || now.failure() != null) {
+            if (now == null || now.failure() != null) {
+                throw new StartupException(impediment);
+            } else if (Thread.currentThread().isInterrupted() || isProcessEnding()) {
+                throw new StartupException("stopped while waiting for the cluster");
+            }
+            boolean isCatchingUp = patience.observe(now);
+            if (patience.isOver()) {
                 throw new StartupException("the cluster is not available after " + startTimeout.toSeconds() + " s: "
                         + impediment + ". To wait longer, raise lightraft.start-timeout");
+            } else if (nextLog.hasPassed()) {
+                nextLog = Deadline.in(LOG_INTERVAL);
+                if (isCatchingUp) {
+                    log.info("catching up, at log entry {}: {}", now.lastApplied(), impediment);
+                } else {
+                    log.info("waiting for the cluster: {}", impediment);
+                }
             }
-            log.info("waiting for the cluster: {}", impediment);
+        }
+    }
+
+    /** Spring's shutdown hook waits until the start is over, so the start has to notice a SIGTERM itself. */
+    private static boolean isProcessEnding() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException shuttingDown) {
+            return true;
         }
     }
 

@@ -23,7 +23,7 @@ import org.springframework.util.unit.DataSize;
  * @param ncPort the port for SQL typed into nc; null for none
  * @param adminPasswordFile a file with the password of the first user of those two ports; without it they listen only
  *     on the loopback address
- * @param startTimeout how long the application waits for a leader when it starts
+ * @param startTimeout how long the application waits for a leader when it starts; catching up may take longer
  * @param memory how much of the heap the node may use; null for a quarter
  * @param upgradeAfter how long all nodes must have known a release's new rules before they come into force; from then
  *     on the previous release can't read the data

@@ -406,6 +406,8 @@ public final class NodeHealth {
                 "check the network between node " + config.nodeId() + " and the leader, and its MTU";
             case RECEIVE_STALLED, RECEIVE_SLOW ->
                 "unless it is catching up, check the network of node " + config.nodeId() + " and its MTU";
+            case APPLY_STALLED, APPLY_SLOW ->
+                "unless it is catching up, check the disk and the load of node " + config.nodeId();
             default -> "check the disk and the load of node " + config.nodeId();
         };
     }
