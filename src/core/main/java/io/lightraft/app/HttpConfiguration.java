@@ -145,8 +145,8 @@ class HttpConfiguration {
     }
 
     @Bean
-    BrowserGuard browserGuard(ClusterConfig cluster, Supplier<ReplicaStatus> status) {
-        return new BrowserGuard(cluster.http().allowedOrigins(), cluster.httpHosts(), status);
+    BrowserGuard browserGuard(ClusterConfig cluster, Supplier<ReplicaStatus> status, NodeOptions options) {
+        return new BrowserGuard(cluster.http().allowedOrigins(), cluster.httpHosts(), status, options.howTo());
     }
 
     @Bean

@@ -35,6 +35,8 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
             "lightraft.nodes",
             "lightraft.secret-file",
             "lightraft.admin-password-file",
+            "lightraft.http.allowed-hosts",
+            "lightraft.http.allowed-origins",
             "GET /actuator/raft",
             "POST /actuator/lightraft/add",
             "POST /actuator/lightraft/leader",
@@ -72,7 +74,7 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 DriverConfig.embeddedIn(properties.directory()),
                 alone ? ALONE : RaftTimings.DEFAULT,
                 limits(properties.limits()),
-                HttpConfig.DEFAULT,
+                http(properties.http()),
                 security(properties),
                 backup(properties.backup()));
         return new EmbeddedCluster(config, nodes.get(own), ports(properties, alone));
@@ -99,6 +101,25 @@ record EmbeddedCluster(ClusterConfig config, NodeConfig own, Set<Port> ports) {
                 /* clientTls= */ null,
                 text(properties.adminPasswordFile()),
                 /* insecureClients= */ false);
+    }
+
+    private static HttpConfig http(LightraftProperties.@Nullable Http given) {
+        if (given == null) {
+            return HttpConfig.DEFAULT;
+        }
+        for (String host : given.allowedHosts()) {
+            if (!HostPort.isHost(host)) {
+                throw new StartupException(
+                        HOW_TO.hostsSetting() + " has \"" + host + "\"; expected a host name without scheme or port");
+            }
+        }
+        for (String origin : given.allowedOrigins()) {
+            if (!HttpConfig.isOrigin(origin)) {
+                throw new StartupException(HOW_TO.originsSetting() + " has \"" + origin
+                        + "\"; an origin must be in lower case and have no path, such as https://app.example");
+            }
+        }
+        return new HttpConfig(given.allowedOrigins(), given.allowedHosts());
     }
 
     private static Limits limits(LightraftProperties.@Nullable Limits given) {

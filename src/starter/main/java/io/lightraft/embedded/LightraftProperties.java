@@ -31,6 +31,7 @@ import org.springframework.util.unit.DataSize;
  * @param backup the continuous backup; null for none
  * @param limits how long transactions may take; null for the defaults
  * @param console whether the http port also serves the web console and {@code /admin}
+ * @param http the names under which browsers reach the http port; null if there is no proxy
  */
 @ConfigurationProperties("lightraft")
 public record LightraftProperties(
@@ -47,7 +48,23 @@ public record LightraftProperties(
         @DefaultValue Map<String, String> jdbc,
         @Nullable Backup backup,
         @Nullable Limits limits,
-        boolean console) {
+        boolean console,
+        @Nullable Http http) {
+
+    /**
+     * The {@code lightraft.http.*} properties. They match the keys of {@code [http]} in {@code lightraft.toml}.
+     *
+     * @param allowedHosts host names besides localhost and those of the nodes, such as that of an ingress
+     * @param allowedOrigins the origins of pages that may use the port, such as {@code https://db.example}
+     */
+    public record Http(
+            @DefaultValue List<String> allowedHosts,
+            @DefaultValue List<String> allowedOrigins) {
+        public Http {
+            allowedHosts = List.copyOf(allowedHosts);
+            allowedOrigins = List.copyOf(allowedOrigins);
+        }
+    }
 
     /**
      * The {@code lightraft.limits.*} properties, in milliseconds. They match keys of {@code [limits]} in {@code
@@ -106,6 +123,40 @@ public record LightraftProperties(
     public LightraftProperties {
         nodes = List.copyOf(nodes);
         jdbc = Map.copyOf(jdbc);
+    }
+
+    /** Creates properties for an http port without a proxy. */
+    public LightraftProperties(
+            Path directory,
+            List<String> nodes,
+            @Nullable String node,
+            @Nullable Path secretFile,
+            @Nullable Integer httpPort,
+            @Nullable Integer ncPort,
+            @Nullable Path adminPasswordFile,
+            Duration startTimeout,
+            @Nullable DataSize memory,
+            Duration upgradeAfter,
+            Map<String, String> jdbc,
+            @Nullable Backup backup,
+            @Nullable Limits limits,
+            boolean console) {
+        this(
+                directory,
+                nodes,
+                node,
+                secretFile,
+                httpPort,
+                ncPort,
+                adminPasswordFile,
+                startTimeout,
+                memory,
+                upgradeAfter,
+                jdbc,
+                backup,
+                limits,
+                console,
+                /* http= */ null);
     }
 
     /** Creates properties without the console. */
@@ -230,7 +281,8 @@ public record LightraftProperties(
                 jdbc,
                 newBackup,
                 limits,
-                console);
+                console,
+                http);
     }
 
     long memoryBytes() {

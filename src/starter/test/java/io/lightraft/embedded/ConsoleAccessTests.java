@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.lightraft.app.config.StartupException;
 import io.lightraft.server.console.ConsolePages;
 import io.lightraft.server.http.HttpListener;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,11 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ClassPathResource;
 
 /** Who can reach the console and {@code /admin} of an application. */
@@ -89,6 +95,42 @@ class ConsoleAccessTests {
             }
             assertThat(new ClassPathResource("META-INF/resources/webjars").exists())
                     .isFalse();
+        }
+    }
+
+    /** Sends a POST of the console as a proxy passes it on, and returns the whole answer. */
+    private static String postThroughProxy(EmbeddedNode node, String host) throws IOException {
+        try (Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), node.part(HttpListener.class).port())) {
+            String request = "POST /db/query HTTP/1.0\r\nHost: " + host
+                    + "\r\nOrigin: https://db.example\r\nContent-Length: 12\r\n\r\n[\"SELECT 1\"]";
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @CsvSource({
+        "db.example, lightraft.http.allowed-hosts, db.example",
+        "127.0.0.1:4001, lightraft.http.allowed-origins, https://db.example"
+    })
+    void behindAProxyItNamesThePropertyThatAdmitsIt(String host, String property, String value) throws IOException {
+        Map<String, String> properties = new HashMap<>(Map.of(
+                "lightraft.directory", directory.toString(), "lightraft.http-port", "0", "lightraft.console", "true"));
+        try (EmbeddedNode node = new EmbeddedNode(BoundProperties.of(properties), failure -> {})) {
+            node.start();
+            assertThat(postThroughProxy(node, host))
+                    .startsWith("HTTP/1.1 403")
+                    .contains(property)
+                    .doesNotContain("toml");
+        }
+
+        properties.put(property, value);
+        try (EmbeddedNode node = new EmbeddedNode(BoundProperties.of(properties), failure -> {})) {
+            node.start();
+            assertThat(postThroughProxy(node, host)).startsWith("HTTP/1.1 200");
+            assertThat(postThroughProxy(node, "other.example")).startsWith("HTTP/1.1 403");
         }
     }
 

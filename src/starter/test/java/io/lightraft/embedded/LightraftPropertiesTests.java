@@ -76,6 +76,8 @@ class LightraftPropertiesTests {
         assertRefused("lightraft.nodes is not set", Map.of("lightraft.node", "1"));
         assertRefused("lightraft.http-port is 99999", Map.of("lightraft.http-port", "99999"));
         assertRefused("lightraft.nc-port is -1", Map.of("lightraft.nc-port", "-1"));
+        assertRefused("lightraft.http.allowed-hosts has", Map.of("lightraft.http.allowed-hosts", "https://db.example"));
+        assertRefused("lightraft.http.allowed-origins has", Map.of("lightraft.http.allowed-origins", "db.example"));
     }
 
     @Test
@@ -93,7 +95,8 @@ class LightraftPropertiesTests {
         known.addAll(names("lightraft.", LightraftProperties.class));
         known.addAll(names("lightraft.backup.", LightraftProperties.Backup.class));
         known.addAll(names("lightraft.limits.", LightraftProperties.Limits.class));
-        known.removeAll(List.of("lightraft.backup", "lightraft.limits"));
+        known.addAll(names("lightraft.http.", LightraftProperties.Http.class));
+        known.removeAll(List.of("lightraft.backup", "lightraft.http", "lightraft.limits"));
         assertThat(described).containsExactlyInAnyOrderElementsOf(known);
     }
 

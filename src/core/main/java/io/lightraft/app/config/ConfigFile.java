@@ -33,8 +33,6 @@ public final class ConfigFile {
     private static final Pattern BLOCK_OR_KEY =
             Pattern.compile("\\s*(?:\\[\\[\\s*(?<array>\\w+)|\\[\\s*(?<section>\\w+)|(?<key>\\w+)\\s*=).*");
 
-    private static final Pattern ORIGIN = Pattern.compile("[a-z][a-z0-9+.-]*://[^/?#\\s\\p{Lu}]+");
-
     /** Printable ASCII without spaces at either end, because the name is sent in HTTP headers. */
     private static final Pattern CLUSTER_NAME = Pattern.compile("[\\x21-\\x7e]([\\x20-\\x7e]{0,62}[\\x21-\\x7e])?");
 
@@ -157,7 +155,7 @@ public final class ConfigFile {
         TomlBlock block = root.section("http");
         HttpConfig http = block.read(HttpConfig.DEFAULT);
         for (String origin : http.allowedOrigins()) {
-            if (!ORIGIN.matcher(origin).matches()) {
+            if (!HttpConfig.isOrigin(origin)) {
                 throw block.wrong(
                         "allowedOrigins",
                         "has \"" + origin + "\"; an origin must be in lower case and have no path, such as"

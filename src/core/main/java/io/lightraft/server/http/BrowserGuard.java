@@ -1,5 +1,6 @@
 package io.lightraft.server.http;
 
+import io.lightraft.common.HowTo;
 import io.lightraft.node.api.ReplicaStatus;
 import io.lightraft.node.api.ReplicaStatus.MemberStatus;
 import jakarta.servlet.http.HttpServletRequest;
@@ -38,9 +39,15 @@ public final class BrowserGuard {
     private static final Duration PREFLIGHT_LIFETIME = Duration.ofHours(1);
 
     private final Set<String> hosts;
+    private final HowTo howTo;
     private final Supplier<ReplicaStatus> status;
     private final CorsConfiguration allowed = new CorsConfiguration();
     private final CorsProcessor cors = new DefaultCorsProcessor();
+
+    /** Creates the guard of a server. */
+    public BrowserGuard(List<String> origins, Collection<String> hosts, Supplier<ReplicaStatus> status) {
+        this(origins, hosts, status, HowTo.SERVER);
+    }
 
     /**
      * Creates a guard that allows the given origins and host names.
@@ -48,7 +55,8 @@ public final class BrowserGuard {
      * @param origins the origins of the pages that are allowed
      * @param hosts the names by which clients know this node, besides localhost and the addresses of members
      */
-    public BrowserGuard(List<String> origins, Collection<String> hosts, Supplier<ReplicaStatus> status) {
+    public BrowserGuard(List<String> origins, Collection<String> hosts, Supplier<ReplicaStatus> status, HowTo howTo) {
+        this.howTo = howTo;
         this.hosts = hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
         this.status = status;
         allowed.setAllowedOrigins(origins);
@@ -64,9 +72,8 @@ public final class BrowserGuard {
         if (!isKnown(host)) {
             refuse(
                     response,
-                    "the host name \"" + host
-                            + "\" is not allowed. Add it to allowedHosts in the [http] block of lightraft.toml, or"
-                            + " use an IP address.");
+                    "the host name \"" + host + "\" is not allowed. Add it to " + howTo.hostsSetting()
+                            + ", or use an IP address.");
             return false;
         }
         if (origin == null && isEmbeddedElsewhere(request)) {
@@ -79,8 +86,8 @@ public final class BrowserGuard {
         if (allowed.checkOrigin(origin) == null) {
             refuse(
                     response,
-                    "requests from the origin " + origin + " are not allowed. To allow them, add \"" + origin
-                            + "\" to allowedOrigins in the [http] block of lightraft.toml.");
+                    "requests from the origin " + origin + " are not allowed. To allow them, add \"" + origin + "\" to "
+                            + howTo.originsSetting() + ".");
             return false;
         }
         return cors.processRequest(allowed, request, response);
