@@ -74,6 +74,17 @@
       <scope>provided</scope>
     </dependency>
 
+    <!-- To run the manual's security configuration. Spring Boot's starter for it would secure all other tests too. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-config</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-web</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.lightraft</groupId>
       <artifactId>lightraft-testing</artifactId>

@@ -42,6 +42,7 @@ import org.springframework.boot.health.application.DiskSpaceHealthIndicator;
 import org.springframework.boot.health.autoconfigure.application.DiskSpaceHealthIndicatorProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -87,6 +88,11 @@ public class LightraftActuatorAutoConfiguration extends ActuatorConfiguration {
     @Bean
     LightraftEndpoint lightraftEndpoint(EmbeddedNode node) {
         return new LightraftEndpoint(node);
+    }
+
+    @Bean
+    OpenBackupWarning lightraftOpenBackupWarning(ApplicationContext context) {
+        return new OpenBackupWarning(context);
     }
 
     @Bean
