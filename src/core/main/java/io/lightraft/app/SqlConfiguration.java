@@ -71,8 +71,9 @@ class SqlConfiguration {
     }
 
     @Bean
-    RequestLog requestLog(ClusterConfig cluster) {
-        return new RequestLog(Duration.ofMillis(cluster.limits().slowStatementMs()));
+    RequestLog requestLog(ClusterConfig cluster, SqliteStateMachine stateMachine) {
+        return new RequestLog(
+                Duration.ofMillis(cluster.limits().slowStatementMs()), stateMachine.analyzer()::isInSchema);
     }
 
     @Bean

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,15 +100,18 @@ public final class RequestLog {
     private final long slowNanos;
     private final Map<Purpose, Map<Outcome, DurationStats>> durations = new EnumMap<>(Purpose.class);
     private final Latencies writes = new Latencies();
-    private final SlowStatements slowStatements = new SlowStatements();
-    private final StatementStats statementStats = new StatementStats();
+    private final SlowStatements slowStatements;
+    private final StatementStats statementStats;
 
     /**
      * Creates an empty log.
      *
      * @param slow the duration from which a request is logged as slow; zero to log none
+     * @param isInSchema see {@link io.lightraft.sql.text.StatementShape#of}
      */
-    public RequestLog(Duration slow) {
+    public RequestLog(Duration slow, Predicate<String> isInSchema) {
+        slowStatements = new SlowStatements(isInSchema);
+        statementStats = new StatementStats(isInSchema);
         slowNanos = slow.isZero() ? NEVER_SLOW : slow.toNanos();
         for (Purpose purpose : Purpose.values()) {
             Map<Outcome, DurationStats> ofPurpose = new EnumMap<>(Outcome.class);

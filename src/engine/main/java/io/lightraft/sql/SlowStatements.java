@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,13 +61,20 @@ public final class SlowStatements {
     /** The statements, with the most recently slow one last. */
     private final Map<Key, SlowStatement> statements = new LinkedHashMap<>();
 
+    private final Predicate<String> isInSchema;
+
+    /** Takes the predicate of {@link StatementShape#of}. */
+    public SlowStatements(Predicate<String> isInSchema) {
+        this.isInSchema = isInSchema;
+    }
+
     /**
      * Records a slow request.
      *
      * @param sql the first statement of the request
      */
     public void add(String sql, int together, long nanos, long waitingNanos, String outcome, long nowMillis) {
-        StatementShape shape = StatementShape.of(sql);
+        StatementShape shape = StatementShape.of(sql, isInSchema);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
         long waiting = TimeUnit.NANOSECONDS.toMillis(waitingNanos);
         Key key = new Key(shape.sql(), together == 1);

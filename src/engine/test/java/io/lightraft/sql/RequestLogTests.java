@@ -110,7 +110,7 @@ class RequestLogTests {
         session.usedBy(() -> "ann from 127.0.0.1");
         String sql = "INSERT INTO t\nVALUES(?, '" + "x".repeat(1000) + "')";
 
-        run(new RequestLog(Duration.ofNanos(1)), new Statement(sql, List.of("secret"), Map.of()));
+        run(new RequestLog(Duration.ofNanos(1), name -> false), new Statement(sql, List.of("secret"), Map.of()));
 
         assertThat(output.getOut().lines().filter(line -> line.contains("ann")))
                 .singleElement()
@@ -123,8 +123,8 @@ class RequestLogTests {
 
     @Test
     void nothingIsLoggedThatIsFastOrWhereNobodyWantsIt(CapturedOutput output) throws IOException {
-        run(new RequestLog(Duration.ofMinutes(1)), Statement.of("SELECT 'fast'"));
-        run(new RequestLog(Duration.ZERO), Statement.of("SELECT 'unwanted'"));
+        run(new RequestLog(Duration.ofMinutes(1), name -> false), Statement.of("SELECT 'fast'"));
+        run(new RequestLog(Duration.ZERO, name -> false), Statement.of("SELECT 'unwanted'"));
 
         assertThat(output.getOut()).doesNotContain("fast", "unwanted");
     }

@@ -97,7 +97,7 @@ class SessionTransactionsTests {
                         node.machine.rules().inForce()),
                 node.readers,
                 TransactionLimits.DEFAULT,
-                new RequestLog(Duration.ZERO));
+                new RequestLog(Duration.ZERO, name -> false));
         node.commitElsewhere("CREATE TABLE t(a)");
         node.catchUp();
     }

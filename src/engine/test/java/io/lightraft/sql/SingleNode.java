@@ -43,7 +43,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     final ReaderPool readers;
     public final TransactionServer transactions;
     public final Database database;
-    final RequestLog requests = new RequestLog(Duration.ZERO);
+    final RequestLog requests = new RequestLog(Duration.ZERO, name -> false);
     final List<CommittedEntry> unapplied = new ArrayList<>();
     /** All entries applied so far, so that another node can apply them. */
     public final List<CommittedEntry> committed = new ArrayList<>();

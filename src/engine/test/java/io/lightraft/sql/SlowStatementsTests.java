@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SlowStatementsTests {
 
-    private final SlowStatements statements = new SlowStatements();
+    private final SlowStatements statements = new SlowStatements(name -> false);
     private long now;
 
     private void slow(String sql, int together, long millis) {

@@ -78,7 +78,8 @@ public final class NearbyStatements {
                 command,
                 (statement, result) -> add(
                         new Line(total++, entry.index(), clockMillis, StatementText.shortened(statement)),
-                        StatementShape.of(statement.sql()).sql()));
+                        StatementShape.of(statement.sql(), /* isInSchema= */ name -> true)
+                                .sql()));
     }
 
     private void add(Line line, String shape) {

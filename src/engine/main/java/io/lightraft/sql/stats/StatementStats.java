@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 
 /**
  * Counts statements by their {@link StatementShape}. A text that was seen before costs one hash lookup, and no lock. When
@@ -50,6 +51,13 @@ public final class StatementStats {
     /** Has only counters that are in {@link #byShape}. */
     private volatile TextCache<Counters> byText = new TextCache<>();
 
+    private final Predicate<String> isInSchema;
+
+    /** Takes the predicate of {@link StatementShape#of}. */
+    public StatementStats(Predicate<String> isInSchema) {
+        this.isInSchema = isInSchema;
+    }
+
     /** Counts one call of a statement. */
     public void addCall(SqlText text, long runningNanos, long waitingNanos, long rows) {
         Counters counters = countersOf(text);
@@ -72,7 +80,7 @@ public final class StatementStats {
     private Counters countersOf(SqlText text) {
         String sql = text.withLocks();
         Counters known = byText.get(sql);
-        return known != null ? known : register(sql, text.shape());
+        return known != null ? known : register(sql, text.shape(isInSchema));
     }
 
     private synchronized Counters register(String sql, StatementShape shape) {

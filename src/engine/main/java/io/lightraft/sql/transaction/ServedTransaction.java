@@ -2,7 +2,6 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.common.NodeId;
 import io.lightraft.sql.command.Statement;
-import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.transaction.leader.LeaderServices;
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.RequestRunner;
@@ -271,7 +270,7 @@ final class ServedTransaction {
                 origin.index(),
                 transaction.mode(),
                 activity,
-                StatementShape.of(firstStatement).sql(),
+                leader.shapeOf(firstStatement),
                 TimeUnit.NANOSECONDS.toMillis(now - startNanos),
                 activity == State.IDLE ? TimeUnit.NANOSECONDS.toMillis(now - idleSinceNanos) : 0,
                 held.map(one -> one.heldMillis(now)).orElse(null),
@@ -279,6 +278,6 @@ final class ServedTransaction {
                 transaction.statement(),
                 waits.waitOf(this, now).orElse(null),
                 transaction.locker().count(),
-                StatementShape.of(transaction.locker().statement()).sql());
+                leader.shapeOf(transaction.locker().statement()));
     }
 }

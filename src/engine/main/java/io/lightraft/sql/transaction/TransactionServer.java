@@ -176,7 +176,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
             TransactionTime time,
             ThreadFactory writerThread) {
         this.time = time;
-        stats = new TransactionStats(time);
+        stats = new TransactionStats(time, machine.analyzer()::isInSchema);
         this.replicator = replicator;
         this.machine = machine;
         machine.addUser(this);

@@ -11,7 +11,7 @@ class StatementStatsTests {
 
     private static final long MILLI = 1_000_000;
 
-    private final StatementStats stats = new StatementStats();
+    private final StatementStats stats = new StatementStats(name -> false);
 
     private void call(String sql, long runningMillis, long waitingMillis, long rows) {
         stats.addCall(SqlText.parse(sql), runningMillis * MILLI, waitingMillis * MILLI, rows);

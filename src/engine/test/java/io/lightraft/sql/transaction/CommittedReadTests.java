@@ -59,7 +59,7 @@ class CommittedReadTests {
                 SessionValues.NONE,
                 new TransactionRowids(new RowidReservations()),
                 locks.newLocker(UUID.randomUUID()),
-                new RecordServices(locks, new SharedPlans(), connections, changes, new StatementStats()));
+                new RecordServices(locks, new SharedPlans(), connections, changes, new StatementStats(name -> false)));
         TransactionConnection writer = connections.beginWriting(record.session());
         new Replayer(record, writer).replayOnCommitted();
         Attempt.Request write = new Attempt.Request(

@@ -84,8 +84,8 @@ final class ScriptedLeader implements AutoCloseable {
         readers = new ReaderPool(machine, watchdog, 2);
         server = new TransactionServer(
                 log, machine, SingleNode.NO_PEERS, watchdog, limits, 0, time, this::newWriterThread);
-        database = engine(NodeId.of(0), new RequestLog(Duration.ZERO));
-        follower = follower(new RequestLog(Duration.ZERO));
+        database = engine(NodeId.of(0), new RequestLog(Duration.ZERO, name -> false));
+        follower = follower(new RequestLog(Duration.ZERO, name -> false));
     }
 
     private Thread newWriterThread(Runnable loop) {

@@ -32,13 +32,14 @@ class StatementCountsTests {
 
     private static final String UPDATE = "UPDATE item SET n = n + ? WHERE kind = ?";
 
-    private final RequestLog requests = new RequestLog(Duration.ofNanos(1));
+    private RequestLog requests;
     private ScriptedLeader leader;
     private Database follower;
 
     @BeforeEach
     void start(@TempDir Path directory) {
         leader = new ScriptedLeader(directory.resolve("db"));
+        requests = new RequestLog(Duration.ofNanos(1), leader.machine.analyzer()::isInSchema);
         follower = leader.follower(requests);
         leader.create(
                 "CREATE TABLE item(id INTEGER PRIMARY KEY, kind, n)",
@@ -190,6 +191,7 @@ class StatementCountsTests {
             true  | SELECT * FROM item LEFT JOIN part ON part.item = item.n WHERE item.id > ?
             true  | WITH c AS MATERIALIZED (SELECT * FROM item) SELECT * FROM c
             false | SELECT * FROM item WHERE id IN (?)
+            false | SELECT * FROM item WHERE id = ? AND (kind, n) IN ((?, ?))
             false | SELECT ?
             false | VALUES (?), (? + ?)
             false | SELECT * FROM json_each(?)

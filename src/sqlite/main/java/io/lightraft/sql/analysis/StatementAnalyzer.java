@@ -58,7 +58,7 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
     /** Guarded by this, like the following fields. */
     private @Nullable AnalysisConnection connection;
 
-    private AnalyzedSchema lastRead = new AnalyzedSchema(SchemaCatalog.EMPTY);
+    private volatile AnalyzedSchema lastRead = new AnalyzedSchema(SchemaCatalog.EMPTY);
     private @Nullable Generation lastReadFor;
     private long lastReadVersion;
     private boolean suspended;
@@ -110,6 +110,11 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
      */
     public AnalyzedSchema schema() {
         return schema(current);
+    }
+
+    /** See {@link SchemaCatalog#mentions}. It never waits, as it asks the schema that was read last. */
+    public boolean isInSchema(String name) {
+        return lastRead.catalog().mentions(name);
     }
 
     /** Returns the catalog of a generation. Empty if that is over, or while the file can't be read. */

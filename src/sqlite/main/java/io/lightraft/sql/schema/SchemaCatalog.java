@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ public final class SchemaCatalog {
     private final List<SchemaObject> objects;
     private final Map<String, SchemaObject> byName = new HashMap<>();
     private final Map<Integer, SchemaObject> byRootPage = new HashMap<>();
+
+    /** In lower case; null until it is needed. */
+    private volatile @Nullable Set<String> words;
 
     private SchemaCatalog(List<SchemaObject> objects) {
         this.objects = List.copyOf(objects);
@@ -51,6 +55,20 @@ public final class SchemaCatalog {
                 ? this
                 : new SchemaCatalog(
                         Stream.concat(others.stream(), objects.stream()).toList());
+    }
+
+    /** Whether a definition has this word, as it does if a table or a column has that name. */
+    public boolean mentions(String name) {
+        Set<String> known = words;
+        if (known == null) {
+            known = objects.stream()
+                    .flatMap(object -> SqlLexer.tokens(object.sql()).stream())
+                    .filter(Token::isName)
+                    .map(token -> AsciiCase.lower(token.text()))
+                    .collect(Collectors.toSet());
+            words = known;
+        }
+        return known.contains(AsciiCase.lower(name));
     }
 
     /** Returns all objects in the order of their creation, including SQLite's and Lightraft's own. */

@@ -186,8 +186,8 @@ public record SqlText(
     }
 
     /** The shape of the statement as it was given. */
-    public StatementShape shape() {
-        return StatementShape.of(VisibleSchema.restore(withLocks));
+    public StatementShape shape(Predicate<String> isInSchema) {
+        return StatementShape.of(VisibleSchema.restore(withLocks), isInSchema);
     }
 
     /**

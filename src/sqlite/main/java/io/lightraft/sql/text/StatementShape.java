@@ -1,15 +1,18 @@
 package io.lightraft.sql.text;
 
 import io.lightraft.sql.text.Token.Kind;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement without its comments and its constants, which are private. Statements that differ only in these have the
- * same shape. The shape is still valid SQL, with a {@code ?} for each constant, so its query plan can be requested.
+ * A statement without its comments and its constants, which are private. Statements that differ only in these, or in the
+ * lengths of their lists, have the same shape. The shape is still valid SQL, with a {@code ?} for each constant and
+ * parameter, so its query plan can be requested.
  *
  * @param whole false if the text was too long and was cut short
  */
@@ -19,21 +22,21 @@ public record StatementShape(String sql, boolean whole) {
     /** How many characters of a statement are read. A list of constants may go on for megabytes. */
     private static final int MAX_READ = 200_000;
 
-    /** Keywords that are followed by a name, however it is quoted. */
-    private static final Set<String> BEFORE_NAMES = Set.of("AS", "FROM", "JOIN", "INTO", "UPDATE", "TABLE", "COLLATE");
-
-    /**
-     * Keywords that are followed by a value. SQLite treats double-quoted text as a value if no column has that name.
-     */
-    private static final Set<String> BEFORE_VALUES = Set.of("LIKE", "GLOB", "MATCH", "REGEXP", "BETWEEN", "IS");
+    /** In a list they count as constants, or each mix of them would be a shape. */
+    private static final List<String> CONSTANT_WORDS = List.of("NULL", "TRUE", "FALSE");
 
     /** Keywords that end an ORDER BY or GROUP BY, so that numbers are constants again. */
     private static final List<String> AFTER_BY =
             List.of("LIMIT", "HAVING", "UNION", "EXCEPT", "INTERSECT", "RETURNING");
 
-    public static StatementShape of(String given) {
+    /**
+     * Returns the shape of a statement.
+     *
+     * @param isInSchema whether a table or a column has a name; SQLite takes other text in double quotes for a value
+     */
+    public static StatementShape of(String given, Predicate<String> isInSchema) {
         boolean cut = given.length() > MAX_READ;
-        String sql = new Writer(cut ? given.substring(0, MAX_READ) : given).shape();
+        String sql = new Writer(cut ? given.substring(0, MAX_READ) : given, isInSchema).shape();
         boolean whole = !cut && sql.length() <= MAX_CHARACTERS;
         return new StatementShape(whole ? sql : shorten(sql), whole);
     }
@@ -50,39 +53,58 @@ public record StatementShape(String sql, boolean whole) {
         /** The depth of a clause that is not open. */
         private static final int OUTSIDE = -1;
 
-        /** Two or more placeholders in parentheses. */
-        private static final Pattern PLACEHOLDERS = Pattern.compile("\\(\\s*\\?(?:\\s*,\\s*\\?)++\\s*\\)");
+        /** The values after IN, or the rows after VALUES. */
+        private static final class OpenList {
+            final boolean hasRows;
+            /** The depth of its commas. */
+            final int depth;
+
+            final Set<String> elements = new HashSet<>();
+            /** Where the current element begins in the shape, with the comma before it. */
+            int elementStart;
+
+            OpenList(boolean hasRows, int depth, int elementStart) {
+                this.hasRows = hasRows;
+                this.depth = depth;
+                this.elementStart = elementStart;
+            }
+        }
 
         private final String text;
         private final SqlLexer lexer;
+        private final QuotedNames names;
         private final StringBuilder shape = new StringBuilder();
+        /** The innermost one first. */
+        private final Deque<OpenList> lists = new ArrayDeque<>();
+
         private @Nullable Token before;
         private int depth;
         /** The depth of the current ORDER BY or GROUP BY, where numbers mean columns. */
         private int byDepth = OUTSIDE;
-        /** The depth of the current VALUES or IN, which lists follow. */
-        private int listDepth = OUTSIDE;
+
         /** Whether the last token was the FROM of IS DISTINCT FROM, which a value follows and no table. */
         private boolean afterDistinctFrom;
 
-        Writer(String text) {
+        Writer(String text, Predicate<String> isInSchema) {
             this.text = text;
             lexer = new SqlLexer(text);
+            names = new QuotedNames(text, isInSchema);
         }
 
         String shape() {
             for (Token token = lexer.next(); token != null; token = lexer.next()) {
                 Token end = isNumber(token) ? skipExponent(token) : token;
+                endElementAt(token);
                 append(token, end);
                 trackClauses(token);
-                if (closesList(token)) {
-                    collapseList();
-                }
                 afterDistinctFrom = token.isWord("FROM") && before != null && before.isWord("DISTINCT");
                 before = end;
                 if (shape.length() > 2 * MAX_CHARACTERS) {
                     break;
                 }
+            }
+            if (!lists.isEmpty()) {
+                dropIfRepeated(lists.element());
             }
             return shape.toString();
         }
@@ -100,9 +122,22 @@ public record StatementShape(String sql, boolean whole) {
                 shape.append(' ');
             }
             if (constant) {
+                dropSign();
                 shape.append('?');
             } else {
                 shape.append(text, first.start(), end.end());
+            }
+        }
+
+        /** Removes the minus of {@code IN (-1)} and {@code a = -1}, but not that of {@code a -1}. */
+        private void dropSign() {
+            int sign = shape.length() - 1;
+            if (sign < 2 || shape.charAt(sign) != '-') {
+                return;
+            }
+            char previous = shape.charAt(shape.charAt(sign - 1) == ' ' ? sign - 2 : sign - 1);
+            if ("(,=<>".indexOf(previous) >= 0) {
+                shape.setLength(sign);
             }
         }
 
@@ -125,6 +160,9 @@ public record StatementShape(String sql, boolean whole) {
         private void trackClauses(Token token) {
             if (token.isOther('(')) {
                 depth++;
+                if (before != null && before.isWord("IN")) {
+                    lists.push(new OpenList(/* hasRows= */ false, depth, shape.length()));
+                }
             } else if (token.isOther(')')) {
                 depth--;
                 if (byDepth > depth) {
@@ -132,26 +170,50 @@ public record StatementShape(String sql, boolean whole) {
                 }
             } else if (token.isWord("BY")) {
                 byDepth = depth;
-            } else if (token.isWord("VALUES") || token.isWord("IN")) {
-                listDepth = depth;
-            } else if (!token.isOther(',')) {
-                if (listDepth == depth) {
-                    listDepth = OUTSIDE;
-                }
-                if (byDepth != OUTSIDE && AFTER_BY.stream().anyMatch(token::isWord)) {
-                    byDepth = OUTSIDE;
-                }
+            } else if (token.isWord("VALUES")) {
+                lists.push(new OpenList(/* hasRows= */ true, depth, shape.length()));
+            } else if (byDepth != OUTSIDE && AFTER_BY.stream().anyMatch(token::isWord)) {
+                byDepth = OUTSIDE;
             }
         }
 
-        private boolean isConstant(Token token) {
-            if (token.kind() == Kind.STRING) {
-                return afterDistinctFrom || !follows(BEFORE_NAMES);
-            } else if (token.kind() == Kind.QUOTED) {
-                return text.charAt(token.start()) == '"' && isWhereAValueStands(token);
+        /** Follows the innermost list, before the token is appended. */
+        private void endElementAt(Token token) {
+            OpenList list = lists.peek();
+            if (list == null || list.depth != depth) {
+                return;
             }
-            boolean isNumericValue = isNumber(token) && !isColumnNumber();
-            return isNumericValue || isBlob(token);
+            if (token.isOther(',')) {
+                dropIfRepeated(list);
+            } else if (token.isOther(')') || (list.hasRows && !token.isOther('('))) {
+                dropIfRepeated(lists.pop());
+            } else if (token.isWord("SELECT") || token.isWord("WITH") || token.isWord("VALUES")) {
+                lists.pop(); // IN has a subquery
+            }
+        }
+
+        /** Shortens {@code IN (?, ?, ?)} to one value, and {@code VALUES (?, ?), (?, ?)} to one row. */
+        private void dropIfRepeated(OpenList list) {
+            String element = shape.substring(list.elementStart).replace(" ", "");
+            if (!list.elements.add(element.startsWith(",") ? element.substring(1) : element)) {
+                shape.setLength(list.elementStart);
+            }
+            list.elementStart = shape.length();
+        }
+
+        private boolean isConstant(Token token) {
+            return switch (token.kind()) {
+                case STRING -> afterDistinctFrom || !QuotedNames.precedesAnyName(before);
+                case QUOTED -> !names.isName(token);
+                case PARAMETER -> true; // a longer list renumbers all that follow it
+                case WORD -> beginsListedValue() && CONSTANT_WORDS.stream().anyMatch(token::isWord);
+                case OTHER -> (isNumber(token) && !isColumnNumber()) || isBlob(token);
+                case SEMICOLON -> false;
+            };
+        }
+
+        private boolean beginsListedValue() {
+            return !lists.isEmpty() && before != null && (before.isOther('(') || before.isOther(','));
         }
 
         private boolean isNumber(Token token) {
@@ -171,51 +233,6 @@ public record StatementShape(String sql, boolean whole) {
                 return false;
             }
             return last.isWord("BY") || last.isOther(',');
-        }
-
-        /** Whether a double-quoted token is a value, as in {@code a = "Bob"}, but not in {@code a = "t"."b"}. */
-        private boolean isWhereAValueStands(Token token) {
-            Token last = before;
-            boolean isQualifier = token.end() < text.length() && text.charAt(token.end()) == '.';
-            if (last == null || isQualifier) {
-                return false;
-            }
-            boolean beginsElement = last.isOther('(') || last.isOther(',');
-            boolean inList = listDepth >= 0 && depth == listDepth + 1 && beginsElement;
-            boolean followsOperator = "=<>|".indexOf(text.charAt(last.end() - 1)) >= 0;
-            return inList || afterDistinctFrom || follows(BEFORE_VALUES) || followsOperator;
-        }
-
-        private boolean follows(Set<String> words) {
-            Token last = before;
-            return last != null
-                    && last.kind() == Kind.WORD
-                    && words.contains(last.text().toUpperCase(Locale.ROOT));
-        }
-
-        private boolean closesList(Token token) {
-            return listDepth >= 0 && depth == listDepth && token.isOther(')');
-        }
-
-        /** Shortens {@code IN (?, ?, ?)} to one value, and {@code VALUES (?, ?), (?, ?)} to one row. */
-        private void collapseList() {
-            int open = shape.lastIndexOf("(");
-            String list = shape.substring(open);
-            if (PLACEHOLDERS.matcher(list).matches() && endsWithWord(open, "IN")) {
-                shape.setLength(open);
-                shape.append("(?)");
-            }
-            String row = shape.substring(open);
-            String earlier = shape.substring(0, open).stripTrailing();
-            if (earlier.endsWith(row + ",")) {
-                shape.setLength(earlier.length() - 1);
-            }
-        }
-
-        private boolean endsWithWord(int end, String word) {
-            String head =
-                    shape.substring(Math.max(0, end - word.length() - 2), end).strip();
-            return head.regionMatches(true, head.length() - word.length(), word, 0, word.length());
         }
     }
 }

@@ -2,13 +2,25 @@ package io.lightraft.sql.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.lightraft.Seeds;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class StatementShapeTests {
+
+    private static StatementShape shapeOf(String sql) {
+        return StatementShape.of(sql, Set.of("t", "u", "a", "b")::contains);
+    }
 
     @ParameterizedTest
     @CsvSource(
@@ -32,20 +44,104 @@ class StatementShapeTests {
                 "SELECT a FROM t WHERE a IN (1, 2, 3) AND (\"b\" = 1) ~ SELECT a FROM t WHERE a IN (?) AND (\"b\" = ?)",
                 "SELECT a FROM t WHERE a IN (SELECT b FROM u) ~ SELECT a FROM t WHERE a IN (SELECT b FROM u)",
                 "INSERT INTO t(a, b) VALUES (1, 'x'), (2, \"y\") ~ INSERT INTO t(a, b) VALUES (?, ?)",
-                "INSERT INTO t VALUES(1,'x'),(2,'y'),(3,NULL) ~ INSERT INTO t VALUES(?,?),(?,NULL)",
-                "UPDATE t SET a = ?1, b = :b WHERE c = 9 ~ UPDATE t SET a = ?1, b = :b WHERE c = ?",
+                "INSERT INTO t VALUES(1,'x'),(2,'y'),(3,NULL) ~ INSERT INTO t VALUES(?,?)",
+                "UPDATE t SET a = ?1, b = :b WHERE c = 9 ~ UPDATE t SET a = ?, b = ? WHERE c = ?",
+                "UPDATE t SET \"A\" = \"a\" + 1, b = \"b\" || \"c\" ~ UPDATE t SET \"A\" = \"a\" + ?, b = \"b\" || ?",
+                "SELECT \"n\" FROM (SELECT a AS \"n\" FROM t) \"s\" ~ SELECT \"n\" FROM (SELECT a AS \"n\" FROM t) \"s\"",
+                "CREATE TABLE \"v\"(\"c\" DEFAULT \"x\", \"d\", UNIQUE(\"d\")) "
+                        + "~ CREATE TABLE \"v\"(\"c\" DEFAULT ?, \"d\", UNIQUE(\"d\"))",
+                "SELECT a -1, b = -1 FROM t WHERE a IN (SELECT 1, 1) ~ SELECT a -?, b = ? FROM t WHERE a IN (SELECT ?, ?)",
                 "SELECT 'left open ~ SELECT ?",
                 "SELECT [1], `2`, true, NULL ~ SELECT [1], `2`, true, NULL"
             })
     void hasAQuestionMarkForEachConstantAndNoComment(String sql, String shape) {
-        assertThat(StatementShape.of(sql)).isEqualTo(new StatementShape(shape, true));
+        assertThat(shapeOf(sql)).isEqualTo(new StatementShape(shape, true));
+    }
+
+    private static final List<String> VALUES = List.of(
+            "7", "-7", "-.5", "1e-3", "'secret'", "\"secret\"", "x'00'", "NULL", "true", "?", "?12", ":p3", "$4", "@v");
+
+    private static final List<String> ELEMENTS = List.of("#", "lower(#)", "CAST(# AS TEXT)", "# + 1");
+
+    /** Each {@code %} is an element, and the part in brackets is repeated. */
+    private static final List<String> LISTS = List.of(
+            "SELECT a FROM t WHERE a IN ([%]) AND b = ?9",
+            "DELETE FROM t WHERE (a, b) NOT IN ([(%, %)])",
+            "SELECT a FROM t WHERE (a, b) IN (VALUES [(%, %)]) OR b IN (SELECT a FROM u WHERE a IN ([%]))",
+            "INSERT INTO t VALUES [(%, %)]",
+            "INSERT INTO t VALUES [(%, %)];",
+            "INSERT INTO t(a, b) VALUES[(%,%)] ON CONFLICT DO UPDATE SET a = 1 RETURNING a, a",
+            "WITH c(a) AS (VALUES [(%)]) SELECT a, a FROM c");
+
+    static long[] seeds() {
+        return Seeds.upTo(500);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void listsOfAnyLengthAndValuesHaveOneShape(long seed) {
+        Random random = new Random(seed);
+        for (String list : LISTS) {
+            String template = list.replace("%", ELEMENTS.get(random.nextInt(ELEMENTS.size())));
+            String repeated = Pattern.compile("\\[(.*?)]")
+                    .matcher(template)
+                    .replaceAll(part -> String.join(", ", Collections.nCopies(1 + random.nextInt(30), part.group(1))));
+            String sql = Pattern.compile("#")
+                    .matcher(repeated)
+                    .replaceAll(value -> Matcher.quoteReplacement(VALUES.get(random.nextInt(VALUES.size()))));
+
+            String ofOne = template.replaceAll("[\\[\\]]", "").replace("#", "?").replaceAll("\\??\\d", "?");
+            assertThat(shapeOf(sql).sql()).as("seed %d: %s", seed, sql).isEqualTo(ofOne);
+        }
+    }
+
+    private static final List<String> EXPRESSIONS = List.of(
+            "lower(#)",
+            "coalesce(\"b\", #)",
+            "(#)",
+            "# || #",
+            "# = \"a\"",
+            "NOT #",
+            "a IS NOT #",
+            "a IS DISTINCT FROM #",
+            "a BETWEEN # AND #",
+            "a LIKE # ESCAPE #",
+            "(a) * #",
+            "# COLLATE NOCASE",
+            "CAST(# AS TEXT)",
+            "CASE # WHEN # THEN # ELSE # END",
+            "(SELECT DISTINCT # FROM \"u\" WHERE # ORDER BY # LIMIT # OFFSET #)");
+
+    private static final List<String> STATEMENTS = List.of(
+            "SELECT #, # AS \"label\" FROM \"t\" JOIN u ON # WHERE # GROUP BY # HAVING #",
+            "INSERT INTO \"t\"(\"a\", \"b\") SELECT #, # RETURNING #",
+            "UPDATE \"t\" SET \"a\" = #, (\"b\") = (#) WHERE #",
+            "CREATE TABLE \"copy\" AS SELECT #, #",
+            "CREATE INDEX \"i\" ON \"t\"(\"a\") WHERE #");
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aValueInDoubleQuotesIsHiddenWhereverItStandsAndNamesAreKept(long seed) {
+        Random random = new Random(seed);
+        for (String statement : STATEMENTS) {
+            String template = statement;
+            for (int depth = random.nextInt(3); depth > 0; depth--) {
+                template = Pattern.compile("#")
+                        .matcher(template)
+                        .replaceAll(value -> EXPRESSIONS.get(random.nextInt(EXPRESSIONS.size())));
+            }
+
+            assertThat(shapeOf(template.replace("#", "\"secret\"")).sql())
+                    .as("seed %d", seed)
+                    .isEqualTo(template.replace("#", "?"));
+        }
     }
 
     @Test
     void isShortHoweverManyRowsCome() {
         String rows =
                 IntStream.range(0, 50_000).mapToObj(i -> "(" + i + ",'secret')").collect(Collectors.joining(","));
-        StatementShape shape = StatementShape.of("INSERT INTO t VALUES" + rows);
+        StatementShape shape = shapeOf("INSERT INTO t VALUES" + rows);
         assertThat(shape.sql())
                 .startsWith("INSERT INTO t VALUES(?,?)")
                 .doesNotContain("secret")
@@ -55,15 +151,15 @@ class StatementShapeTests {
 
     @Test
     void hidesAConstantThatWasCutShort() {
-        assertThat(StatementShape.of("UPDATE t SET a = 'secr").sql()).isEqualTo("UPDATE t SET a = ?");
-        assertThat(StatementShape.of("UPDATE t SET a = x'00ff").sql()).isEqualTo("UPDATE t SET a = ?");
-        assertThat(StatementShape.of("UPDATE t SET a = \"secr").sql()).isEqualTo("UPDATE t SET a = ?");
+        assertThat(shapeOf("UPDATE t SET a = 'secr").sql()).isEqualTo("UPDATE t SET a = ?");
+        assertThat(shapeOf("UPDATE t SET a = x'00ff").sql()).isEqualTo("UPDATE t SET a = ?");
+        assertThat(shapeOf("UPDATE t SET a = \"secr").sql()).isEqualTo("UPDATE t SET a = ?");
     }
 
     @Test
     void isCutWhereItIsTooLong() {
         String names = IntStream.range(0, 5_000).mapToObj(i -> "c" + i).collect(Collectors.joining(", "));
-        StatementShape shape = StatementShape.of("SELECT " + names + " FROM t");
+        StatementShape shape = shapeOf("SELECT " + names + " FROM t");
         assertThat(shape.sql()).hasSize(StatementShape.MAX_CHARACTERS);
         assertThat(shape.whole()).isFalse();
     }
@@ -71,13 +167,13 @@ class StatementShapeTests {
     @Test
     void isEmptyIfAllThatIsReadIsAComment() {
         String sql = "/*" + " ".repeat(300_000) + "*/ SELECT 1";
-        assertThat(StatementShape.of(sql)).isEqualTo(new StatementShape("", false));
+        assertThat(shapeOf(sql)).isEqualTo(new StatementShape("", false));
     }
 
     /** The shape is computed after the write, so a stack overflow would make a successful write look failed. */
     @Test
     void aLongListIsOne() {
         String many = "SELECT * FROM t WHERE id IN (1" + ", 1".repeat(2_500) + ")";
-        assertThat(StatementShape.of(many)).isEqualTo(StatementShape.of("SELECT * FROM t WHERE id IN (1, 2)"));
+        assertThat(shapeOf(many)).isEqualTo(shapeOf("SELECT * FROM t WHERE id IN (1, 2)"));
     }
 }

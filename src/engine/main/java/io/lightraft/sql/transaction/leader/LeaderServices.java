@@ -4,6 +4,7 @@ import io.lightraft.common.Disks;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
@@ -36,6 +37,11 @@ public record LeaderServices(
         long maxLoggedBytes,
         Duration maxIdleHold,
         long minFreeBytes) {
+
+    /** Returns a statement as operators and other users may see it. */
+    public String shapeOf(String sql) {
+        return StatementShape.of(sql, machine.analyzer()::isInSchema).sql();
+    }
 
     /** Returns how much may be written to the database's disk before writes are refused. */
     long spareDiskBytes() {

@@ -6,7 +6,6 @@ import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.WriteGate;
 import io.lightraft.sql.memory.HeapBudget;
-import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.transaction.commit.GroupCommit;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.leader.TransactionState.Committing;
@@ -534,7 +533,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     /** Returns the start of the statement that is running or ran last, without its constants. */
     public String statement() {
-        return StatementShape.of(statement).sql();
+        return leader.shapeOf(statement);
     }
 
     void setStatement(String sql) {

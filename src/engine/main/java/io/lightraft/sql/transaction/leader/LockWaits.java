@@ -7,7 +7,6 @@ import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.text.SqlText;
-import io.lightraft.sql.text.StatementShape;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
@@ -206,20 +205,20 @@ final class LockWaits {
         return new Failed(ErrorCode.LOCK_NOT_AVAILABLE.refine(SqlErrors.BUSY), message);
     }
 
-    private static String describe(List<LockTable.Wait<Locker>> cycle) {
+    private String describe(List<LockTable.Wait<Locker>> cycle) {
         return IntStream.range(0, cycle.size())
                 .mapToObj(i ->
                         describe(cycle.get(i), cycle.get((i + 1) % cycle.size()).waiter()))
                 .collect(Collectors.joining("; "));
     }
 
-    private static String describe(LockTable.Wait<Locker> wait, Locker blocker) {
+    private String describe(LockTable.Wait<Locker> wait, Locker blocker) {
         return "transaction " + wait.waiter().transaction() + " waits in " + statementOf(wait.waiter()) + " for "
                 + wait.key() + ", held by transaction " + blocker.transaction();
     }
 
     /** Leaves out the constants, which another user must not see. */
-    private static String statementOf(Locker locker) {
-        return "[" + StringUtils.truncate(StatementShape.of(locker.statement()).sql(), MAX_SHOWN_CHARS) + "]";
+    private String statementOf(Locker locker) {
+        return "[" + StringUtils.truncate(leader.shapeOf(locker.statement()), MAX_SHOWN_CHARS) + "]";
     }
 }

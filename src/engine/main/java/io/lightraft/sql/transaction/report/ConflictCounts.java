@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Counts conflicts by statement and cause. Statements that differ only in their constants count as one. When the list is
@@ -27,9 +28,16 @@ public final class ConflictCounts {
     private final List<Consumer<String>> listeners = new CopyOnWriteArrayList<>();
     private long total;
 
+    private final Predicate<String> isInSchema;
+
+    /** Takes the predicate of {@link StatementShape#of}. */
+    public ConflictCounts(Predicate<String> isInSchema) {
+        this.isInSchema = isInSchema;
+    }
+
     /** Counts a conflict. The SQL is empty if no single statement caused it. */
     public void add(String sql, String cause, long nowMillis) {
-        Key key = new Key(StatementShape.of(sql).sql(), cause);
+        Key key = new Key(StatementShape.of(sql, isInSchema).sql(), cause);
         String id = HexFormat.of().toHexDigits((key.sql + cause).hashCode());
         synchronized (this) {
             total++;

@@ -5,20 +5,23 @@ import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.transaction.outcome.Conflict;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.report.TransactionReport.Groups;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The lock waits, conflicts and commit groups of the transactions on this node, since it started. Thread-safe. */
 public final class TransactionStats {
 
     private final DurationStats lockWaits = new DurationStats();
-    private final ConflictCounts conflicts = new ConflictCounts();
+    private final ConflictCounts conflicts;
     private final LockCounts locks = new LockCounts();
-    private final StatementStats replays = new StatementStats();
+    private final StatementStats replays;
     private final TransactionTime time;
     private volatile @Nullable HeldLock lastHolder;
     private Groups groups = new Groups(0, 0, 0);
 
-    public TransactionStats(TransactionTime time) {
+    public TransactionStats(TransactionTime time, Predicate<String> isInSchema) {
+        conflicts = new ConflictCounts(isInSchema);
+        replays = new StatementStats(isInSchema);
         this.time = time;
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ConflictCountsTests {
 
-    private final ConflictCounts counts = new ConflictCounts();
+    private final ConflictCounts counts = new ConflictCounts(name -> false);
 
     @Test
     void listsTheMostFrequentStatementFirstWithoutItsConstants() {
