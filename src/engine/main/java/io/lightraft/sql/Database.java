@@ -122,7 +122,7 @@ public final class Database implements SqlEngine {
     }
 
     public QueryPlans plans() {
-        return new QueryPlans(reads, checks);
+        return new QueryPlans(reads, checks, readers.analyzer());
     }
 
     public Upkeep upkeep() {

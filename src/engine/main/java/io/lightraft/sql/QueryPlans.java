@@ -1,6 +1,7 @@
 package io.lightraft.sql;
 
 import io.lightraft.node.api.ReplicaException;
+import io.lightraft.sql.analysis.StatementAnalyzer;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.command.Settings;
@@ -10,7 +11,11 @@ import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Parameters;
 import io.lightraft.sql.plan.ParsedStatement;
 import io.lightraft.sql.plan.Step;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.stats.PlanLine;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.SqlLexer;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,10 +36,19 @@ public final class QueryPlans {
 
     private static final Set<String> QUERIES = Set.of("SELECT", "VALUES");
 
+    /**
+     * Columns that mark the small tables of Flyway and Liquibase, and the sequences of the driver and Hibernate. The tables'
+     * own names are up to the application.
+     */
+    private static final Set<String> BOOKKEEPING_COLUMNS =
+            Set.of("installed_rank", "orderexecuted", "lockgranted", "next_val");
+
     private final Reads reads;
+    private final StatementAnalyzer analyzer;
     private final SchemaChecks checks;
 
-    QueryPlans(Reads reads, SchemaChecks checks) {
+    QueryPlans(Reads reads, SchemaChecks checks, StatementAnalyzer analyzer) {
+        this.analyzer = analyzer;
         this.reads = reads;
         this.checks = checks;
     }
@@ -62,6 +76,27 @@ public final class QueryPlans {
         return result instanceof StatementResult.Rows rows
                 ? Optional.of(rows.rows().stream().map(QueryPlans::line).toList())
                 : Optional.empty();
+    }
+
+    /**
+     * Whether a statement scans a table of the application. Drivers and tools scan the schema, sequences and the history of
+     * migrations, where no index is missing. A plan may show only a table's alias, so the statement is asked too.
+     */
+    public boolean scansApplicationTable(String sql, List<PlanLine> plan) {
+        SchemaCatalog catalog = analyzer.schema().catalog();
+        List<PlanLine> ofOtherTables = plan.stream()
+                .filter(line -> !isBookkeeping(line.table(), catalog))
+                .toList();
+        return PlanLine.scansTable(ofOtherTables)
+                && catalog.objectsNamedIn(sql).stream().anyMatch(named -> !isBookkeeping(named.name(), catalog));
+    }
+
+    private static boolean isBookkeeping(String name, SchemaCatalog catalog) {
+        SchemaObject table = catalog.find(name);
+        return name.startsWith("sqlite_")
+                || (table != null
+                        && SqlLexer.tokens(table.sql()).stream()
+                                .anyMatch(token -> BOOKKEEPING_COLUMNS.contains(AsciiCase.lower(token.text()))));
     }
 
     private StatementResult run(ParsedStatement explain, Duration timeout) throws IOException {

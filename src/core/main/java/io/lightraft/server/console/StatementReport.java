@@ -27,7 +27,7 @@ public record StatementReport(List<NodeId> unanswered, List<Statement> statement
     /**
      * A {@link StatementTotals} with its plan in the current schema.
      *
-     * @param scans whether the plan goes through a whole table; null without a plan
+     * @param scans whether the plan goes through a whole table of the application; null without a plan
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Statement(
@@ -62,7 +62,8 @@ public record StatementReport(List<NodeId> unanswered, List<Statement> statement
                 rounded(totals.runningMillis()),
                 rounded(totals.waitingMillis()),
                 totals.rows(),
-                plan.map(PlanLine::scansTable).orElse(null),
+                plan.map(lines -> plans.scansApplicationTable(totals.sql(), lines))
+                        .orElse(null),
                 plan.orElse(null));
     }
 

@@ -15,6 +15,8 @@ public record PlanLine(long id, long parent, String detail) {
 
     private static final Pattern SUBQUERY = Pattern.compile("^(CO-ROUTINE|MATERIALIZE) ");
 
+    private static final Pattern AROUND_TABLE = Pattern.compile("^(SCAN|SEARCH) (main\\.)?| (USING|LEFT-JOIN).*");
+
     /** Constants, subqueries and virtual tables are "scanned" too, but no index would help. */
     private static final Pattern NO_TABLE =
             Pattern.compile("SCAN (\\(.*|(\\d+ )?CONSTANT ROWS?|\\d+-ROW VALUES CLAUSE|.* VIRTUAL TABLE .*)");
@@ -27,6 +29,11 @@ public record PlanLine(long id, long parent, String detail) {
                 .map(matcher -> matcher.replaceFirst("SCAN "))
                 .collect(Collectors.toSet());
         return plan.stream().anyMatch(line -> line.readsAllRows() && !scansOfSubqueries.contains(line.detail));
+    }
+
+    /** Returns the table or alias that the line reads, if it reads one. */
+    public String table() {
+        return AROUND_TABLE.matcher(detail).replaceAll("");
     }
 
     private boolean readsAllRows() {

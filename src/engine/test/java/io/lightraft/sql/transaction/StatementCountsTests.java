@@ -207,6 +207,33 @@ class StatementCountsTests {
         assertThat(calls()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | SELECT t.name FROM sqlite_master t, pragma_foreign_key_list(t.name) k
+            false | SELECT count(?) FROM "main"."history" WHERE "success" = ?
+            false | SELECT h.success FROM history h
+            false | UPDATE item_seq SET next_val = ?
+            false | SELECT n FROM item WHERE id = ? AND n < (SELECT next_val FROM item_seq)
+            true  | SELECT i.n FROM item i WHERE i.n < (SELECT next_val FROM item_seq)
+            true  | SELECT sqlite_version() FROM item WHERE kind = ?
+            """)
+    void scansOfTheSchemaOfSequencesAndOfTheHistoryOfMigrationsAreNotMarked(boolean isMarked, String shape) {
+        leader.client("CREATE TABLE history(\"installed_rank\", success)", "CREATE TABLE item_seq(next_val)");
+        List<PlanLine> plan = planOf(shape).orElseThrow();
+
+        assertThat(PlanLine.scansTable(plan)).isTrue();
+        assertThat(follower.plans().scansApplicationTable(shape, plan)).isEqualTo(isMarked);
+    }
+
+    @Test
+    void doubleQuotesKeepAColumnAndHideAValue() {
+        new Client(follower).run("UPDATE \"item\" SET n = coalesce(\"kind\", \"secret\")");
+
+        assertThat(calls())
+                .extracting(StatementTotals::sql)
+                .containsExactly("UPDATE \"item\" SET n = coalesce(\"kind\", ?)");
+    }
+
     @Test
     void thePlanFollowsTheSchema() {
         assertThat(planOf(UPDATE).map(PlanLine::scansTable)).contains(true);
