@@ -6,6 +6,8 @@ import { draw, isPlottable } from './plot.js'
 import { ROWS } from './stream.js'
 import { tokens } from './text.js'
 
+const VACUUM_DOES_NOTHING = 'VACUUM did nothing: later rows reuse the free space. To shrink the files, call POST /admin/vacuum on each node.'
+
 /**
  * What a statement has answered.
  *
@@ -19,6 +21,9 @@ export function result(answer, sql, { millis, more, label, tools }) {
   const took = millis == null ? '' : `, ${duration(millis)}`
   if (!answer.columns.length) {
     const verb = tokens(sql)[0].text.toUpperCase()
+    if (verb === 'VACUUM') {
+      return h('div.card.done', null, name, h('span', null, VACUUM_DOES_NOTHING))
+    }
     const what = ['INSERT', 'UPDATE', 'DELETE', 'REPLACE', 'WITH'].includes(verb) ? `${plural(answer.changed, 'row')} changed` : 'Done'
     return h('div.card.done', null, name, h('span', null, what + took))
   }

@@ -13,7 +13,7 @@ export default function slow(root) {
   const grid = h('table.wide', null, head)
   const none = h('div.card.empty', { hidden: true }, h('h2', null, 'No slow statements yet'), h('p.muted', null,
     'Slow statements appear here with their query plans. Full table scans are highlighted.'))
-  const table = h('div.card.scroll', { hidden: true }, grid)
+  const table = h('div.card', { hidden: true }, h('div.scroll', null, grid))
   root.append(h('div', null, h('h1', null, 'Slow statements'), note), none, table)
 
   async function look() {

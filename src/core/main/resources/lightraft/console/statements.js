@@ -17,7 +17,7 @@ const COLUMNS = [
 export default function statements(root) {
   const note = h('p.muted')
   const grid = h('table.wide')
-  const table = h('div.card.scroll', { hidden: true }, grid)
+  const table = h('div.card', { hidden: true }, h('div.scroll', null, grid))
   root.append(h('div', null, h('h1', null, 'Statements'), note), table)
 
   /** The texts of those whose plan is shown. */

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.lightraft.embedded.EmbeddedNode;
 import io.lightraft.embedded.LightraftProperties;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -18,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.springframework.jdbc.core.JdbcTemplate;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An operator looks for a missing index and for a blocker in an application with two instances. Only the follower has
@@ -156,6 +161,90 @@ class StarterConsoleTests {
                     .isOne();
             assertThatExceptionOfType(SQLException.class).isThrownBy(() -> statement.execute("COMMIT"));
         }
+    }
+
+    @Test
+    void onlyTheApplicationsOwnStatementsAreMarkedAsScans(@TempDir Path migrations) throws IOException {
+        Files.writeString(migrations.resolve("V1__parcel.sql"), """
+                CREATE SEQUENCE ticket;
+                CREATE TABLE parcel(id BIGSERIAL PRIMARY KEY, ticket BIGINT DEFAULT nextval('ticket'), town VARCHAR(40));
+                CREATE TABLE scan(id SERIAL PRIMARY KEY, parcel BIGINT REFERENCES parcel, at TIMESTAMP);
+                CREATE INDEX ON scan(parcel);
+                """);
+        DataSource source = nodes.get(0).dataSource(Map.of("compatibility", "postgresql"));
+        Flyway flyway = Flyway.configure()
+                .dataSource(source)
+                .locations("filesystem:" + migrations)
+                .baselineOnMigrate(true)
+                .baselineVersion("0")
+                .load();
+        flyway.migrate();
+        flyway.migrate();
+        JdbcTemplate application = new JdbcTemplate(source);
+        application.update("INSERT INTO parcel(town) VALUES('Ulm')");
+        application.update("INSERT INTO parcel(id, ticket) VALUES(7, nextval('ticket'))");
+        application.queryForObject("SELECT nextval('ticket')", Long.class);
+        application.queryForList("SELECT p.id FROM parcel p WHERE p.town = ?", "Ulm");
+
+        await().atMost(LocalCluster.TIMEOUT)
+                .until(() -> admin.get("/admin/statements").text().contains("p.town"));
+        assertThat(JsonMapper.shared()
+                        .readTree(admin.get("/admin/statements").text())
+                        .path("statements"))
+                .filteredOn(statement -> statement.path("scans").asBoolean(false))
+                .map(statement -> statement.path("sql").asString())
+                .filteredOn(sql -> !sql.contains("orders"))
+                .singleElement()
+                .asString()
+                .contains("p.town");
+    }
+
+    @Test
+    void theButtonsOfADialogStayInSightHoweverLongItsStatementIs() throws Exception {
+        String columns = IntStream.range(0, 60).mapToObj(i -> "o1_0.customer").collect(Collectors.joining(","));
+        browser.go("/console/#transactions");
+        browser.resize(390, 600);
+        try (Connection connection = dataSource(0, "billing").getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("BEGIN ISOLATION LEVEL READ COMMITTED");
+            statement.execute("SELECT " + columns + " FROM orders o1_0 WHERE id = 1 FOR UPDATE");
+            browser.press("End");
+
+            assertThat(browser.evaluate("(box => document.elementFromPoint(box.right - 5, box.bottom - 5)?.innerText)"
+                            + "(document.querySelector('dialog .danger').getBoundingClientRect())"))
+                    .isEqualTo("Roll back");
+            picture("dialog");
+            browser.press("Roll back");
+        } finally {
+            browser.resize(1280, 900);
+        }
+    }
+
+    @Test
+    void noRowScrollsAboveTheHeaderOfItsTable() throws IOException {
+        for (int i = 0; i < 40; i++) {
+            jdbc(0).queryForList("SELECT id AS c" + i + " FROM orders WHERE id = 1");
+        }
+        browser.go("/console/#statements");
+        browser.see("tbody", "c39");
+
+        browser.evaluate("document.querySelector('.scroll').scrollTop = 200");
+
+        assertThat(browser.evaluate(
+                        "['.scroll', 'th'].map(one => document.querySelector(one).getBoundingClientRect().top)"
+                                + ".reduce((list, header) => header - list < 1)"))
+                .isEqualTo(true);
+        picture("scrolled");
+    }
+
+    @Test
+    void saysThatVacuumDoesNothing() throws IOException {
+        browser.go("/console/#sql");
+        browser.write("vacuum");
+        browser.pressControlEnter();
+
+        browser.see(".done", "VACUUM did nothing");
+        picture("vacuum");
     }
 
     @Test
