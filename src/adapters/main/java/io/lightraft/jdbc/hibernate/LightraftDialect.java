@@ -16,7 +16,6 @@ import org.hibernate.dialect.identity.IdentityColumnSupport;
 import org.hibernate.dialect.identity.IdentityColumnSupportImpl;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
-import org.hibernate.dialect.temptable.TemporaryTable;
 import org.hibernate.dialect.temptable.TemporaryTableExporter;
 import org.hibernate.dialect.temptable.TemporaryTableKind;
 import org.hibernate.dialect.unique.UniqueDelegate;
@@ -34,9 +33,6 @@ import org.hibernate.metamodel.mapping.EntityMappingType;
 import org.hibernate.metamodel.spi.RuntimeModelCreationContext;
 import org.hibernate.query.sqm.CastType;
 import org.hibernate.query.sqm.TrimSpec;
-import org.hibernate.query.sqm.mutation.internal.temptable.LocalTemporaryTableInsertStrategy;
-import org.hibernate.query.sqm.mutation.internal.temptable.LocalTemporaryTableMutationStrategy;
-import org.hibernate.query.sqm.mutation.spi.BeforeUseAction;
 import org.hibernate.query.sqm.mutation.spi.SqmMultiTableInsertStrategy;
 import org.hibernate.query.sqm.mutation.spi.SqmMultiTableMutationStrategy;
 import org.hibernate.service.ServiceRegistry;
@@ -280,21 +276,14 @@ public class LightraftDialect extends LockingDialect {
         return new SchemaExporters.HelperTables(this, traits.isPostgresql() && !hasTemporaryHelperTables());
     }
 
-    /** TEMP tables can't outlive a migration. Before 7.1, Hibernate has other classes for them. */
     private boolean hasTemporaryHelperTables() {
         return traits.isPostgresql() && !Version.getVersionString().matches("(6|7\\.0)\\..*");
     }
 
     @Override
-    @SuppressWarnings({"deprecation", "removal"}) // the successors of these three are missing in Hibernate 6
+    @SuppressWarnings({"deprecation", "removal"}) // the successors of these two are missing in Hibernate 6
     public TemporaryTableKind getSupportedTemporaryTableKind() {
         return hasTemporaryHelperTables() ? TemporaryTableKind.LOCAL : TemporaryTableKind.PERSISTENT;
-    }
-
-    @Override
-    @SuppressWarnings({"deprecation", "removal"})
-    public BeforeUseAction getTemporaryTableBeforeUseAction() {
-        return hasTemporaryHelperTables() ? BeforeUseAction.CREATE : BeforeUseAction.NONE;
     }
 
     @Override
@@ -307,14 +296,7 @@ public class LightraftDialect extends LockingDialect {
     public SqmMultiTableMutationStrategy getFallbackSqmMutationStrategy(
             EntityMappingType entity, RuntimeModelCreationContext context) {
         return hasTemporaryHelperTables()
-                ? new LocalTemporaryTableMutationStrategy(
-                        TemporaryTable.createIdTable(
-                                context.getMetadata().getEntityBinding(entity.getEntityName()),
-                                name -> "temp_ids_" + name,
-                                TemporaryTableKind.LOCAL,
-                                this,
-                                context),
-                        context.getSessionFactory())
+                ? TemporaryHelpers.forMutations(entity, context)
                 : super.getFallbackSqmMutationStrategy(entity, context);
     }
 
@@ -322,14 +304,7 @@ public class LightraftDialect extends LockingDialect {
     public SqmMultiTableInsertStrategy getFallbackSqmInsertStrategy(
             EntityMappingType entity, RuntimeModelCreationContext context) {
         return hasTemporaryHelperTables()
-                ? new LocalTemporaryTableInsertStrategy(
-                        TemporaryTable.createEntityTable(
-                                context.getMetadata().getEntityBinding(entity.getEntityName()),
-                                name -> "temp_rows_" + name,
-                                TemporaryTableKind.LOCAL,
-                                this,
-                                context),
-                        context.getSessionFactory())
+                ? TemporaryHelpers.forInserts(entity, context)
                 : super.getFallbackSqmInsertStrategy(entity, context);
     }
 

@@ -289,6 +289,12 @@ class PostgresOptionTests {
 
             assertThat(column("SELECT path || fields FROM page JOIN form USING (id)"))
                     .containsExactly("a2");
+
+            pages.inTransaction(session -> List.of(
+                            "update Form set path = 'b', fields = 3 where fields = 2", "delete Form where path = 'a'")
+                    .forEach(hql -> session.createMutationQuery(hql).executeUpdate()));
+            assertThat(column("SELECT path || fields FROM page JOIN form USING (id)"))
+                    .containsExactly("b3");
         }
     }
 
