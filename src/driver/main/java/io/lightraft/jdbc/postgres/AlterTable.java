@@ -391,6 +391,10 @@ final class AlterTable {
         Column column = edit.column(columnName);
         DataType oldType = DataType.of(column.type());
         DataType type = tables.typeNamed(action.until("COLLATE", "USING", "NOT NULL", "NULL", "DEFAULT"));
+        if (action.isAtEnd() && type.widens(oldType) && !column.has("COLLATE")) {
+            change().widen(column, type);
+            return;
+        }
         String collation = tables.expression(action.sees("COLLATE") ? action.until("USING") : "", before)
                 .sql();
         Value old = tables.expression(action.accept("USING") ? action.rest() : quote(columnName), before);

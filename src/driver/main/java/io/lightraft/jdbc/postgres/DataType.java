@@ -156,6 +156,19 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         return DeclaredType.of(declared);
     }
 
+    /** Whether this is a VARCHAR or TEXT that takes all values of a VARCHAR. Hibernate reads a VARCHAR(1) as a char. */
+    boolean widens(DataType old) {
+        boolean isLonger = size().name().equals("VARCHAR")
+                && collation.isEmpty()
+                && (size().precision() == 0 || size().precision() >= old.size().precision());
+        return old.size().name().equals("VARCHAR") && old.size().precision() > 1 && (isLonger || equals(TEXT));
+    }
+
+    /** Returns a CHECK that only names this type, for one without limits. */
+    String mark(String column) {
+        return limited(declared, value -> value + " IS " + value).check(column).orElseThrow();
+    }
+
     /** Returns the CHECK that keeps a column within this type, if it needs one. */
     Optional<String> check(String column) {
         return limit.map(accepted -> "CONSTRAINT " + quote(column + " fits " + accepted.name) + " CHECK ("

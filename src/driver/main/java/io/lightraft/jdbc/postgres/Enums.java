@@ -80,7 +80,7 @@ final class Enums {
             String label = action.word();
             if (!ifMissing || !labels.contains(label)) {
                 labels.add(label); // BEFORE and AFTER mean nothing, since labels are sorted as text
-                replace(name, name, labels, Optional.empty());
+                addLabel(name, labels);
             }
         } else if (action.accept("RENAME VALUE")) {
             String old = action.word();
@@ -96,6 +96,27 @@ final class Enums {
         } else {
             throw action.refusal("Add or rename a label, or rename the type.");
         }
+    }
+
+    private void addLabel(String name, List<String> labels) throws SQLException {
+        List<String> users = users(name);
+        tables.lock(users);
+        replaceView(name, name, labels);
+        for (String user : users) {
+            PendingChange change = new PendingChange(tables, user);
+            for (Column column : change.edit.table.columns()) {
+                if (hasType(column, name)) {
+                    change.widen(column, DataType.ofEnum(name, labels));
+                }
+            }
+            change.apply();
+        }
+    }
+
+    private void replaceView(String name, String newName, List<String> labels) throws SQLException {
+        String comment = SearchPath.commentOf(schema.definition("view", name).orElse(""));
+        schema.run("DROP VIEW " + quote(name));
+        create(newName, comment, labels);
     }
 
     /** Renames it in the rows, and in all that depends on them. */
@@ -157,9 +178,7 @@ final class Enums {
         List<String> users = new ArrayList<>(tables.dependents.childrenFirst(users(name)));
         Collections.reverse(users); // a child's new label must be in its parent
         tables.lock(users);
-        String comment = SearchPath.commentOf(schema.definition("view", name).orElse(""));
-        schema.run("DROP VIEW " + quote(name));
-        create(newName, comment, labels);
+        replaceView(name, newName, labels);
         for (String user : users) {
             TableEdit edit = tables.edit(user);
             for (Column column : edit.table.columns()) {

@@ -56,20 +56,41 @@ final class PendingChange {
     }
 
     void dropped(Constraint constraint) {
-        boolean hasStoredName = before.allConstraints().stream()
-                        .filter(stored -> SqlNames.same(stored.name(), constraint.name()))
-                        .count()
-                == 1;
-        if (constraint.kind().equals("CHECK") && hasStoredName) {
+        if (constraint.kind().equals("CHECK") && storedWithNameOf(constraint) == 1) {
             inPlace("DROP CONSTRAINT " + quote(constraint.name()));
         } else {
             byCopy();
         }
     }
 
+    private long storedWithNameOf(Constraint constraint) {
+        return before.allConstraints().stream()
+                .filter(stored -> SqlNames.same(stored.name(), constraint.name()))
+                .count();
+    }
+
+    /** Gives a column a type that stores values as its old one does, and so needs only another CHECK. */
+    void widen(Column column, DataType type) {
+        List<Constraint> old = dropLimits(column);
+        edit.setType(column, type);
+        Constraint limit = Constraint.of(type.check(column.name()).orElseGet(() -> type.mark(column.name())));
+        if (storedWithNameOf(limit) > 0 && old.stream().noneMatch(one -> SqlNames.same(one.name(), limit.name()))) {
+            byCopy(); // a renamed column has kept that name
+        }
+        inPlace("ADD " + limit.sql());
+    }
+
+    private List<Constraint> dropLimits(Column column) {
+        List<Constraint> limits =
+                column.constraints().stream().filter(Constraint::isTypeLimit).toList();
+        limits.forEach(this::dropped);
+        return limits;
+    }
+
     /** SQLite's DROP COLUMN writes all rows, so several cost more than a rebuild. */
     void dropped(Column column) {
         release(column);
+        dropLimits(column); // one may stand behind the columns
         inPlace("DROP COLUMN " + quote(column.name()));
         copies |= ++droppedColumns > 1 || column.has("PRIMARY") || column.has("UNIQUE") || releasesSequences();
     }

@@ -275,6 +275,25 @@ public final class CreateTable {
                 columns.add(new Column(tokens, definition));
             }
         }
+        List.copyOf(constraints).stream().filter(Constraint::isTypeLimit).forEach(this::returnToColumn);
+    }
+
+    /**
+     * A limit that was replaced without a rebuild stands behind the columns. SQLite can't change a declared type, so it
+     * also names the type of a text that was widened.
+     */
+    private void returnToColumn(Constraint limit) {
+        columns.stream()
+                .filter(column -> limit.covers(column.name()))
+                .findFirst()
+                .ifPresent(column -> {
+                    constraints.remove(limit);
+                    column.constraints.add(limit);
+                    String type = limit.name().replaceFirst(".* fits ", "");
+                    if (type.matches("TEXT|VARCHAR.*")) {
+                        column.setType(type);
+                    }
+                });
     }
 
     /** Returns null unless the statement creates an ordinary table from a list of columns. */

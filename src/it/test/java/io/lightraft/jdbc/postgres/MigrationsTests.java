@@ -9,6 +9,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
@@ -112,15 +113,41 @@ class MigrationsTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"DROP CONSTRAINT t_n_check", "ADD CHECK (n < 5), ADD m int, ALTER n SET NOT NULL"})
-    void anAlterThatChangesNoRowKeepsTheTable(String actions) {
-        db.execute(
-                "CREATE TABLE t(n int CHECK (n > 0), s varchar(3)); INSERT INTO t VALUES(1, 'a'); CREATE TABLE later(n int)");
+    @ValueSource(
+            strings = {
+                "TABLE t DROP CONSTRAINT t_n_check",
+                "TABLE t ADD CHECK (n < 5), ADD m int, ALTER n SET NOT NULL",
+                "TABLE t ALTER s TYPE varchar(9)",
+                "TABLE t ALTER s TYPE text",
+                "TYPE mood ADD VALUE 'sad'"
+            })
+    void anAlterThatChangesNoRowKeepsTheTable(String change) {
+        db.execute("""
+                CREATE TYPE mood AS ENUM ('fine');
+                CREATE TABLE t(n int CHECK (n > 0), s varchar(3), e mood);
+                INSERT INTO t VALUES(1, 'a', 'fine');
+                CREATE TABLE later(n int)""");
 
-        db.execute("ALTER TABLE t " + actions);
+        db.execute("ALTER " + change);
 
         assertThat(column("SELECT name FROM sqlite_schema WHERE name IN ('t', 'later') ORDER BY rowid"))
                 .containsExactly("t", "later");
+    }
+
+    @Test
+    void aWidenedColumnHasItsNewLengthAlsoAfterARebuild() throws SQLException {
+        db.execute("CREATE TABLE t(s varchar(3))");
+        for (String change : List.of("ALTER s TYPE varchar(5)", "ADD UNIQUE (s)")) {
+            db.execute("ALTER TABLE t " + change);
+
+            try (ResultSet column = connection.getMetaData().getColumns(null, null, "t", "s")) {
+                assertThat(column.next()).isTrue();
+                assertThat(column.getInt("COLUMN_SIZE")).isEqualTo(5);
+            }
+            db.execute("DELETE FROM t; INSERT INTO t VALUES('12345')");
+            assertThatThrownBy(() -> db.execute("INSERT INTO t VALUES('123456')"))
+                    .hasMessageContaining("VARCHAR(5)");
+        }
     }
 
     @ParameterizedTest
