@@ -2,6 +2,7 @@ package io.lightraft.jdbc.liquibase;
 
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
@@ -141,7 +142,8 @@ public final class CreateGenerator extends LightraftGenerator {
 
     static String uniqueIndex(@Nullable String name, String table, String columns, Database database) {
         String index = name == null ? table + "_" + columns.replaceAll("[,\\s]+", "_") + "_key" : name;
-        return "CREATE UNIQUE INDEX " + quote(index) + " ON " + quote(table) + " ("
-                + database.escapeColumnNameList(columns) + ")";
+        boolean isPostgresql = database instanceof LightraftDatabase lightraft && lightraft.isPostgresql();
+        return "CREATE UNIQUE " + (isPostgresql ? Compatibility.UNIQUE_CONSTRAINT + " " : "") + "INDEX " + quote(index)
+                + " ON " + quote(table) + " (" + database.escapeColumnNameList(columns) + ")";
     }
 }

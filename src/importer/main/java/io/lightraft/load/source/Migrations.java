@@ -3,6 +3,7 @@ package io.lightraft.load.source;
 import static io.lightraft.sql.text.Token.literal;
 import static io.lightraft.sql.text.Token.quoted;
 
+import io.lightraft.jdbc.postgres.Compatibility;
 import io.lightraft.sql.connection.Queries;
 import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.schema.SchemaObject;
@@ -67,7 +68,10 @@ final class Migrations {
         StringBuilder sql = new StringBuilder(
                 HEADER.formatted(literal(objects.isEmpty() ? "" : objects.get(0).table())));
         for (SchemaObject object : objects) {
-            sql.append('\n').append(object.sql()).append(";\n");
+            // An imported index may stand for a constraint, which a later migration drops as such.
+            String definition =
+                    object.sql().replaceFirst("^CREATE UNIQUE ", "$0" + Compatibility.UNIQUE_CONSTRAINT + " ");
+            sql.append('\n').append(definition).append(";\n");
             if (sequences.contains(object.name())) {
                 sql.append("INSERT INTO ").append(quoted(object.name())).append(" VALUES(1);\n");
             }
