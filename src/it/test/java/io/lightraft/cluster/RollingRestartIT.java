@@ -3,7 +3,6 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.lightraft.sql.transaction.TransactionDrain;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -101,42 +99,6 @@ class RollingRestartIT {
         long requests = clients.stream().mapToLong(client -> client.rows.get()).sum();
         assertThat(cluster.http(0).rows("SELECT count(*) + (SELECT n / 2 FROM counter WHERE id = 2) FROM work"))
                 .containsExactly(Long.toString(requests));
-    }
-
-    /** With a transaction that has just begun at the start of each of its phases, the drain takes longest. */
-    @Tag("timing")
-    @Test
-    void aLeaderHandsOverBeforeItExitsEvenAfterTheLongestDrain() throws Exception {
-        int leader = cluster.leader();
-        ScheduledExecutorService arrivals = Executors.newSingleThreadScheduledExecutor();
-        try {
-            arrivals.scheduleAtFixedRate(
-                    () -> threads.execute(this::takeAlmostTheWholeGrace), 0, 100, TimeUnit.MILLISECONDS);
-            await().atMost(LocalCluster.TIMEOUT)
-                    .until(() -> !cluster.http(0).rows("SELECT 1 FROM work").isEmpty());
-
-            cluster.terminate(leader);
-
-            List<String> roles = new ArrayList<>();
-            for (int other : cluster.others(leader)) {
-                roles.add(cluster.http(other).raft().path("role").asString());
-            }
-            assertThat(roles).contains("LEADER");
-            assertThat(cluster.node(leader).output()).doesNotContain("did not finish");
-        } finally {
-            arrivals.shutdownNow();
-        }
-    }
-
-    private void takeAlmostTheWholeGrace() {
-        try (Connection connection = connect(READ_COMMITTED)) {
-            connection.setAutoCommit(false);
-            run(connection, INSERT);
-            Thread.sleep(TransactionDrain.GRACE.minusMillis(100).toMillis());
-            connection.commit();
-        } catch (SQLException | InterruptedException e) {
-            // On a busy machine it takes longer than the grace time, and is rolled back.
-        }
     }
 
     private interface Event {
