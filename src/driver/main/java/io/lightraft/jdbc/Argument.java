@@ -47,6 +47,8 @@ record Argument(@Nullable Object given, @Nullable Object value, Kind kind) {
             return ParameterKind.DECIMAL;
         } else if (!DateTimes.isDateOrTime(given)) {
             return isUuid() && text.equals(text.toLowerCase(Locale.ROOT)) ? ParameterKind.UUID : ParameterKind.TEXT;
+        } else if (text.startsWith("+") || text.startsWith("-")) {
+            return ParameterKind.TEXT; // so that it also finds the long year that an earlier release has stored
         } else if (given instanceof LocalDate || given instanceof java.sql.Date) {
             return ParameterKind.DATE;
         } else if (text.indexOf(' ') < 0) {

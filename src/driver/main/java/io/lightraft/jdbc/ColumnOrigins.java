@@ -8,13 +8,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a node where the columns of a query come from, and caches that, since some programs ask after every query. */
 final class ColumnOrigins {
 
-    /** See {@link Origin#integerType}. */
-    interface IntegerTypes {
-        DeclaredType of(String query, String label) throws SQLException;
+    /** See {@link Origin#computedType}. */
+    interface ResultTypes {
+        List<DeclaredType> of(String query) throws SQLException;
     }
 
     private static final int MAX_QUERIES = 100;
@@ -22,16 +23,19 @@ final class ColumnOrigins {
     private final Map<String, List<Column>> described = new ConcurrentHashMap<>();
     private final DriverSession session;
     private final GeneratedKeys.Tables tables;
-    private final IntegerTypes integerTypes;
+    private final ResultTypes resultTypes;
 
-    ColumnOrigins(DriverSession session, GeneratedKeys.Tables tables, IntegerTypes integerTypes) {
-        this.integerTypes = integerTypes;
+    ColumnOrigins(DriverSession session, GeneratedKeys.Tables tables, ResultTypes resultTypes) {
+        this.resultTypes = resultTypes;
         this.session = session;
         this.tables = tables;
     }
 
-    Origin of(String query) {
+    /** @param written the query as the program gave it */
+    Origin of(String query, String written) {
         return new Origin() {
+            private @Nullable List<DeclaredType> types;
+
             @Override
             public String table(int column) {
                 List<Column> columns = describe(query);
@@ -41,8 +45,12 @@ final class ColumnOrigins {
             }
 
             @Override
-            public DeclaredType integerType(String label) throws SQLException {
-                return integerTypes.of(query, label);
+            public DeclaredType computedType(int column, int columns) throws SQLException {
+                if (types == null) {
+                    types = resultTypes.of(written);
+                }
+                // A star for a function's columns may have hidden the positions.
+                return types.size() == columns ? types.get(column - 1) : DeclaredType.of(null);
             }
 
             @Override

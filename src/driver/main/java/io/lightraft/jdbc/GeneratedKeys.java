@@ -21,7 +21,8 @@ final class GeneratedKeys {
 
     static final GeneratedKeys NONE = new GeneratedKeys(List.of(), List.of(), false);
     private static final GeneratedKeys PRIMARY = new GeneratedKeys(List.of(), List.of(), true);
-    private static final List<Column> ROWID = List.of(new Column("last_insert_rowid()", "INTEGER"));
+    static final String ROWID_LABEL = "last_insert_rowid()";
+    private static final List<Column> ROWID = List.of(new Column(ROWID_LABEL, "INTEGER"));
 
     /** The key columns, if the program named them. */
     private final List<String> names;
@@ -130,8 +131,12 @@ final class GeneratedKeys {
         return '`' + column.replace("`", "``") + '`';
     }
 
-    /** Returns the keys of statements that have run. */
-    Rows collect(List<Executed> statements, Tables tables) throws SQLException {
+    /**
+     * Returns the keys of statements that have run.
+     *
+     * @param namesRowid whether a key that is the rowid has the name of its column
+     */
+    Rows collect(List<Executed> statements, Tables tables, boolean namesRowid) throws SQLException {
         List<Column> columns = ROWID;
         List<@Nullable Object[]> keys = new ArrayList<>();
         ParsedSql checked = null; // a batch repeats its statement, so the last answer is kept
@@ -154,6 +159,11 @@ final class GeneratedKeys {
         }
         if (!hasChosenColumns()) {
             keys.removeIf(GeneratedKeys::isNull); // getLong would make it 0
+        }
+        Insert first = namesRowid && !keys.isEmpty() ? statements.get(0).sql.insert() : null;
+        if (first != null && columns.get(0).name().equals(ROWID_LABEL)) {
+            List<String> key = tables.keyOf(first.table()).primaryKey();
+            columns = key.size() == 1 ? List.of(new Column(key.get(0), "INTEGER")) : columns;
         }
         return new Rows(columns, keys);
     }

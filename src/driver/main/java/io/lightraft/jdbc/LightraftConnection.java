@@ -70,7 +70,7 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         this.isolation = defaultIsolation();
         this.session = new DriverSession(url);
         this.sequences = SequenceTables.of(url.cluster().hosts());
-        this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)), this::integerType);
+        this.origins = new ColumnOrigins(session, table -> keyOf(table, session.call(0)), this::resultTypes);
         this.dateTimes = new DateTimes(url.zone(), url.writesMillis());
         TypeMode types = url.get(Property.TYPES).equals("declared") ? TypeMode.DECLARED : TypeMode.SQLITE;
         this.forms = new ColumnForms(types, session.tableKeys, dateTimes);
@@ -116,10 +116,8 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
         return session.tableKeys.get(table, queries(call));
     }
 
-    private DeclaredType integerType(String query, String label) throws SQLException {
-        return compatibility.isPresent()
-                ? compatibility.get().integerType(query, label, this::query)
-                : DeclaredType.of(null);
+    private List<DeclaredType> resultTypes(String query) throws SQLException {
+        return compatibility.isPresent() ? compatibility.get().resultTypes(query, this::query) : List.of();
     }
 
     /** Returns a program's text with the quotes and comments that SQLite has. */
@@ -133,8 +131,12 @@ final class LightraftConnection extends PlainConnection implements Schema, TimeZ
     }
 
     /** Returns a program's statement in SQLite's SQL. */
-    ParsedSql inSqlite(ParsedSql sql, TableKeys.Query query) throws SQLException {
-        return compatibility.isPresent() ? compatibility.get().rewrite(sql, query) : sql;
+    ParsedSql inSqlite(ParsedSql sql, List<Argument> arguments, TableKeys.Query query) throws SQLException {
+        return compatibility.isPresent()
+                ? compatibility
+                        .get()
+                        .rewrite(sql, number -> arguments.get(number - 1).given(), query)
+                : sql;
     }
 
     /** Runs the driver's own queries as part of a call. */

@@ -71,8 +71,13 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
             given.add(argument);
         }
         // Without parameters it may be a script, whose statements are rewritten when they run.
-        ParsedSql rewritten = given.isEmpty() ? sql : connection.inSqlite(sql, this::querySchema);
+        ParsedSql rewritten = given.isEmpty() ? sql : connection.inSqlite(sql, given, this::querySchema);
         return connection.forms.bind(rewritten, given, this::querySchema);
+    }
+
+    @Override
+    String written(BoundStatement statement) {
+        return sql.text();
     }
 
     private List<@Nullable Object[]> querySchema(String query, Object... values) throws SQLException {
@@ -150,7 +155,7 @@ final class LightraftPreparedStatement extends LightraftStatement implements Pre
         return columns.isEmpty()
                 ? null
                 : new ColumnsMetaData(
-                        columns, connection.origins.of(sql.text()), column -> null, connection.dateTimes());
+                        columns, connection.origins.of(sql.text(), sql.text()), column -> null, connection.dateTimes());
     }
 
     private void set(int parameter, @Nullable Object value) throws SQLException {

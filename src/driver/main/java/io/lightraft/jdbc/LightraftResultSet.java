@@ -38,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A result set. The rows of a large result arrive while the program reads them. */
@@ -208,12 +209,25 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable BigDecimal getBigDecimal(int column) throws SQLException {
         Object value = value(column);
-        return value == null ? null : declaredType(column).decimal(value);
+        return value == null ? null : inferredType(column).decimal(value);
     }
 
     /** Gives types to computed columns, for which SQLite reports none. */
     void declare(Map<Integer, DeclaredType> byColumn) {
         computedTypes = byColumn;
+    }
+
+    private DeclaredType inferredType(int column) throws SQLException {
+        DeclaredType type = declaredType(column);
+        return type.name().isEmpty()
+                ? origin.computedType(column, rows.columns().size())
+                : type;
+    }
+
+    /** Lets {@link #findColumn} find the first column by another label too. */
+    void alsoLabel(String label) throws SQLException {
+        findColumn(rows.columns().get(0).name());
+        Objects.requireNonNull(labels).putIfAbsent(label, 1);
     }
 
     private DeclaredType declaredType(int column) {
@@ -326,11 +340,7 @@ final class LightraftResultSet extends NavigableResultSet implements SelfWrapper
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
         Object value = value(column);
-        DeclaredType type = declaredType(column);
-        if (value instanceof Long && type.name().isEmpty()) {
-            type = origin.integerType(rows.columns().get(column - 1).name());
-        }
-        return Conversions.byType(type, value, moments);
+        return value == null ? null : Conversions.byType(inferredType(column), value, moments);
     }
 
     @Override

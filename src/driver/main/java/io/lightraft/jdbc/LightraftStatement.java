@@ -119,8 +119,13 @@ class LightraftStatement extends PlainStatement {
             updateCount = changedRows;
             return false;
         }
-        result = resultSet(rows, connection.origins.of(ran.sql().text()));
+        result = resultSet(rows, connection.origins.of(ran.sql().text(), written(statement)));
         return true;
+    }
+
+    /** Returns the text of a statement as the program gave it. */
+    String written(BoundStatement statement) {
+        return statement.sql();
     }
 
     private boolean runSeveral(List<String> statements) throws SQLException {
@@ -294,9 +299,15 @@ class LightraftStatement extends PlainStatement {
     public ResultSet getGeneratedKeys() throws SQLException {
         checkOpen();
         Rows keys = keysWanted.collect(
-                executed, table -> connection.keyOf(table, connection.session().call(timeoutSeconds)));
+                executed,
+                table -> connection.keyOf(table, connection.session().call(timeoutSeconds)),
+                /* namesRowid= */ connection.compatibility.isPresent());
         executed = List.of();
-        return new LightraftResultSet(this, keys, connection.dateTimes());
+        LightraftResultSet result = new LightraftResultSet(this, keys, connection.dateTimes());
+        if (connection.compatibility.isPresent()) {
+            result.alsoLabel(GeneratedKeys.ROWID_LABEL);
+        }
+        return result;
     }
 
     @Override

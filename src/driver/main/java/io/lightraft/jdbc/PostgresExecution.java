@@ -53,9 +53,9 @@ final class PostgresExecution implements Runner, Compatibility.Session {
             return new Executed(sql, false, NOTHING);
         }
         limit(1);
-        return switch (compatibility.handling(sql, this)) {
+        return switch (compatibility.handling(sql)) {
             case SENT -> noted(sqlite.runOne(rewritten(statement), rows));
-            case USES_SEQUENCES -> noted(drawAndSend(statement));
+            case USES_SEQUENCES -> noted(drawAndSend(rewritten(statement)));
             case INTERPRETED -> interpret(sql);
             case SETTING -> set(sql);
             case IGNORED -> new Executed(sql, false, NOTHING);
@@ -85,8 +85,9 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     /** A statement with parameters was rewritten when they were bound. */
     private BoundStatement rewritten(BoundStatement statement) throws SQLException {
         return statement.values().isEmpty()
-                ? statement.withSql(
-                        compatibility.rewrite(statement.parsed(), this).text())
+                ? statement.withSql(compatibility
+                        .rewrite(statement.parsed(), number -> null, this)
+                        .text())
                 : statement;
     }
 
@@ -149,7 +150,7 @@ final class PostgresExecution implements Runner, Compatibility.Session {
     private Executed drawAndSend(BoundStatement statement) throws SQLException {
         List<Executed> executed = new ArrayList<>();
         AllOrNothing.run(session, call, () -> {
-            String sql = compatibility.drawValues(statement.parsed(), this);
+            String sql = compatibility.drawValues(statement.parsed(), statement.values(), this);
             executed.add(sqlite.runOne(new BoundStatement(sql, statement.values()), Rows.ALL));
         });
         return executed.get(0);

@@ -426,12 +426,73 @@ class DeclaredTypesTests extends StatementFixture {
         create("DATE");
         for (String sql : WAYS_TO_STORE) {
             assertThatThrownBy(() -> run(sql, "2026-02-30")).as(sql).hasMessageContaining("Cannot store");
-            assertThatThrownBy(() -> run(sql, LocalDate.MAX)).as(sql).hasMessageContaining("years 0 to 9999");
+            assertThatThrownBy(() -> run(sql, LocalDate.of(10_000, 1, 1)))
+                    .as(sql)
+                    .hasMessageContaining("years 0 to 9999");
         }
         run("UPDATE t SET v = ?", "2026-03-01");
 
         assertThat(run("SELECT id FROM t WHERE v < ?", LocalDate.MAX)).isEqualTo("1");
         assertThat(run("SELECT id FROM t WHERE v > ?", LocalDateTime.MIN)).isEqualTo("1");
+    }
+
+    @Test
+    void theLastDateIsStoredAndSortsLast() throws SQLException {
+        create("DATE");
+        try (Connection other = node.connect()) {
+            other.createStatement().execute("UPDATE t SET v = '" + LocalDate.MAX + "'");
+        }
+        assertThat(run("SELECT id FROM t WHERE v = ?", LocalDate.MAX)).isEqualTo("1");
+
+        run("UPDATE t SET v = ?", LocalDate.MAX);
+
+        assertFinds(WAYS_TO_FIND, LocalDate.MAX);
+        assertThat(firstRow("SELECT v FROM t WHERE v > '9999-12-31'").getObject(1, LocalDate.class))
+                .isEqualTo(LocalDate.MAX);
+    }
+
+    @Test
+    void aBooleanWhoseCheckListsWordsKeepsThem() throws SQLException {
+        create("BOOLEAN CHECK (v IN ('Y', 'N')), other BOOLEAN");
+
+        run("UPDATE t SET v = ?, other = ?", "Y");
+
+        assertThat(query("SELECT v || other FROM t WHERE v = 'Y'")).isEqualTo("Y1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DATE, 0", "BOOLEAN, N", "TIMESTAMP, 1900-01-01"})
+    void nullifSeesTheTextThatItDrops(String type, String text) throws SQLException {
+        create(type);
+
+        for (String sql : withParameterAndLiteral(List.of("UPDATE t SET v = nullif(?, '" + text + "')"), text)) {
+            run(sql, text);
+            assertThat(query("SELECT typeof(v) FROM t")).as(sql).isEqualTo("null");
+        }
+    }
+
+    @Test
+    void aLongListFindsAllSpellingsByItsIndex() throws SQLException {
+        create("TIMESTAMP DEFAULT '2026-03-01 00:00:00'");
+        statement.execute("CREATE INDEX times ON t(v); INSERT INTO t VALUES (2, '2026-03-01'), (3, '2026-03-02')");
+
+        assertThat(run("SELECT id FROM t INDEXED BY times WHERE v IN (?" + ", ?".repeat(70_000) + ")", "2026-3-1"))
+                .isEqualTo("1 2");
+        assertThat(query(
+                        "SELECT id FROM t WHERE v IN (date('2026-03-02')" + ", date('2026-03-03')".repeat(2_000) + ")"))
+                .isEqualTo("3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE t SET v = %s", "REPLACE INTO t SELECT id, %s FROM t"})
+    void aStoredExpressionIsComputedOnceForEachRow(String write) throws SQLException {
+        create("TIMESTAMP");
+        statement.execute("INSERT INTO t(id) VALUES (NULL)" + ", (NULL)".repeat(200));
+
+        statement.execute(write.formatted("iif(random() % 2, date('2026-03-01'), datetime('2026-04-02 11:30'))"));
+
+        assertThat(query("SELECT DISTINCT v FROM t ORDER BY v"))
+                .isEqualTo("2026-03-01 00:00:00.000 2026-04-02 11:30:00.000");
     }
 
     @Test

@@ -1,8 +1,17 @@
 package io.lightraft.jdbc.keys;
 
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.In;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.SqlNames;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DeclaredType;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,14 +68,55 @@ public record TableKey(
         return row[POSITION] instanceof Number position && position.longValue() < 0;
     }
 
-    static List<TableColumn> columnsOf(String table, List<@Nullable Object[]> rows) {
+    static List<TableColumn> columnsOf(String table, List<@Nullable Object[]> rows) throws SQLException {
         List<TableColumn> columns = new ArrayList<>();
         for (@Nullable Object[] row : columnRows(rows)) {
             DeclaredType type = DeclaredType.of((String) row[DECLARED_TYPE]);
+            if (type.isBoolean() && holdsWords(String.valueOf(row[NAME]), definitionsOf(rows))) {
+                type = DeclaredType.of("TEXT");
+            }
             columns.add(new TableColumn(
                     table, String.valueOf(row[NAME]), type, isTrue(row[IS_GENERATED]), isTrue(row[HAS_DEFAULT])));
         }
         return List.copyOf(columns);
+    }
+
+    /** Whether a CHECK compares a column with a text, as in {@code active IN ('Y', 'N')}. It would refuse 1 and 0. */
+    private static boolean holdsWords(String column, List<String> definitions) throws SQLException {
+        for (String definition : definitions) {
+            CreateTable table = definition.contains("'") ? CreateTable.parse(definition) : null;
+            for (CreateTable.Constraint constraint :
+                    table == null ? List.<CreateTable.Constraint>of() : table.allConstraints()) {
+                if (SyntaxTree.parseDefinition(constraint.sql(), Dialect.SQLITE)
+                        .filter(check -> comparesWithText(check, column))
+                        .isPresent()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private static boolean comparesWithText(SyntaxTree check, String column) {
+        for (Syntax node : check.root().insideOut(any -> true)) {
+            List<Syntax> sides = new ArrayList<>(
+                    node instanceof In || (node instanceof Binary binary && binary.isComparison())
+                            ? node.children()
+                            : List.of());
+            if (node instanceof In in) {
+                sides.addAll(in.set().children());
+            }
+            if (sides.stream()
+                            .anyMatch(side -> side instanceof Reference reference
+                                    && reference.name().is(column))
+                    && sides.stream()
+                            .anyMatch(side -> side instanceof Literal text
+                                    && text.value().matches("\\p{Alpha}+")
+                                    && text.kind() == Literal.Kind.TEXT)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static TableKey of(List<@Nullable Object[]> answer) {

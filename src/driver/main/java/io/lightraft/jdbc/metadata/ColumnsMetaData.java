@@ -30,8 +30,8 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
             return "";
         }
 
-        /** Returns the type of a computed column whose value is an integer, or none to go by the value's size. */
-        default DeclaredType integerType(String label) throws SQLException {
+        /** Returns the type of one of so many columns if it is computed, or none to go by its values. */
+        default DeclaredType computedType(int column, int columns) throws SQLException {
             return DeclaredType.of(null);
         }
 
@@ -67,8 +67,9 @@ public final class ColumnsMetaData implements ResultSetMetaData, SelfWrapper {
 
     private DeclaredType declared(int column) throws SQLException {
         DeclaredType type = DeclaredType.of(column(column).declaredType());
-        DeclaredType integer = type.name().isEmpty() ? origin.integerType(getColumnLabel(column)) : type;
-        return !integer.equals(type) && sample.value(column) instanceof Long ? integer : type;
+        DeclaredType computed = type.name().isEmpty() ? origin.computedType(column, columns.size()) : type;
+        // A sum of unknown values may be a real number after all.
+        return computed.jdbcType(null) == Types.BIGINT && sample.value(column) instanceof Double ? type : computed;
     }
 
     @Override

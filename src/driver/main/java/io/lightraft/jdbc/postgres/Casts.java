@@ -2,6 +2,8 @@ package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.syntax.Fragment.Traits;
 import io.lightraft.jdbc.text.DecimalSql;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -23,7 +25,6 @@ final class Casts {
     private static final String UUID_TEXT = "(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String TIME_TEXT = "([01]\\d|2[0-3]):[0-5]\\d(:[0-5]\\d(\\.\\d{1,3})?)?";
     private static final String DATE_TEXT = "\\d{4}-\\d\\d-\\d\\d";
-    private static final String IS_NO_DAY = "date(substr($, 1, 10)) IS NOT substr($, 1, 10)";
 
     private final DateTimes dateTimes;
 
@@ -45,6 +46,10 @@ final class Casts {
             case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.TIME, Kind.TIMESTAMP);
             default -> false;
         };
+        if (differs && to.is(Kind.INTEGER)) {
+            return rounded(
+                    value); // a cast would turn what is too large for the column's CHECK into the largest integer
+        }
         return differs ? convert(value, to) : value.sql();
     }
 
@@ -58,7 +63,7 @@ final class Casts {
     String convert(Value value, DataType to) throws SQLException {
         Optional<String> text = value.text();
         DataType from = value.type();
-        if (text.isPresent()) {
+        if (text.isPresent() && !(from.isTemporal() && to.is(Kind.TEXT, Kind.TIME))) {
             return constant(text.get(), to);
         } else if (value.isNull() || (from.kind() == to.kind() && !to.is(Kind.DECIMAL))) {
             return value.sql();
@@ -73,11 +78,11 @@ final class Casts {
         } else if (to.isNumber() && (from.isNumber() || from.is(Kind.BOOLEAN))) {
             return toNumber(value, to);
         } else if (to.is(Kind.BOOLEAN) && from.is(Kind.INTEGER)) {
-            return value.in("($ <> 0)");
+            return "(" + value.operand() + " <> 0)";
         } else if (from.is(Kind.TIMESTAMP) && to.isTemporal()) {
-            return value.in(to.is(Kind.DATE) ? "substr($, 1, 10)" : "substr($, 12)");
+            return "substr(" + value.operand() + (to.is(Kind.DATE) ? ", 1, 10)" : ", 12)");
         } else if (from.is(Kind.DATE) && to.is(Kind.TIMESTAMP)) {
-            return value.in("($ || ' 00:00:00.000')");
+            return "(" + value.operand() + " || ' 00:00:00.000')";
         }
         throw unsupported(value, to);
     }
@@ -90,65 +95,90 @@ final class Casts {
 
     private static String toText(Value value) throws SQLException {
         DeclaredType size = value.type().size();
+        String once = value.operand();
         return switch (value.type().kind()) {
-            case BOOLEAN -> value.in("CASE WHEN $ THEN 'true' WHEN NOT $ THEN 'false' END");
-            case TIME, TIMESTAMP -> value.in("regexp_replace($, '\\.0*\\z|(\\.\\d*[1-9])0+\\z', '\\1')");
+            case BOOLEAN ->
+                value.let(truth -> "CASE WHEN " + truth + " THEN 'true' WHEN NOT " + truth + " THEN 'false' END");
+            case TIME, TIMESTAMP -> "regexp_replace(" + once + ", '\\.0*\\z|(\\.\\d*[1-9])0+\\z', '\\1')";
             case DECIMAL ->
-                value.in(
-                        size.hasScale()
-                                ? "CASE WHEN $ NOT NULL THEN format('%." + size.scale() + "f', $) END"
-                                : "CAST($ AS TEXT)");
-            case FLOAT -> value.in("regexp_replace(CAST($ AS TEXT), '\\.0\\z', '')");
-            case BYTES -> value.in("nullif('\\x' || lower(hex($)), iif($ IS NULL, '\\x', ''))");
+                size.hasScale()
+                        ? value.let(number -> "CASE WHEN " + number + " NOT NULL THEN format('%." + size.scale()
+                                + "f', " + number + ") END")
+                        : "CAST(" + once + " AS TEXT)";
+            case FLOAT -> "regexp_replace(CAST(" + once + " AS TEXT), '\\.0\\z', '')";
+            case BYTES ->
+                value.let(bytes -> "nullif('\\x' || lower(hex(" + bytes + ")), iif(" + bytes + " IS NULL, '\\x', ''))");
             case ARRAY -> throw unsupported(value, DataType.TEXT);
-            default -> value.in("CAST($ AS TEXT)");
+            default -> "CAST(" + once + " AS TEXT)";
         };
     }
 
-    private static String toNumber(Value value, DataType to) {
+    private static String toNumber(Value value, DataType to) throws SQLException {
         if (to.is(Kind.INTEGER)) {
-            // PostgreSQL rounds half of a float to the even neighbor, and half of a decimal away from zero.
-            String rounded = value.type().is(Kind.FLOAT)
-                    ? value.in("iif(abs($ - trunc($)) = 0.5, 2 * round($ / 2), round($))")
-                    : DecimalSql.stored(value.sql(), 0);
-            return "CAST(" + rounded + " AS INTEGER)";
+            return "CAST(" + rounded(value) + " AS INTEGER)";
         } else if (to.size().hasScale()) {
-            return "("
-                    + DecimalSql.stored(
-                            value.in("CAST($ AS NUMERIC)"), to.size().scale()) + ")";
+            Fragment number = value.fragment().map(sql -> "CAST((" + sql + ") AS NUMERIC)");
+            return "(" + DecimalSql.stored(number, to.size().scale()).sql() + ")";
         }
-        return value.in(to.is(Kind.FLOAT) ? "CAST($ AS REAL)" : "CAST($ AS NUMERIC)");
+        return "CAST(" + value.operand() + (to.is(Kind.FLOAT) ? " AS REAL)" : " AS NUMERIC)");
+    }
+
+    /** PostgreSQL rounds half of a float to the even neighbor, and half of a decimal away from zero. */
+    private static String rounded(Value value) throws SQLException {
+        Traits traits = value.fragment().traits();
+        return value.type().is(Kind.FLOAT) && !(traits.isVolatile() && traits.isPinned())
+                ? value.let("iif(abs(%1$s - trunc(%1$s)) = 0.5, 2 * round(%1$s / 2), round(%1$s))"::formatted)
+                : DecimalSql.stored(value.fragment(), 0).sql();
     }
 
     /** Returns SQL that reads a text as a type, and fails the statement if a row has another text. */
     private static String parse(Value value, DataType to) throws SQLException {
-        return switch (to.kind()) {
-            case INTEGER -> checked(value, to, "typeof($) = 'text' AND " + isNot(INTEGER_TEXT), toNumber(value, to));
-            case DECIMAL, FLOAT -> checked(value, to, isNot(NUMBER_TEXT), toNumber(value, to));
-            case BOOLEAN ->
-                checked(value, to, isNot(TRUE + "|" + FALSE), value.in("(CAST($ AS TEXT) REGEXP '^" + TRUE + "\\z')"));
-            case UUID -> checked(value, to, isNot(UUID_TEXT), value.in("lower($)"));
-            case DATE -> checked(value, to, IS_NO_DAY, value.in("substr($, 1, 10)"));
-            case TIME -> checked(value, to, isNot(TIME_TEXT), value.in("strftime('%H:%M:%f', $)"));
-            case TIMESTAMP ->
-                checked(
-                        value,
-                        to,
-                        IS_NO_DAY + " OR " + isNot(DATE_TEXT + "([ T]" + TIME_TEXT + ")?"),
-                        value.in("strftime(" + Times.FORMAT + ", $)"));
-            case JSON -> value.sql();
-            default -> throw unsupported(value, to);
+        if (to.is(Kind.JSON)) {
+            return value.sql();
+        } else if (!to.isNumber() && !to.isTemporal() && !to.is(Kind.BOOLEAN, Kind.UUID)) {
+            throw unsupported(value, to);
+        }
+        // Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid.
+        Fragment checked = value.fragment()
+                .let(text -> "CASE WHEN " + isInvalid(text, to)
+                        + " THEN json_extract('{}', 'Cannot cast ' || " + text + " || ' to " + to.declared()
+                        + ". Correct that value') ELSE " + read(text, to) + " END");
+        return to.is(Kind.INTEGER) || to.size().hasScale()
+                ? toNumber(new Value(checked, DataType.NUMERIC), to)
+                : checked.sql();
+    }
+
+    private static String isInvalid(String text, DataType type) {
+        String isNoDay = "date(substr(%1$s, 1, 10)) IS NOT substr(%1$s, 1, 10)".formatted(text);
+        return switch (type.kind()) {
+            case INTEGER -> "typeof(" + text + ") = 'text' AND " + isNot(text, INTEGER_TEXT);
+            case BOOLEAN -> isNot(text, TRUE + "|" + FALSE);
+            case UUID -> isNot(text, UUID_TEXT);
+            case DATE -> isNoDay;
+            case TIME -> isNot(text, TIME_TEXT);
+            case TIMESTAMP -> isNoDay + " OR " + isNot(text, DATE_TEXT + "([ T]" + TIME_TEXT + ")?");
+            default -> isNot(text, NUMBER_TEXT);
         };
     }
 
-    private static String isNot(String pattern) {
-        return "CAST($ AS TEXT) NOT REGEXP '^(" + pattern + ")\\z'";
+    private static String read(String text, DataType type) {
+        return switch (type.kind()) {
+            case BOOLEAN -> "(CAST(" + text + " AS TEXT) REGEXP '^" + TRUE + "\\z')";
+            case UUID -> "lower(" + text + ")";
+            case DATE -> "substr(" + text + ", 1, 10)";
+            case TIME -> "strftime('%H:%M:%f', " + text + ")";
+            case TIMESTAMP -> "strftime(" + Times.FORMAT + ", " + text + ")";
+            default -> "CAST(" + text + (type.is(Kind.FLOAT) ? " AS REAL)" : " AS NUMERIC)");
+        };
     }
 
-    /** Outside triggers SQLite can't raise an error, but it quotes a JSON path that is not valid. */
-    private static String checked(Value value, DataType to, String isInvalid, String converted) {
-        String failure = "json_extract('{}', 'Cannot cast ' || $ || ' to " + to.declared() + ". Correct that value')";
-        return value.in("CASE WHEN " + isInvalid + " THEN " + failure + " ELSE ") + converted + " END";
+    private static String isNot(String text, String pattern) {
+        return "CAST(" + text + " AS TEXT) NOT REGEXP '^(" + pattern + ")\\z'";
+    }
+
+    /** Whether a text spells a date, time or timestamp. */
+    boolean spells(String text, DataType type) {
+        return (type.is(Kind.TIME) ? dateTimes.timeForm(text) : DateTimes.dateForm(text)).isPresent();
     }
 
     private String constant(String text, DataType to) throws SQLException {
@@ -159,7 +189,9 @@ final class Casts {
                         : matching(text, FALSE.pattern()).map(no -> "FALSE");
             case INTEGER -> matching(text, INTEGER_TEXT).map(number -> "(" + number + ")");
             case DECIMAL, FLOAT ->
-                matching(text, NUMBER_TEXT).map(number -> toNumber(new Value(number, DataType.NUMERIC), to));
+                text.matches(NUMBER_TEXT)
+                        ? Optional.of(toNumber(new Value(text, DataType.NUMERIC), to))
+                        : Optional.empty();
             case DATE -> DateTimes.dateForm(text).map(Casts::quoted);
             case TIME -> dateTimes.timeForm(text).map(Casts::quoted);
             case TIMESTAMP -> dateTimes.timestampForm(text).map(Casts::quoted);

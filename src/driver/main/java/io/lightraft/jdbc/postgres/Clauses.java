@@ -1,147 +1,155 @@
 package io.lightraft.jdbc.postgres;
 
-import io.lightraft.jdbc.text.OperandTypes;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Expression.Unary;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Delete;
+import io.lightraft.jdbc.syntax.Syntax.Derived;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
+import io.lightraft.jdbc.syntax.Syntax.Table;
+import io.lightraft.jdbc.syntax.Syntax.Update;
 import io.lightraft.jdbc.text.SqlNames;
-import io.lightraft.jdbc.text.Tokens;
-import io.lightraft.jdbc.text.Tokens.Range;
-import java.util.Collections;
+import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
-/** Respells the clauses that SQLite has in another form. It needs no schema, and runs before types are looked up. */
+/** Respells the clauses that SQLite has in another form. */
 final class Clauses {
 
-    private static final String[] VERBS = {"SELECT", "INSERT", "UPDATE", "DELETE"};
-    private static final String[] AFTER_TABLE = {",", "JOIN", "ON", "USING", "WHERE", "HAVING", "LIMIT", "RETURNING"};
+    private final Rewriter out;
 
-    private final Tokens tokens;
-
-    private Clauses(String sql) {
-        tokens = new Tokens(sql);
+    Clauses(Rewriter out) {
+        this.out = out;
     }
 
-    static String respell(String sql) {
-        Clauses clauses = new Clauses(sql);
-        clauses.respell();
-        return clauses.tokens.output();
-    }
-
-    private void respell() {
-        for (int at = 0; at < tokens.size(); at++) {
-            if (tokens.is(at, "SELECT")) {
-                labelColumns(at);
-            } else if (opensQuery(at)) {
-                nameColumns(at);
-            }
-        }
-        int verb = find(0, VERBS);
-        if (tokens.is(verb, "INSERT")) {
-            respellInsertedRows(verb);
-        } else if (tokens.is(verb, "UPDATE") && !tokens.is(verb + 1, "OR")) {
-            markAlias(verb + 1);
-        } else if (tokens.is(verb, "DELETE")) {
-            markAlias(verb + 2);
-            respellUsing(verb);
+    /** Respells a node. Call it for each, from the inside out. */
+    void respell(Syntax node) throws SQLException {
+        if (node instanceof Select select) {
+            labelColumns(select);
+        } else if (node instanceof Query query) {
+            groupArms(query);
+        } else if (node instanceof Derived derived
+                && !derived.columns().isEmpty()
+                && derived.rows() instanceof Subquery) {
+            nameColumns(derived);
+        } else if (node instanceof Syntax.Insert insert) {
+            respellInsert(insert);
+        } else if (node instanceof Update update) {
+            respellTarget(update.table());
+        } else if (node instanceof Delete delete) {
+            respellTarget(delete.table());
+            respellUsing(delete);
         }
     }
 
-    private int find(int from, String... words) {
-        return tokens.find(from, tokens.size(), words);
-    }
-
-    private boolean opensQuery(int at) {
-        return tokens.is(at, "(") && tokens.is(at + 1, "SELECT", "VALUES", "WITH") && tokens.partner(at) > at;
-    }
-
-    /** PostgreSQL names a column after its function, and SQLite after its text. Two alike would get wrong types. */
-    private void labelColumns(int select) {
-        List<Range> items = OperandTypes.selected(tokens, select);
-        List<String> labels = items.stream().map(this::label).toList();
-        for (int i = 0; i < items.size(); i++) {
-            String label = labels.get(i);
-            if (!label.isEmpty() && Collections.frequency(labels, label) == 1) {
-                tokens.append(items.get(i).last(), " AS " + SqlNames.quote(label));
+    /** PostgreSQL names a column after its function, and SQLite after its text. A map of a row would lose one of two alike. */
+    private void labelColumns(Select select) throws SQLException {
+        List<String> labels = select.items().stream().map(Clauses::label).toList();
+        Map<String, Integer> counts = new HashMap<>();
+        labels.forEach(label -> counts.merge(label, 1, Integer::sum));
+        for (int i = 0; i < labels.size(); i++) {
+            if (!labels.get(i).isEmpty() && counts.getOrDefault(labels.get(i), 0) == 1) {
+                out.wrap(select.items().get(i), "", " AS " + SqlNames.quote(labels.get(i)));
             }
         }
     }
 
-    /** Returns "" unless the item is a call, or a name with a cast. */
-    private String label(Range item) {
-        int first = item.first();
-        int after = tokens.skip(first + 1);
-        while (tokens.is(after, "FILTER", "OVER")) {
-            after = tokens.skip(after + 1);
+    /** Returns "" unless the item has no alias, and is a call, EXISTS, or has a cast with {@code ::}. */
+    private static String label(Item item) {
+        Expression value = item.value();
+        if (item.alias().isPresent()) {
+            return "";
+        } else if (value instanceof Unary unary && unary.operator().equals("EXISTS")) {
+            return "exists";
         }
-        boolean isCall = tokens.is(first + 1, "(") && after == item.last() + 1;
-        boolean isCast = tokens.is(first + 1, "::") && item.last() == first + 2;
-        boolean isName = tokens.word(first).matches("[A-Z_]\\w*") && !tokens.is(first, "CAST", "NOT", "NULL");
-        return isName && (isCall || isCast) ? tokens.name(first).toLowerCase(Locale.ROOT) : "";
+        boolean isNamed = value instanceof Call
+                || (value instanceof Cast cast && !cast.isStandard() && cast.value() instanceof Reference);
+        return isNamed ? Names.label(value).toLowerCase(Locale.ROOT) : "";
+    }
+
+    /** SQLite has no parentheses around an arm, and computes INTERSECT in its turn, where PostgreSQL does it first. */
+    private void groupArms(Query query) throws SQLException {
+        List<Syntax> arms = query.arms();
+        for (Syntax arm : arms) {
+            if (arm instanceof Subquery) {
+                out.wrap(arm, "SELECT * FROM ", "");
+            }
+        }
+        int first = 0;
+        for (int last = 0; last < arms.size(); last++) {
+            if (last == arms.size() - 1 || !query.operators().get(last).equals("INTERSECT")) {
+                if (first > 0 && first < last) {
+                    Span run = arms.get(first).span().through(arms.get(last).span());
+                    out.replace(run, "SELECT * FROM (" + out.sql(run) + ") WHERE TRUE");
+                }
+                first = last + 1;
+            }
+        }
     }
 
     /** In {@code (VALUES …) AS v(a, b)} the alias names the columns. SQLite has that only in WITH. */
-    private void nameColumns(int open) {
-        int close = tokens.partner(open);
-        int list = tokens.is(close + 1, "AS") ? close + 3 : close + 2;
-        boolean isTable = tokens.is(open - 1, "FROM", "JOIN", "USING", ",") && tokens.is(clauseOf(open), "FROM");
-        boolean hasList = tokens.is(list, "(") && tokens.partner(list) > list && !opensQuery(list);
-        if (isTable && hasList && !tokens.is(list - 1, AFTER_TABLE)) {
-            tokens.append(open, "WITH named_columns" + tokens.source(new Range(list, tokens.partner(list))) + " AS (");
-            tokens.append(close, " SELECT * FROM named_columns)");
-            tokens.replace(list, tokens.partner(list), "");
-        }
+    private void nameColumns(Derived derived) throws SQLException {
+        Span names = derived.columns()
+                .get(0)
+                .span()
+                .through(derived.columns().get(derived.columns().size() - 1).span());
+        out.replace(
+                derived,
+                "(WITH named_columns(%s) AS %s SELECT * FROM named_columns) AS %s"
+                        .formatted(
+                                out.sql(names),
+                                out.sql(derived.rows()),
+                                out.sql(derived.alias().orElseThrow().span())));
     }
 
-    private void respellInsertedRows(int insert) {
-        int rows = find(insert, "(", "SELECT", "VALUES");
-        if (tokens.is(rows, "(") && !opensQuery(rows)) { // the columns
-            rows = tokens.skip(rows);
+    private void respellInsert(Syntax.Insert insert) throws SQLException {
+        if (insert.overriding().isPresent()) {
+            out.replace(insert.overriding().get(), "");
         }
-        if (opensQuery(rows)) {
-            tokens.replace(rows, "SELECT * FROM (");
-        }
-        int conflict = find(insert, "CONFLICT") - 1;
-        if (!tokens.is(conflict, "ON")) {
-            return;
-        }
-        if (tokens.is(clauseOf(conflict), "FROM") || opensQuery(rows)) { // SQLite would take this ON for a join's
-            tokens.replace(conflict, "WHERE TRUE ON");
-        }
-    }
-
-    /** Returns the keyword of the clause that has a token, or -1. */
-    private int clauseOf(int token) {
-        int level = tokens.parent(token);
-        for (int at = token - 1; at > level; at--) {
-            if (tokens.parent(at) == level && isClause(at)) {
-                return at;
+        if (insert.rows().isPresent() && !insert.upserts().isEmpty()) {
+            Query rows = insert.rows().get();
+            Syntax last = rows.arms().get(rows.arms().size() - 1);
+            Optional<? extends Syntax> source = last instanceof Select select
+                    ? select.from()
+                    : Optional.of(last).filter(Subquery.class::isInstance);
+            boolean endsWithSource = source.filter(
+                            from -> from.span().end() == rows.span().end())
+                    .isPresent();
+            if (endsWithSource && !out.sql(rows).matches("(?s).*\\) WHERE (1|TRUE)")) { // unless it has been wrapped
+                out.wrap(rows, "", " WHERE TRUE"); // SQLite would take the upsert's ON for a join's
             }
         }
-        return -1;
     }
 
-    private boolean isClause(int at) {
-        return tokens.is(at, "SELECT", "VALUES", "FROM", "WHERE", "GROUP", "ORDER", "LIMIT")
-                && !tokens.is(at - 1, "DISTINCT");
+    /** SQLite has no ONLY, and needs AS before the alias of the table that is changed. */
+    private void respellTarget(Table table) throws SQLException {
+        String name = out.sql(table.name().whole());
+        out.replace(
+                table,
+                table.alias().isPresent()
+                        ? name + " AS " + out.sql(table.alias().get().span())
+                        : name);
     }
 
-    /** SQLite needs AS before the alias of the table that is changed. */
-    private void markAlias(int first) {
-        int table = first;
-        if (tokens.is(first, "ONLY")) {
-            tokens.replace(table++, "");
-        }
-        int alias = tokens.is(table + 1, ".") ? table + 3 : table + 1;
-        if (tokens.is(alias + 1, "SET", "WHERE", "USING")) {
-            tokens.replace(alias, "AS " + tokens.output(new Range(alias, alias)));
-        }
-    }
-
-    private void respellUsing(int delete) {
-        int using = find(delete, "USING");
-        if (using > 0) {
-            int after = find(using, "RETURNING", ";");
-            tokens.replace(using, "WHERE EXISTS (SELECT 1 FROM");
-            tokens.append((after < 0 ? tokens.size() : after) - 1, ")");
+    private void respellUsing(Delete delete) throws SQLException {
+        if (delete.using().isPresent()) {
+            Span sources = delete.using().get().span();
+            Span rows = sources.through(delete.where().map(Syntax::span).orElse(sources));
+            out.replace(
+                    new Span(delete.table().span().end(), rows.end()),
+                    " WHERE EXISTS (SELECT 1 FROM " + out.sql(rows) + ")");
         }
     }
 }

@@ -1,19 +1,25 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Insert;
 import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Decides for one connection what each statement needs to have PostgreSQL's effect. */
@@ -40,7 +46,7 @@ public final class Compatibility {
     public enum Handling {
         /** It is sent after {@link #rewrite}. */
         SENT,
-        /** It is sent after {@link #drawValues}. */
+        /** It is sent after {@link #rewrite} and {@link #drawValues}. */
         USES_SEQUENCES,
         /** It needs {@link #interpret}. */
         INTERPRETED,
@@ -55,29 +61,27 @@ public final class Compatibility {
     /** In a CREATE UNIQUE INDEX, this comment lets ALTER TABLE … DROP CONSTRAINT drop the index. */
     public static final String UNIQUE_CONSTRAINT = "/* unique constraint */";
 
-    /** What a statement is sent as, if it is. */
-    private record Rewritten(Handling handling, ParsedSql sql) {}
+    /** See {@link DataStatement#integerParameters}. */
+    private record Rewritten(ParsedSql sql, Set<Integer> integerParameters) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings) implements TableKeys.Derivation<Rewritten> {
 
         @Override
         public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
-            List<String> sequences = new ArrayList<>();
-            String rewritten = with(catalog, (function, sequence, arguments) -> {
-                sequences.add(sequence);
-                return "0";
-            });
-            return sequences.isEmpty()
-                    ? new Rewritten(Handling.SENT, ParsedSql.of(rewritten))
-                    : new Rewritten(Handling.USES_SEQUENCES, ParsedSql.of(sql));
-        }
-
-        String with(TableColumn.Catalog catalog, DataStatement.SequenceCalls sequences) throws SQLException {
+            Set<Integer> integerParameters = new HashSet<>();
             try {
-                return Catalogs.around(
-                        Setval.selfContained(sql),
-                        query -> new DataStatement(query, catalog, settings, sequences).rewrite());
+                String rewritten = Catalogs.around(Setval.selfContained(sql), query -> {
+                    Optional<SyntaxTree> tree = Expressions.parse(query, /* isDefinition= */ false);
+                    if (tree.isEmpty()) {
+                        return query;
+                    }
+                    DataStatement statement = new DataStatement(tree.get(), catalog, settings);
+                    String translated = statement.rewrite();
+                    integerParameters.addAll(statement.integerParameters);
+                    return translated;
+                });
+                return new Rewritten(ParsedSql.of(rewritten), Set.copyOf(integerParameters));
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -98,12 +102,12 @@ public final class Compatibility {
         this.likeRespectsCase = likeRespectsCase;
     }
 
-    private Rewriting rewriting(String sql) {
+    private Rewriting rewriting(String sql, Map<Integer, DataType> fractions) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new Rewriting(sql, new DataStatement.Settings(dateTimes, offset, likeRespectsCase));
+        return new Rewriting(sql, new DataStatement.Settings(dateTimes, offset, likeRespectsCase, fractions));
     }
 
-    /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this reads no schema. */
+    /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this doesn't parse it. */
     public static boolean mayStandAlone(ParsedSql sql) {
         return INTERPRETED.contains(sql.firstWord())
                 || MAYBE_IGNORED.contains(sql.firstWord())
@@ -111,36 +115,55 @@ public final class Compatibility {
                 || SessionVariables.isCall(sql.text());
     }
 
-    public Handling handling(ParsedSql sql, TableKeys.Query query) throws SQLException {
+    public Handling handling(ParsedSql sql) throws SQLException {
         if (!mayStandAlone(sql) || TemporaryCopy.of(sql).isPresent()) {
             return Handling.SENT;
         } else if (SessionVariables.handles(sql)) {
             return Handling.SETTING;
         } else if (sql.isDataStatement()) {
-            return cache.derive(rewriting(sql.text()), query).handling;
+            return callsSequences(sql) ? Handling.USES_SEQUENCES : Handling.SENT;
         } else if (Statements.isWithoutEffect(sql.text())) {
             return Handling.IGNORED;
         }
         return INTERPRETED.contains(sql.firstWord()) ? Handling.INTERPRETED : Handling.SENT;
     }
 
-    /** Returns a statement in SQLite's SQL. One that needs more than that stays as it is. */
-    public ParsedSql rewrite(ParsedSql sql, TableKeys.Query query) throws SQLException {
+    private static boolean callsSequences(ParsedSql sql) throws SQLException {
+        return sql.mayCallSequences()
+                && SyntaxTree.parse(sql.text(), Dialect.POSTGRESQL)
+                        .filter(tree -> !SequenceCalls.in(tree.root()).isEmpty())
+                        .isPresent();
+    }
+
+    /**
+     * Returns a statement in SQLite's SQL. One that needs more than that stays as it is.
+     *
+     * @param values gives the program's value for the number of a parameter
+     */
+    public ParsedSql rewrite(ParsedSql sql, IntFunction<@Nullable Object> values, TableKeys.Query query)
+            throws SQLException {
         TemporaryCopy copy = TemporaryCopy.of(sql).orElse(null);
         if (copy != null) {
             return ParsedSql.of(copy.head()
-                    + cache.derive(rewriting(copy.query()), query).sql.text());
+                    + rewrite(ParsedSql.of(copy.query()), values, query).text());
+        } else if (!sql.isDataStatement()) {
+            return sql;
         }
-        return sql.isDataStatement() ? cache.derive(rewriting(sql.text()), query).sql : sql;
+        Rewritten usual = cache.derive(rewriting(sql.text(), Map.of()), query);
+        Map<Integer, DataType> fractions = new HashMap<>();
+        for (int number : usual.integerParameters) {
+            Object value = values.apply(number);
+            if (value instanceof BigDecimal || value instanceof Double || value instanceof Float) {
+                fractions.put(number, value instanceof BigDecimal ? DataType.NUMERIC : DataType.DOUBLE);
+            }
+        }
+        return fractions.isEmpty() ? usual.sql : cache.derive(rewriting(sql.text(), fractions), query).sql;
     }
 
-    /** Runs a statement's calls of sequences, and returns it in SQLite's SQL, with their results in their places. */
-    public String drawValues(ParsedSql sql, Session session) throws SQLException {
-        return rewriting(sql.text())
-                .with(
-                        cache.catalog(session),
-                        (function, sequence, arguments) ->
-                                "CAST(" + sequenceUse.call(function, sequence, arguments, session) + " AS BIGINT)");
+    /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */
+    public String drawValues(ParsedSql sql, List<@Nullable Object> values, Session session) throws SQLException {
+        Optional<SyntaxTree> tree = SyntaxTree.parse(sql.text(), Dialect.SQLITE);
+        return tree.isEmpty() ? sql.text() : new SequenceCalls(tree.get(), values, sequenceUse, session).draw();
     }
 
     /**
@@ -188,10 +211,12 @@ public final class Compatibility {
      */
     public void interpret(ParsedSql sql, Session session) throws SQLException {
         sequenceUse.schemaChanged();
-        Statements.Queries queries =
-                query -> rewriting(query).with(cache.catalog(session), (function, sequence, arguments) -> {
-                    throw new Refusal(sequence, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
-                });
+        Statements.Queries queries = query -> {
+            if (callsSequences(ParsedSql.of(query))) {
+                throw new Refusal(query, "A view or CREATE TABLE … AS can't use a sequence. Use INSERT.");
+            }
+            return rewriting(query, Map.of()).from(cache.catalog(session)).sql.text();
+        };
         try {
             new Statements(
                             new Tables(
@@ -206,8 +231,8 @@ public final class Compatibility {
         }
     }
 
-    /** Returns the type that PostgreSQL has for a computed column whose value is an integer. */
-    public DeclaredType integerType(String query, String label, TableKeys.Query lookups) throws SQLException {
-        return cache.derive(new ComputedInteger(query, label), lookups);
+    /** Returns the types that PostgreSQL gives to the columns of a program's query. */
+    public List<DeclaredType> resultTypes(String query, TableKeys.Query lookups) throws SQLException {
+        return cache.derive(new ResultTypes(query), lookups);
     }
 }

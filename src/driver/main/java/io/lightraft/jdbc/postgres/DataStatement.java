@@ -1,180 +1,241 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
-import io.lightraft.jdbc.text.OperandTypes;
-import io.lightraft.jdbc.text.SqlNames;
+import io.lightraft.jdbc.syntax.Conversion;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Expression.Row;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.From;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.NamedQuery;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Table;
+import io.lightraft.jdbc.syntax.Syntax.Update;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.IndexedExpressions;
+import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TableColumn;
-import io.lightraft.jdbc.text.Tokens;
-import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.text.Writes;
 import io.lightraft.jdbc.value.DateTimes;
-import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 
 /** A query or a change of rows, while it is rewritten. */
 final class DataStatement implements Expressions.Context {
 
-    /** Gives the SQL for a call of {@code nextval}, {@code currval} or {@code setval}. */
-    interface SequenceCalls {
-        String call(String function, String sequence, List<String> arguments) throws SQLException;
-    }
+    /**
+     * What the result depends on, besides the text and the schema.
+     *
+     * @param fractions the types of the parameters that have been given decimals or floats, by their numbers
+     */
+    record Settings(
+            DateTimes dateTimes, ZoneOffset offset, boolean likeRespectsCase, Map<Integer, DataType> fractions) {}
 
-    /** What the result depends on, besides the text and the schema. */
-    record Settings(DateTimes dateTimes, ZoneOffset offset, boolean likeRespectsCase) {}
-
-    private final String sql;
-    private final Tokens tokens;
-    private final OperandTypes operands;
-    private final Expressions expressions;
+    private final SyntaxTree tree;
     private final TableColumn.Catalog catalog;
-    private final Casts casts;
     private final Settings settings;
-    private final SequenceCalls sequences;
+    private final Writes writes;
+    private final Names names;
+    private final CatalogTypes columns;
+    private final Types types;
+    private final Casts casts;
+    private final IndexedExpressions indexed;
+    private final Expressions expressions;
+    private final Rewriter out;
 
-    /** The FROM of a query that has been run for the arguments of {@code setval}. */
-    private OptionalInt consumedFrom = OptionalInt.empty();
+    /** The numbers of the parameters within values that become integers. The SQL depends on the types of only these. */
+    final Set<Integer> integerParameters = new HashSet<>();
 
-    /** By their expressions, the types of the columns that subqueries compute. Shared with the copies that find them. */
-    private final Map<Range, DataType> computedColumns;
+    /** The calls of sequences that have been rewritten. */
+    private final List<Call> sequenceCalls = new ArrayList<>();
 
-    DataStatement(String sql, TableColumn.Catalog catalog, Settings settings, SequenceCalls sequences) {
-        this(Clauses.respell(sql), catalog, settings, sequences, new HashMap<>());
-    }
-
-    private DataStatement(
-            String sql,
-            TableColumn.Catalog catalog,
-            Settings settings,
-            SequenceCalls sequences,
-            Map<Range, DataType> computedColumns) {
-        this.sql = sql;
-        this.computedColumns = computedColumns;
-        tokens = new Tokens(sql);
-        operands = new OperandTypes(tokens, catalog);
-        casts = new Casts(settings.dateTimes);
-        expressions = new Expressions(tokens, this, casts);
+    DataStatement(SyntaxTree tree, TableColumn.Catalog catalog, Settings settings) throws SQLException {
+        this.tree = tree;
         this.catalog = catalog;
         this.settings = settings;
-        this.sequences = sequences;
+        writes = new Writes(tree.root(), catalog);
+        names = catalog.names(tree);
+        columns = new CatalogTypes(catalog);
+        types = new Types(names, columns, Dialect.POSTGRESQL, settings.fractions);
+        casts = new Casts(settings.dateTimes);
+        indexed = new IndexedExpressions(catalog);
+        expressions = new Expressions(tree, names, types, this, casts);
+        out = expressions.out;
     }
 
     String rewrite() throws SQLException {
-        expressions.rewrite();
-        consumedFrom.ifPresent(from -> tokens.replace(from, tokens.size() - 1, ""));
-        OptionalInt table = operands.written();
-        if (table.isPresent()) {
-            assignments(table.getAsInt());
-        }
-        return tokens.output();
-    }
-
-    /** Converts the values that the statement stores. */
-    private void assignments(int table) throws SQLException {
-        List<TableColumn> columns = catalog.columns(tokens.name(table));
-        int set = tokens.find(table, tokens.size(), "SET");
-        for (Range item : set < 0 ? List.<Range>of() : operands.listAfter(set)) {
-            if (tokens.is(item.first() + 1, "=")) {
-                assign(new Range(item.first() + 2, item.last()), find(columns, item.first()));
-            } else if (tokens.is(item.first(), "(") && !tokens.is(tokens.partner(item.last()) + 1, "SELECT")) {
-                assignRow(tokens.split(tokens.partner(item.last()), ","), listed(columns, item.first()));
+        requireSchemas();
+        IdentityHashMap<Syntax, TableColumn> storedValues = new IdentityHashMap<>();
+        IdentityHashMap<Syntax, List<TableColumn>> storedQueries = new IdentityHashMap<>();
+        writes.values.forEach(stored -> storedValues.put(stored.value(), stored.column()));
+        for (Writes.StoredQuery stored : writes.queries) {
+            List<Names.Column> row = names.columns(stored.query());
+            if (row.size() == stored.columns().size()) { // otherwise a star has hidden the positions
+                storedQueries.put(stored.query(), stored.columns());
+                for (int i = 0; i < row.size(); i++) {
+                    for (Expression value : ownValues(row.get(i), stored.query())) {
+                        if (value instanceof Literal) {
+                            storedValues.put(value, stored.columns().get(i));
+                        }
+                        requireKnownDate(
+                                value, columns.typeOf(stored.columns().get(i)).type());
+                    }
+                }
             }
         }
-        int rows = tokens.find(table, tokens.size(), "VALUES", "SELECT");
-        if (rows < 0 || tokens.find(0, table, "INTO") < 0) {
-            return;
+        Clauses clauses = new Clauses(out);
+        for (Syntax node : tree.root().insideOut(any -> true)) {
+            expressions.rewrite(node);
+            clauses.respell(node);
+            if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
+                noteIntegerParameters(cast);
+            }
+            TableColumn column = storedValues.get(node);
+            List<TableColumn> row = storedQueries.get(node);
+            if (column != null) {
+                assign((Expression) node, column);
+            } else if (row != null) {
+                assignRows((Query) node, row);
+            }
         }
-        int overriding = tokens.find(table + 1, rows, "OVERRIDING");
-        if (tokens.is(overriding + 1, "SYSTEM")) {
-            tokens.replace(overriding, rows - 1, "");
+        SequenceCalls.requireDrawable(tree, sequenceCalls);
+        if (tree.root() instanceof Update update && update.from().isEmpty() && readsItsTable(update)) {
+            // With FROM, SQLite computes all new values before it changes a row. Otherwise a subquery sees the changes.
+            out.wrap(update.assignments().get(update.assignments().size() - 1), "", " FROM (SELECT 1)");
         }
-        int list = tokens.find(table, rows, "(");
-        List<Optional<TableColumn>> targets = list < 0
-                ? columns.stream()
-                        .filter(column -> !column.isGenerated())
-                        .map(Optional::of)
-                        .toList()
-                : listed(columns, list);
-        if (tokens.is(rows, "SELECT")) {
-            assignRow(OperandTypes.selected(tokens, rows), targets);
-        } else {
-            for (Range row : operands.listAfter(rows)) {
-                assignRow(tokens.split(row.first(), ","), targets);
+        return out.sql();
+    }
+
+    /** Refuses {@code audit.t} if the one table with that name was created in another schema. */
+    private void requireSchemas() throws SQLException {
+        for (Table table : names.tables()) {
+            if (!table.name().qualifier().isEmpty()) {
+                Cursor.Name name = new Cursor(tree.source(table.name().whole())).qualifiedName();
+                for (String definition : catalog.definitions(name.name())) {
+                    if (definition.startsWith("CREATE TABLE") || definition.startsWith("CREATE VIEW")) {
+                        new SearchPath(List.of(), "").check(name, definition, /* isConditional= */ false);
+                    }
+                }
             }
         }
     }
 
-    private List<Optional<TableColumn>> listed(List<TableColumn> columns, int open) {
-        return tokens.split(open, ",").stream()
-                .map(name -> find(columns, name.first()))
+    /** Returns what the arms of a query themselves select for one of its columns. */
+    private static List<Expression> ownValues(Names.Column column, Query query) {
+        Set<Span> own = new HashSet<>();
+        for (Syntax arm : query.arms()) {
+            for (Syntax child : arm.children()) {
+                if (child instanceof Item || child instanceof Row) {
+                    child.children().forEach(value -> own.add(value.span()));
+                }
+            }
+        }
+        return column.origins().stream()
+                .filter(Names.Selected.class::isInstance)
+                .map(origin -> ((Names.Selected) origin).value())
+                .filter(value -> own.contains(value.span()))
                 .toList();
     }
 
-    private Optional<TableColumn> find(List<TableColumn> columns, int name) {
-        return columns.stream()
-                .filter(column -> SqlNames.same(column.name(), tokens.name(name)))
-                .findFirst();
+    private boolean readsItsTable(Update update) throws SQLException {
+        if (update.assignments().stream()
+                .allMatch(assignment -> assignment.all(Table.class).isEmpty())) {
+            return false;
+        }
+        for (Table table : names.tables()) {
+            boolean isInCondition = update.where()
+                    .filter(where -> where.span().contains(table.span()))
+                    .isPresent();
+            String name = table.name().text();
+            if (!table.span().equals(update.table().span())
+                    && !isInCondition
+                    && (update.table().name().is(name) || catalog.view(name).isPresent())) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    private void assignRow(List<Range> values, List<Optional<TableColumn>> targets) throws SQLException {
-        for (int i = 0; values.size() == targets.size() && i < values.size(); i++) {
-            assign(values.get(i), targets.get(i));
+    private void noteIntegerParameters(Syntax value) {
+        if (!tree.parameters().isEmpty()) {
+            // One in a subquery or WITH may get there by a name.
+            boolean hasNames = !(value instanceof Parameter)
+                    && tree.root().children().stream()
+                            .anyMatch(child -> child instanceof NamedQuery || child instanceof From);
+            (hasNames ? tree.parameters() : value.all(Parameter.class))
+                    .forEach(parameter -> integerParameters.add(parameter.number()));
         }
     }
 
-    private void assign(Range range, Optional<TableColumn> column) throws SQLException {
-        if (column.isEmpty() || range.first() > range.last()) {
+    private void assign(Expression value, TableColumn column) throws SQLException {
+        DataType type = columns.typeOf(column).type();
+        if (value.isLiteral(Literal.Kind.DEFAULT)) {
+            out.replace(value, defaultOf(column, value));
             return;
+        } else if (type.is(Kind.INTEGER)) {
+            noteIntegerParameters(value);
         }
-        Value value = expressions.value(range);
-        DataType type = typeOf(column.get().type());
-        boolean isSum = tokens.find(range.first() + 1, range.last(), "+", "-") >= 0;
-        if (type.isTemporal() && isSum && value.type().is(Kind.UNKNOWN)) { // SQLite would add to the year
-            throw new Refusal(tokens.source(range), "The type of its date is unknown. Cast it, as in x::date + 1.");
+        requireKnownDate(value, type);
+        if (!(value instanceof Parameter) || !settings.fractions.isEmpty()) {
+            out.replace(value, casts.assign(expressions.value(value), type));
         }
-        String stored =
-                tokens.is(range.first(), "DEFAULT") ? defaultOf(column.get(), range) : casts.assign(value, type);
-        if (!stored.equals(value.sql())) {
-            tokens.replace(range.first(), range.last(), stored);
+    }
+
+    private void assignRows(Query query, List<TableColumn> targets) throws SQLException {
+        List<Conversion> conversions = new ArrayList<>();
+        for (Names.Column selected : names.columns(query)) {
+            DataType to = columns.typeOf(targets.get(conversions.size())).type();
+            boolean isConverted = ownValues(selected, query).stream()
+                            .filter(Literal.class::isInstance)
+                            .count()
+                    == selected.origins().size();
+            DataType from =
+                    isConverted ? DataType.UNKNOWN : types.typed(selected).type();
+            conversions.add(value -> Fragment.plain(casts.assign(new Value(value, from), to)));
+            if (to.is(Kind.INTEGER)) {
+                noteIntegerParameters(query);
+            }
+        }
+        QueryColumns.convert(query, conversions, out);
+    }
+
+    /** SQLite would add to the year. */
+    private void requireKnownDate(Expression value, DataType target) throws SQLException {
+        if (target.isTemporal()
+                && value.bare() instanceof Binary sum
+                && "+-".contains(sum.operator())
+                && !types.of(value).isTemporal()) {
+            throw new Refusal(tree.source(value), "The type of its date is unknown. Cast it, as in x::date + 1.");
         }
     }
 
     /** SQLite lacks the value DEFAULT. A rowid is generated for NULL. */
-    private String defaultOf(TableColumn column, Range range) throws SQLException {
+    private String defaultOf(TableColumn column, Expression keyword) throws SQLException {
         String value = catalog.defaultOf(column);
-        if (tokens.is(range.first() - 1, "=") && Sequences.ofDefault(value).isPresent()) {
-            throw new Refusal(tokens.source(range), "Set " + column.name() + " to a value from nextval().");
+        boolean isInserted = tree.root() instanceof Syntax.Insert insert
+                && insert.rows()
+                        .filter(rows -> rows.span().contains(keyword.span()))
+                        .isPresent();
+        if (!isInserted && Sequences.ofDefault(value).isPresent()) {
+            throw new Refusal(tree.source(keyword), "Set " + column.name() + " to a value from nextval().");
         }
         return "(" + value + ")";
-    }
-
-    private static DataType typeOf(DeclaredType type) {
-        String size = type.hasScale() ? "(" + type.precision() + "," + type.scale() + ")" : "";
-        return DataType.of(type.name() + size);
-    }
-
-    @Override
-    public DataType typeOf(Range operand) throws SQLException {
-        Optional<DeclaredType> column = operands.of(operand);
-        if (column.isPresent()) {
-            return typeOf(column.get());
-        }
-        Optional<Range> computed = operands.computing(operand);
-        return computed.isPresent() ? typeOfComputed(computed.get()) : DataType.UNKNOWN;
-    }
-
-    /** The subquery may come later in the text, so a copy of the statement reads it. */
-    private DataType typeOfComputed(Range expression) throws SQLException {
-        if (computedColumns.putIfAbsent(expression, DataType.UNKNOWN) == null) {
-            DataStatement copy =
-                    new DataStatement(sql, catalog, settings, (function, name, values) -> "0", computedColumns);
-            computedColumns.put(expression, copy.expressions.typeOf(expression));
-        }
-        return computedColumns.getOrDefault(expression, DataType.UNKNOWN);
     }
 
     @Override
@@ -194,29 +255,22 @@ final class DataStatement implements Expressions.Context {
     }
 
     @Override
-    public String sequenceCall(String function, String sequence, List<String> arguments) throws SQLException {
-        // Values are drawn before the statement runs, so there can't be one for each row that it finds.
-        boolean readsRows =
-                tokens.find(0, tokens.size(), "FROM", "UPDATE") >= 0 && tokens.find(0, tokens.size(), "VALUES") < 0;
-        if (function.equals("NEXTVAL") && readsRows) {
-            throw new Refusal(
-                    "nextval('" + sequence + "') for each row of a query",
-                    "Make it the column's default, or number the rows with row_number() and then call setval().");
+    public String sequenceCall(Call call, String sequence) throws SQLException {
+        sequenceCalls.add(call);
+        List<String> values = new ArrayList<>();
+        for (Expression value : call.arguments().subList(1, call.arguments().size())) {
+            values.add(out.sql(value));
         }
-        int from = tokens.is(0, "SELECT") ? tokens.find(0, tokens.size(), "FROM") : -1;
-        if (function.equals("SETVAL") && from > 0 && !arguments.isEmpty()) { // as in setval('s', max(id)) FROM t
-            String table = new Cursor(tokens.source(new Range(from, tokens.size() - 1))).rest();
-            List<String> queries = arguments.stream()
-                    .map(value -> "SELECT " + value + " " + table)
-                    .toList();
-            consumedFrom = OptionalInt.of(from);
-            return sequences.call(function, sequence, queries);
-        }
-        return sequences.call(function, sequence, arguments);
+        return SequenceCalls.written(call.function(), sequence, sequenceCalls.size(), values);
     }
 
     @Override
-    public boolean isDefinition() {
+    public boolean mayBeIndexed(Expression value) throws SQLException {
+        for (Table table : names.tables()) {
+            if (indexed.contains(table.name().text(), value)) {
+                return true;
+            }
+        }
         return false;
     }
 

@@ -3,6 +3,7 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         DATE,
         TIME,
         TIMESTAMP,
+        /** Only within an expression. */
+        INTERVAL,
         UNKNOWN
     }
 
@@ -43,6 +46,8 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
 
     static final DataType UNKNOWN = plain(Kind.UNKNOWN, "");
     static final DataType TEXT = plain(Kind.TEXT, "TEXT");
+    static final DataType INTERVAL = plain(Kind.INTERVAL, "INTERVAL");
+    static final DataType INTEGER = integer("INTEGER", Integer.SIZE);
     static final DataType BIGINT = integer("BIGINT", Long.SIZE);
     static final DataType NUMERIC = plain(Kind.DECIMAL, "NUMERIC");
     static final DataType DOUBLE = plain(Kind.FLOAT, "DOUBLE");
@@ -96,6 +101,16 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" -> TIMESTAMP;
             default -> UNKNOWN;
         };
+    }
+
+    /** A column of JSON is declared as text, and only the CHECK in its table's definition tells them apart. */
+    static DataType ofColumn(String name, DataType declared, String table) {
+        return declared.is(Kind.TEXT) && table.contains("json_valid(" + quote(name) + ")") ? of("JSON") : declared;
+    }
+
+    /** Returns a computed decimal that has exactly so many places. */
+    static DataType ofScale(int scale) {
+        return plain(Kind.DECIMAL, "NUMERIC(" + (Decimals.DIGITS + scale) + ", " + scale + ")");
     }
 
     /** @param name that of the type, or empty for H2's {@code ENUM(…)} */

@@ -47,11 +47,11 @@ final class Indexes {
             String term = term(item);
             columns.add(term.startsWith("(") ? "expr" : new Cursor(term).word());
             // A search index would have no use, but a later migration may drop it.
-            terms.add(isOrdered ? tables.expression(term, table).sql() : "(0 + 0)");
+            terms.add(isOrdered ? tables.indexed(term, table).sql() : "(0 + 0)");
         }
         skipOptions(words, columns);
         String condition =
-                words.accept("WHERE") ? tables.expression(words.rest(), table).sql() : "";
+                words.accept("WHERE") ? tables.indexed(words.rest(), table).sql() : "";
         words.expectEnd();
         if (!isOrdered) {
             condition = "0";

@@ -18,11 +18,11 @@ final class Namesakes {
     }
 
     /** @param function CONCAT, CONCAT_WS, RANDOM or REGEXP_REPLACE */
-    Value call(String function, List<Value> arguments) throws SQLException {
+    String call(String function, List<Value> arguments) throws SQLException {
         return switch (function) {
-            case "RANDOM" -> new Value("((random() & " + (STEPS - 1) + ") * 1.0 / " + STEPS + ")", DataType.DOUBLE);
-            case "REGEXP_REPLACE" -> new Value(regexpReplace(arguments), DataType.TEXT);
-            default -> new Value(concat(function, arguments), DataType.TEXT);
+            case "RANDOM" -> "((random() & " + (STEPS - 1) + ") * 1.0 / " + STEPS + ")";
+            case "REGEXP_REPLACE" -> regexpReplace(arguments);
+            default -> concat(function, arguments);
         };
     }
 
@@ -43,7 +43,8 @@ final class Namesakes {
             throw new Refusal(
                     "regexp_replace", "Give it a text, a pattern, a replacement, and only the flags g and i.");
         }
-        String pattern = arguments.get(1).in(flags.contains("i") ? "'(?si)(?:' || $ || ')'" : "'(?s)(?:' || $ || ')'");
+        String pattern = (flags.contains("i") ? "'(?si)(?:' || " : "'(?s)(?:' || ")
+                + arguments.get(1).operand() + " || ')'";
         String replacement = "replace(" + arguments.get(2).sql() + ", '$', '$$')";
         if (!flags.contains("g")) {
             pattern += " || '(?P<rest>.*)'";

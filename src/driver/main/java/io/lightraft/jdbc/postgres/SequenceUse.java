@@ -74,6 +74,17 @@ final class SequenceUse {
         return value;
     }
 
+    /** Runs {@code nextval} a number of times. */
+    Sequences.Run draw(String name, long count, Compatibility.Session session) throws SQLException {
+        Sequences.Run run = new Sequences(new Schema(session)).take(name, count);
+        updated(name, session);
+        if (count > 0) {
+            long last = run.first() + run.step() * (count - 1);
+            lastCalls.put(SqlNames.upper(name), new Event(events.incrementAndGet(), OptionalLong.of(last)));
+        }
+        return run;
+    }
+
     /** Returns what the connection's latest call or INSERT has drawn, if that is known. */
     private OptionalLong ownValue(String name, List<Use> uses, Schema schema) throws SQLException {
         Event latest = lastCalls.getOrDefault(SqlNames.upper(name), Event.NONE);

@@ -177,6 +177,16 @@ final class Sequences {
         return read(name, "next_val - " + step);
     }
 
+    /** Values that follow each other. */
+    record Run(long first, long step) {}
+
+    /** Takes some values in the transaction, which then holds the sequence's lock. */
+    Run take(String name, long count) throws SQLException {
+        require(name);
+        catchUp(name);
+        return new Run(draw(name, count), read(name, "increment_by"));
+    }
+
     /** Takes some values, and returns the first. */
     private long draw(String name, long count) throws SQLException {
         set(name, "next_val = next_val + increment_by * " + count);

@@ -5,19 +5,25 @@ import static io.lightraft.jdbc.text.SqlNames.quote;
 import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.Cursor.Name;
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Syntax.Create;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
-import io.lightraft.jdbc.text.Tokens;
-import io.lightraft.jdbc.text.Tokens.Range;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -255,32 +261,49 @@ final class Tables {
 
     /** Translates SQL that becomes part of a definition, and may use the columns of a table. */
     Value expression(String sql, CreateTable table) throws SQLException {
-        return translate(sql, Optional.of(table));
+        return translate(sql, Optional.of(table), /* isIndexed= */ false);
+    }
+
+    /** Like {@link #expression}, for a term or the condition of an index. */
+    Value indexed(String sql, CreateTable table) throws SQLException {
+        return translate(sql, Optional.of(table), /* isIndexed= */ true);
     }
 
     Value defaultValue(String sql) throws SQLException {
-        return translate(sql, Optional.empty());
+        return translate(sql, Optional.empty(), /* isIndexed= */ false);
     }
 
-    private Value translate(String sql, Optional<CreateTable> table) throws SQLException {
-        Tokens tokens = new Tokens(sql);
-        return new Expressions(tokens, new Definition(tokens, table), casts).rewrite();
+    private Value translate(String sql, Optional<CreateTable> table, boolean isIndexed) throws SQLException {
+        SyntaxTree tree = Expressions.parse(sql, /* isDefinition= */ true).orElse(null);
+        if (tree == null) {
+            return new Value(sql, DataType.UNKNOWN);
+        }
+        List<CreateTable.Column> columns = table.map(CreateTable::columns).orElse(List.of());
+        // A definition sees one table, so any qualifier is its name.
+        String owner = tree.root().all(Reference.class).stream()
+                .map(reference -> reference.name().qualifier())
+                .max(Comparator.naturalOrder())
+                .orElse("");
+        Names names = new Names(
+                tree, name -> columns.stream().map(CreateTable.Column::name).toList(), Optional.of(owner));
+        Types.Columns declared = stored -> {
+            CreateTable.Column column = columns.get(stored.index());
+            return Types.Typed.of(DataType.ofColumn(column.name(), DataType.of(column.type()), column.sql()));
+        };
+        Types types = new Types(names, declared, Dialect.POSTGRESQL, Map.of());
+        return new Expressions(tree, names, types, new Definition(sql, table.isEmpty(), isIndexed), casts)
+                .rewriteDefinition();
     }
 
     private final class Definition implements Expressions.Context {
-        private final Tokens tokens;
-        private final Optional<CreateTable> table;
+        private final String sql;
+        private final boolean isDefault;
+        private final boolean isIndexed;
 
-        Definition(Tokens tokens, Optional<CreateTable> table) {
-            this.tokens = tokens;
-            this.table = table;
-        }
-
-        @Override
-        public DataType typeOf(Range operand) {
-            return table.flatMap(columns -> columns.findColumn(tokens.name(operand.last())))
-                    .map(column -> DataType.of(column.type()))
-                    .orElse(DataType.UNKNOWN);
+        Definition(String sql, boolean isDefault, boolean isIndexed) {
+            this.sql = sql;
+            this.isDefault = isDefault;
+            this.isIndexed = isIndexed;
         }
 
         @Override
@@ -294,21 +317,17 @@ final class Tables {
         }
 
         @Override
-        public String sequenceCall(String function, String sequence, List<String> arguments) throws SQLException {
-            if (table.isPresent() || !function.equals("NEXTVAL")) {
-                throw new Refusal(sql(), "A definition can use a sequence only as DEFAULT nextval().");
+        public String sequenceCall(Call call, String sequence) throws SQLException {
+            if (!isDefault || !call.function().equals("NEXTVAL")) {
+                throw new Refusal(sql, "A definition can use a sequence only as DEFAULT nextval().");
             }
             sequences.require(sequence);
             return Sequences.asDefault(sequence);
         }
 
-        private String sql() {
-            return tokens.source(new Range(0, tokens.size() - 1));
-        }
-
         @Override
-        public boolean isDefinition() {
-            return true;
+        public boolean mayBeIndexed(Expression value) {
+            return isIndexed;
         }
 
         @Override

@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.postgres;
 
 import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Fragment;
+import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Map;
@@ -13,14 +15,14 @@ final class Times {
 
     static final String FORMAT = "'%Y-%m-%d %H:%M:%f'";
 
-    private static final Pattern PART = Pattern.compile("\\G\\s*([+-]?\\d+)\\s*([a-z]+?)s?\\b\\s*");
+    private static final Pattern PART = Pattern.compile("\\G\\s*([+-]?\\d{1,12})\\s*([a-z]+?)s?\\b\\s*");
     private static final long DAY = 86_400;
     private static final Map<String, String> FIELDS = Map.of(
             "year", "%Y", "month", "%m", "day", "%d", "hour", "%H", "minute", "%M", "dow", "%w", "isodow", "%u", "doy",
             "%j", "week", "%V");
 
-    /** @param factor the SQL of an integer by which it is multiplied */
-    record Interval(long months, long seconds, String factor) {
+    /** @param factor an integer by which it is multiplied */
+    record Interval(long months, long seconds, Fragment factor) {
 
         /** Reads a text such as {@code 1 year 2 days}. */
         static Optional<Interval> parse(String text) {
@@ -42,73 +44,88 @@ final class Times {
                     }
                 }
                 if (part.end() == text.length()) {
-                    return Optional.of(new Interval(months, seconds, "1"));
+                    return Optional.of(new Interval(months, seconds, Fragment.plain("1")));
                 }
             }
             return Optional.empty();
         }
 
-        Interval times(String integer) {
-            return new Interval(months, seconds, factor + " * (" + integer + ")");
+        Interval times(Fragment integer) {
+            String product = factor.sql() + " * (" + integer.sql() + ")";
+            return new Interval(
+                    months, seconds, new Fragment(product, factor.traits().and(integer.traits())));
+        }
+
+        /** @param operator + or - */
+        Interval signed(String operator) {
+            return times(Fragment.plain(operator + "1"));
         }
     }
 
     private Times() {}
 
     /** Returns the current date, time or timestamp. SQLite's own is in UTC, and has no milliseconds. */
-    static Value now(DataType type, ZoneOffset offset) {
-        String format = switch (type.kind()) {
+    static String now(DataType type, ZoneOffset offset) {
+        String format = format(type);
+        String shift = offset.equals(ZoneOffset.UTC) ? "" : ", '" + offset.getTotalSeconds() + " seconds'";
+        return "strftime(" + format + ", 'now'" + shift + ")";
+    }
+
+    static String format(DataType type) {
+        return switch (type.kind()) {
             case DATE -> "'%Y-%m-%d'";
             case TIME -> "'%H:%M:%f'";
             default -> FORMAT;
         };
-        String shift = offset.equals(ZoneOffset.UTC) ? "" : ", '" + offset.getTotalSeconds() + " seconds'";
-        return new Value("strftime(" + format + ", 'now'" + shift + ")", type);
     }
 
     /** SQLite computes with milliseconds, so further digits are appended. {@code floor} keeps a day in its month. */
-    static Optional<Value> plus(Value moment, Interval interval) {
-        if (!moment.type().is(Kind.DATE, Kind.TIMESTAMP)) {
+    static Optional<String> plus(Value moment, Interval interval) throws SQLException {
+        Fragment factor = interval.factor;
+        String months = "(" + factor.sql() + " * " + interval.months + ") || ' months', 'floor'";
+        String seconds = "(" + factor.sql() + " * " + interval.seconds + ") || ' seconds'";
+        boolean hasBoth = interval.months != 0 && interval.seconds != 0;
+        if (!moment.type().is(Kind.DATE, Kind.TIMESTAMP) || (hasBoth && !factor.isRepeatable())) {
             return Optional.empty();
         }
-        String shifts = "(%1$s * %2$d) || ' months', 'floor', (%1$s * %3$d) || ' seconds'"
-                .formatted(interval.factor, interval.months, interval.seconds);
-        String sql =
-                moment.in("(strftime(" + FORMAT + ", substr($, 1, 23), ") + shifts + moment.in(") || substr($, 24))");
-        return Optional.of(new Value(sql, DataType.TIMESTAMP));
+        String shifts = factor.isRepeatable() ? months + ", " + seconds : interval.months != 0 ? months : seconds;
+        Fragment time = moment.fragment();
+        if (time.needsName()) { // the factor moves into the subquery too
+            time = new Fragment(time.sql(), time.traits().and(factor.traits()));
+        }
+        return Optional.of(time.let(value -> "(strftime(" + FORMAT + ", substr(" + value + ", 1, 23), " + shifts
+                        + ") || substr(" + value + ", 24))")
+                .sql());
     }
 
     /** Returns a field of a date, time or timestamp. */
-    static Optional<Value> extract(String field, Value moment) {
+    static Optional<String> extract(String field, Value moment) {
         String name = field.toLowerCase(Locale.ROOT);
         if (name.equals("epoch") && moment.type().is(Kind.DATE, Kind.TIMESTAMP)) {
-            return Optional.of(new Value(moment.in("unixepoch($, 'subsec')"), DataType.NUMERIC));
+            return Optional.of("unixepoch(" + moment.operand() + ", 'subsec')");
         }
         return Optional.ofNullable(FIELDS.get(name))
                 .filter(format -> moment.type().isTemporal())
-                .map(format ->
-                        new Value(moment.in("CAST(strftime('" + format + "', $) AS NUMERIC)"), DataType.NUMERIC));
+                .map(format -> "CAST(strftime('" + format + "', " + moment.operand() + ") AS NUMERIC)");
     }
 
     /** Computes a sum or difference whose operands are not typed as intervals. Returns empty if it has no meaning. */
-    static Optional<Value> compute(Value left, String operator, Value right) {
+    static Optional<String> compute(Value left, String operator, Value right) throws SQLException {
         boolean isSum = operator.equals("+");
         if (isSum && left.type().is(Kind.INTEGER)) {
             return right.type().is(Kind.DATE) ? compute(right, operator, left) : Optional.empty();
         } else if (left.type().is(Kind.TIMESTAMP) && right.type().is(Kind.UNKNOWN)) {
-            return right.text()
-                    .flatMap(Interval::parse)
-                    .flatMap(interval -> plus(left, interval.times(operator + "1")));
+            Optional<Interval> interval = right.text().flatMap(Interval::parse);
+            return interval.isPresent() ? plus(left, interval.get().signed(operator)) : Optional.empty();
         } else if (!left.type().is(Kind.DATE)) {
             return Optional.empty();
         } else if (isSum && right.type().is(Kind.TIME)) {
-            return Optional.of(new Value(left.in("($ || ' ' || ") + right.in("$)"), DataType.TIMESTAMP));
+            return Optional.of("(" + left.operand() + " || ' ' || " + right.operand() + ")");
         } else if (right.type().is(Kind.INTEGER) || (isSum && right.isParameter())) {
-            String sql = left.in("date($, ") + right.in("(0 " + operator + " $) || ' days')");
-            return Optional.of(new Value(sql, DataType.DATE));
+            return Optional.of("date(" + left.operand() + ", (0 " + operator + " " + right.operand() + ") || ' days')");
         } else if (!isSum && (right.type().is(Kind.DATE) || right.text().isPresent())) {
-            String sql = left.in("CAST(julianday($) - ") + right.in("julianday($) AS INTEGER)");
-            return Optional.of(new Value(sql, DataType.BIGINT));
+            return Optional.of(
+                    "CAST(julianday(" + left.operand() + ") - julianday(" + right.operand() + ") AS INTEGER)");
         }
         return Optional.empty();
     }

@@ -1,28 +1,46 @@
 package io.lightraft.jdbc.postgres;
 
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.syntax.Fragment.Traits;
 import io.lightraft.jdbc.text.SqlScanner;
+import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** An expression in SQLite's SQL, with the type that it has in PostgreSQL. */
-record Value(String sql, DataType type) {
+record Value(Fragment fragment, DataType type) {
+
+    /** For a part of a definition, which can't have a subquery. */
+    Value(String sql, DataType type) {
+        this(new Fragment(sql, Traits.PINNED), type);
+    }
+
+    String sql() {
+        return fragment.sql();
+    }
 
     /** Returns the text, if the expression is nothing but a text literal. */
     Optional<String> text() {
-        SqlScanner scanner = new SqlScanner(sql);
-        boolean isText = scanner.next() && scanner.first() == '\'' && scanner.end() == sql.length();
+        SqlScanner scanner = new SqlScanner(sql());
+        boolean isText = scanner.next() && scanner.first() == '\'' && scanner.end() == sql().length();
         return isText ? Optional.of(scanner.name()) : Optional.empty();
     }
 
     boolean isParameter() {
-        return sql.matches("\\?\\d*");
+        return sql().matches("\\?\\d*");
     }
 
     boolean isNull() {
-        return sql.equalsIgnoreCase("NULL");
+        return sql().equalsIgnoreCase("NULL");
     }
 
-    /** Puts the expression wherever a template has {@code $}. */
-    String in(String template) {
-        return template.replace("$", "(" + sql + ")");
+    /** See {@link Fragment#let}. */
+    String let(UnaryOperator<String> expression) throws SQLException {
+        return fragment.let(expression).sql();
+    }
+
+    /** Returns the SQL in parentheses. */
+    String operand() {
+        return "(" + sql() + ")";
     }
 }

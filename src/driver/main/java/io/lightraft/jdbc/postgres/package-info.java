@@ -2,8 +2,9 @@
  * Implements {@code compatibility=postgresql}: a statement has the effect that it has in PostgreSQL, or fails.
  *
  * <p>{@link io.lightraft.jdbc.postgres.Compatibility} is the entry. A query or a change of rows stays one statement, whose
- * text {@code Clauses} and {@code Expressions} rewrite. Anything else is interpreted by {@code Statements}, which reads the schema and runs
- * SQLite's statements under the write lock. The driver keeps no state for this: sequences are tables, enums are views,
+ * tree {@code DataStatement} rewrites: {@code Types} infers types, and {@code Expressions} and {@code Clauses} write the SQL.
+ * Anything else is interpreted by {@code Statements}, which reads the schema and runs SQLite's statements under the write
+ * lock. The driver keeps no state for this: sequences are tables, enums are views,
  * and the rest is in the definitions of the tables, so that it is replicated, backed up and rolled back with them.
  */
 @NullMarked

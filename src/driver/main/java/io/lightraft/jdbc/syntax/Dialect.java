@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.syntax;
 
-/** Whose rules apply where the two databases read one text differently: in brackets, comments and precedence. */
+/** Whose rules apply where the two databases read one text differently: in brackets, typed literals and precedence. */
 public enum Dialect {
     SQLITE,
     POSTGRESQL;

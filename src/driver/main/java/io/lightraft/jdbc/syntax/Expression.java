@@ -1,7 +1,9 @@
 package io.lightraft.jdbc.syntax;
 
+import io.lightraft.jdbc.syntax.Syntax.Query;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A node that has a value. Operators are in upper case. */
 public sealed interface Expression extends Syntax {
@@ -13,6 +15,20 @@ public sealed interface Expression extends Syntax {
             inner = row.items.get(0);
         }
         return inner;
+    }
+
+    /** Whether it stays one operand beside any operator, without parentheses around it. */
+    default boolean isAtomic() {
+        return !(this instanceof Unary
+                || this instanceof Binary
+                || this instanceof Like
+                || this instanceof Between
+                || this instanceof In
+                || this instanceof Collate);
+    }
+
+    default boolean isLiteral(Literal.Kind kind) {
+        return this instanceof Literal literal && literal.kind == kind;
     }
 
     /**
@@ -188,6 +204,21 @@ public sealed interface Expression extends Syntax {
         @Override
         public List<Syntax> children() {
             return Children.of(arguments, modifiers);
+        }
+
+        /** Returns the arguments of which it returns one as it is. Empty for a function that computes its result. */
+        public List<Expression> choices() {
+            int last = arguments.size() - 1;
+            return IntStream.rangeClosed(0, last)
+                    .filter(i -> switch (function) {
+                        case "COALESCE", "IFNULL", "MIN", "MAX" -> true;
+                        case "LEAD", "LAG" -> i != 1;
+                        case "NULLIF", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> i == 0;
+                        case "IIF", "IF" -> i % 2 == 1 || (i > 0 && i == last);
+                        default -> false;
+                    })
+                    .mapToObj(arguments::get)
+                    .toList();
         }
     }
 

@@ -32,6 +32,11 @@ public record Fragment(String sql, Traits traits) {
     /** What is pinned has to be repeated, and grows with each level. */
     private static final int MAX_PINNED_CHARS = 100_000;
 
+    /** Returns a name or a constant. */
+    public static Fragment plain(String sql) {
+        return new Fragment(sql, Traits.PLAIN);
+    }
+
     /** Returns an expression that has this one in it once. */
     public Fragment map(UnaryOperator<String> expression) {
         return new Fragment(expression.apply(sql), traits);

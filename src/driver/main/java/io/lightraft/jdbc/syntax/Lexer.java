@@ -34,9 +34,6 @@ final class Lexer {
     private final Dialect dialect;
     final List<Token> tokens = new ArrayList<>();
 
-    /** The comments that have another inside, which SQLite would end too early. */
-    final List<Span> nestedComments = new ArrayList<>();
-
     private int at;
 
     Lexer(String sql, Dialect dialect) {
@@ -49,7 +46,7 @@ final class Lexer {
             } else if (sql.startsWith("--", at)) {
                 at = after("\n", at);
             } else if (sql.startsWith("/*", at)) {
-                skipComment();
+                at = after("*/", at + 2);
             } else {
                 tokens.add(token(first));
             }
@@ -60,28 +57,6 @@ final class Lexer {
     private int after(String closing, int from) {
         int found = sql.indexOf(closing, from);
         return found < 0 ? sql.length() : found + closing.length();
-    }
-
-    private void skipComment() {
-        int start = at;
-        at = after("*/", start + 2);
-        if (dialect == Dialect.SQLITE || !sql.substring(start + 2, at).contains("/*")) {
-            return;
-        }
-        int depth = 1;
-        int end = start + 2;
-        while (depth > 0 && end < sql.length()) {
-            boolean opens = sql.startsWith("/*", end);
-            if (opens || sql.startsWith("*/", end)) {
-                depth += opens ? 1 : -1;
-                end++;
-            }
-            end++;
-        }
-        if (depth == 0) {
-            nestedComments.add(new Span(start, end));
-            at = end;
-        }
     }
 
     private char charAt(int index) {

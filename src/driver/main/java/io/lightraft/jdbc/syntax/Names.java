@@ -82,6 +82,7 @@ public final class Names {
     private record Visit(Syntax node, Scope scope) {}
 
     private final Syntax root;
+    private final Nesting nesting = new Nesting();
     private final Tables catalog;
     private final Deque<Visit> waiting = new ArrayDeque<>();
     private final IdentityHashMap<Syntax, Scope> scopes = new IdentityHashMap<>();
@@ -322,9 +323,11 @@ public final class Names {
         if (rows instanceof Table table) {
             addColumns(table, found);
         } else if (rows instanceof Query query) {
+            nesting.descend(1);
             for (Syntax arm : query.arms()) {
                 merge(columns(arm), found);
             }
+            nesting.descend(-1);
         } else if (rows instanceof Values values) {
             for (Row row : values.rows()) {
                 merge(columns(row), found);
@@ -444,7 +447,7 @@ public final class Names {
         for (Scope scope = scopes.get(call); scope != null; scope = scope.outer) {
             for (Relation relation : scope.relations) {
                 for (Column column : columns(relation.source)) {
-                    if (!column.name.isEmpty()) {
+                    if (hasOwnName(column)) {
                         return Optional.of(
                                 (relation.alias.isEmpty() ? "" : quote(relation.alias) + ".") + quote(column.name));
                     }
@@ -452,6 +455,14 @@ public final class Names {
             }
         }
         return Optional.empty();
+    }
+
+    /** SQLite doesn't name a computed column as {@link #label} does. */
+    private static boolean hasOwnName(Column column) {
+        return column.origins.isEmpty()
+                || !(column.origins.get(0) instanceof Selected first)
+                || first.value instanceof Reference
+                || !column.name.equals(label(first.value));
     }
 
     private static String quote(String name) {

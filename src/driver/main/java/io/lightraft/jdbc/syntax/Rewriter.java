@@ -29,31 +29,44 @@ public final class Rewriter {
                             + " LOWER_QUARTILE UPPER_QUARTILE BM25 HIGHLIGHT SNIPPET")
                     .split(" "));
 
+    /** Each level that is replaced copies all within it. This bounds the work for a text that is nested to the limit. */
+    private static final int MAX_COPIES = 200;
+
+    private static final int FREE_CHARS = 20_000_000;
+
     private final SyntaxTree tree;
     private final Names names;
     private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
     private final IdentityHashMap<Syntax, Traits> traits = new IdentityHashMap<>();
+    private final boolean hasVolatileCall;
+    private long copiedChars;
     private boolean isChanged;
 
     public Rewriter(SyntaxTree tree, Names names) {
         this.tree = tree;
         this.names = names;
+        hasVolatileCall = isVolatile(tree.root());
         for (Parameter parameter : tree.parameters()) {
             replacements.put(
                     parameter.span().start(), new Replacement(parameter.span().end(), "?" + parameter.number()));
         }
     }
 
+    /** Whether a node has a call such as {@code random()} within it. */
+    public static boolean isVolatile(Syntax node) {
+        return node.all(Call.class).stream().anyMatch(call -> VOLATILE.contains(call.function()));
+    }
+
     /** Returns the whole text, which is the original one if nothing was replaced. */
-    public String sql() {
+    public String sql() throws SQLException {
         return isChanged ? sql(new Span(0, tree.sql().length())) : tree.sql();
     }
 
-    public String sql(Syntax node) {
+    public String sql(Syntax node) throws SQLException {
         return sql(node.span());
     }
 
-    public String sql(Span span) {
+    public String sql(Span span) throws SQLException {
         StringBuilder sql = new StringBuilder();
         int copied = span.start();
         for (Map.Entry<Integer, Replacement> part :
@@ -63,6 +76,12 @@ public final class Rewriter {
             copied = Math.min(part.getValue().end, span.end());
         }
         append(sql, tree.sql().substring(copied, span.end()));
+        copiedChars += sql.length();
+        if (copiedChars > FREE_CHARS + (long) MAX_COPIES * tree.sql().length()) {
+            throw new SQLException(
+                    "The statement is nested too deeply for its length. Compute its inner parts first.",
+                    SyntaxTree.TOO_COMPLEX);
+        }
         return sql.toString();
     }
 
@@ -81,12 +100,12 @@ public final class Rewriter {
         return Character.isWhitespace(c) || "(),.=".indexOf(c) >= 0;
     }
 
-    public void replace(Syntax node, String sql) {
+    public void replace(Syntax node, String sql) throws SQLException {
         replace(node.span(), sql);
     }
 
     /** Replaces a part of the text that is not empty. */
-    public void replace(Span span, String sql) {
+    public void replace(Span span, String sql) throws SQLException {
         if (!sql.equals(sql(span))) {
             replacements.subMap(span.start(), span.end()).clear();
             replacements.put(span.start(), new Replacement(span.end(), sql));
@@ -94,8 +113,14 @@ public final class Rewriter {
         }
     }
 
-    public void wrap(Syntax node, String before, String after) {
+    public void wrap(Syntax node, String before, String after) throws SQLException {
         replace(node, before + sql(node) + after);
+    }
+
+    public void convert(Expression value, Conversion conversion) throws SQLException {
+        if (conversion != Conversion.NONE) {
+            replace(value, conversion.of(fragment(value)).sql());
+        }
     }
 
     public Fragment fragment(Expression value) throws SQLException {
@@ -120,9 +145,26 @@ public final class Rewriter {
         if (node instanceof Call call && VOLATILE.contains(call.function())) {
             return new Traits(true, false, false, names.anyColumnAt(call).orElse(""));
         }
-        boolean isPinned = (node instanceof Call call && (call.isWindow() || isAggregate(call)))
-                || (node instanceof Reference reference && names.mayBeAlias(reference));
-        return isPinned ? Traits.PINNED : Traits.PLAIN;
+        if (node instanceof Reference reference) {
+            if (names.mayBeAlias(reference)) {
+                return Traits.PINNED;
+            }
+            // SQLite may put a subquery's expression in the place of each use of its name.
+            return hasVolatileCall && standsForVolatile(reference) ? new Traits(true, false, false, "") : Traits.PLAIN;
+        }
+        // The driver replaces nextval by a number, or by a window function.
+        return node instanceof Call call
+                        && (call.isWindow()
+                                || isAggregate(call)
+                                || call.function().equals("NEXTVAL"))
+                ? Traits.PINNED
+                : Traits.PLAIN;
+    }
+
+    private boolean standsForVolatile(Reference reference) throws SQLException {
+        return names.resolve(reference).stream()
+                .flatMap(column -> column.origins().stream())
+                .anyMatch(origin -> origin instanceof Names.Selected selected && isVolatile(selected.value()));
     }
 
     private static boolean isAggregate(Call call) {

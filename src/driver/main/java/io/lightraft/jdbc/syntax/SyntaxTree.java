@@ -10,10 +10,8 @@ import java.util.Optional;
  *
  * @param parameters in the order of the text
  * @param reservedNames the names that SQLite takes for keywords unless they are quoted
- * @param nestedComments the comments that SQLite would end too early
  */
-public record SyntaxTree(
-        String sql, Syntax root, List<Parameter> parameters, List<Span> reservedNames, List<Span> nestedComments) {
+public record SyntaxTree(String sql, Syntax root, List<Parameter> parameters, List<Span> reservedNames) {
 
     /** How deeply parentheses, calls and CASE may be nested. A chain such as {@code a OR b OR c} is one level. */
     public static final int MAX_DEPTH = 1_000;
@@ -43,8 +41,7 @@ public record SyntaxTree(
         StatementParser parser = new StatementParser(sql, in, dialect);
         try {
             Syntax root = isDefinition ? parser.definition() : parser.statement();
-            return Optional.of(new SyntaxTree(
-                            sql, root, parser.expressions.parameters, in.reservedNames, lexer.nestedComments))
+            return Optional.of(new SyntaxTree(sql, root, parser.expressions.parameters, in.reservedNames))
                     .filter(tree -> in.isAtEnd());
         } catch (TokenReader.Mismatch e) {
             return Optional.empty();

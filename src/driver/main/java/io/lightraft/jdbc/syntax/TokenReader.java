@@ -34,8 +34,8 @@ final class TokenReader {
 
     private final List<Token> tokens;
     final List<Span> reservedNames = new ArrayList<>();
+    private final Nesting nesting = new Nesting();
     private int at;
-    private int depth;
 
     TokenReader(List<Token> tokens) {
         this.tokens = tokens;
@@ -120,14 +120,7 @@ final class TokenReader {
 
     /** Goes deeper into the statement, or back with a negative number. */
     void descend(int levels) throws SQLException {
-        depth += levels;
-        if (depth > SyntaxTree.MAX_DEPTH) {
-            throw new SQLException(
-                    "The statement is nested too deeply: the limit is " + SyntaxTree.MAX_DEPTH
-                            + " levels, of which a subquery takes " + SyntaxTree.LEVELS_OF_QUERY
-                            + ". Remove parentheses, or use IN or WITH.",
-                    SyntaxTree.TOO_COMPLEX);
-        }
+        nesting.descend(levels);
     }
 
     boolean seesName(int ahead) {

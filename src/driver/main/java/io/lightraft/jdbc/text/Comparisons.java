@@ -62,15 +62,29 @@ public final class Comparisons {
             rewrite(tokens, new Range(i, i), "?" + number, kind);
         }
         if (tokens.isEdited()) {
-            Edits labels = new Edits(tokens);
-            labels.keepLabels();
-            labels.apply();
+            keepLabels(tokens);
         }
         return tokens.output();
     }
 
-    /** Rewrites the comparison with a parameter or literal, if it is in one. */
-    static void rewrite(Tokens tokens, Range value, String sql, Kind kind) {
+    /** SQLite labels a computed column with its text, so each that has changed gets an alias. */
+    private static void keepLabels(Tokens tokens) {
+        Operands operands = new Operands(tokens);
+        boolean writes = tokens.is(0, "INSERT", "REPLACE", "UPDATE", "DELETE");
+        for (int at = tokens.size() - 1; at >= 0; at--) { // a subquery comes before the item that has it
+            for (Range item : tokens.is(at, writes ? "RETURNING" : "SELECT", "RETURNING")
+                    ? operands.selected(at)
+                    : List.<Range>of()) {
+                String label = tokens.source(item);
+                if (!operands.hasAlias(item) && !tokens.output(item).equals(label)) {
+                    tokens.wrap(item, output -> output + " AS " + SqlNames.quote(label));
+                }
+            }
+        }
+    }
+
+    /** Rewrites the comparison with a parameter, if it is in one. */
+    private static void rewrite(Tokens tokens, Range value, String sql, Kind kind) {
         switch (kind) {
             case PLAIN -> {}
             case DECIMAL -> {

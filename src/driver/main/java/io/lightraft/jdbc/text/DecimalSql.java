@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.value.Decimals;
+import java.sql.SQLException;
 
 /**
  * SQL that gets exact decimals out of floating point. A result of up to 15 digits is far closer to its exact value than
@@ -17,13 +19,18 @@ public final class DecimalSql {
     private DecimalSql() {}
 
     /** Rounds any expression half up. SQLite's {@code round(x, 2)} sees 2.675 as 2.67499…, but 267.5 is exact. */
-    public static String stored(String value, int scale) {
-        return ifBelow("1e" + (Decimals.DIGITS - scale), value, "round(" + units(value, scale) + ")/1e" + scale);
+    public static Fragment stored(Fragment value, int scale) throws SQLException {
+        if (value.traits().isVolatile() && value.traits().isPinned()) { // a random default can't be repeated
+            return value.map(number -> "round(" + number + "," + scale + ")");
+        }
+        return value.let(number ->
+                ifBelow("1e" + (Decimals.DIGITS - scale), number, "round(" + units(number, scale) + ")/1e" + scale));
     }
 
     /** Removes the error of floating point from an expression, so that it can equal a rounded amount. */
-    static String compared(String value, int scale) {
-        return ifBelow("1e" + (Decimals.DIGITS - scale), value, units(value, scale) + "/1e" + scale);
+    static Fragment compared(Fragment value, int scale) throws SQLException {
+        return value.let(
+                number -> ifBelow("1e" + (Decimals.DIGITS - scale), number, units(number, scale) + "/1e" + scale));
     }
 
     private static String units(String value, int scale) {

@@ -1,66 +1,82 @@
 package io.lightraft.jdbc.text;
 
-import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.syntax.Conversion;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Create;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
- * Changes to expressions that may contain each other. They are applied from the inside out, so each sees the output of
- * those within it. Changes to the same tokens keep their order.
+ * Changes to nodes that may contain each other. They are applied from the inside out, so each sees the output of those
+ * within it. A node is converted after its own changes.
  */
 final class Edits {
 
-    private record Edit(Range range, Runnable action) {}
-
-    private final Tokens tokens;
-    private final List<Edit> edits = new ArrayList<>();
-
-    Edits(Tokens tokens) {
-        this.tokens = tokens;
+    interface Edit {
+        void apply() throws SQLException;
     }
 
-    void add(Range range, Runnable action) {
-        if (range.first() <= range.last()) {
-            edits.add(new Edit(range, action));
+    final Rewriter out;
+    private final SyntaxTree tree;
+    private final IdentityHashMap<Syntax, List<Edit>> edits = new IdentityHashMap<>();
+
+    private final IdentityHashMap<Syntax, Conversion> conversions = new IdentityHashMap<>();
+
+    Edits(SyntaxTree tree, Names names) {
+        this.tree = tree;
+        out = new Rewriter(tree, names);
+    }
+
+    void add(Syntax node, Edit edit) {
+        edits.computeIfAbsent(node, unused -> new ArrayList<>()).add(edit);
+    }
+
+    void replace(Syntax node, String sql) {
+        add(node, () -> out.replace(node, sql));
+    }
+
+    void convert(Expression value, Conversion conversion) {
+        conversions.merge(value, conversion, Conversion::then);
+    }
+
+    void convertColumns(Query query, List<Conversion> columns) {
+        add(query, () -> QueryColumns.convert(query, columns, out));
+    }
+
+    /** Returns the changed text. SQLite labels a computed column with its text, so each that changes gets an alias. */
+    String apply() throws SQLException {
+        Syntax root = tree.root();
+        boolean hasResult = root instanceof Query || root instanceof Create;
+        for (Syntax node : root.insideOut(any -> true)) {
+            if (node instanceof Select ? hasResult : node == root && !hasResult) { // the second has RETURNING
+                keepLabels(node);
+            }
+            for (Edit edit : edits.getOrDefault(node, List.of())) {
+                edit.apply();
+            }
+            if (node instanceof Expression value) {
+                out.convert(value, conversions.getOrDefault(node, Conversion.NONE));
+            }
         }
+        return out.sql();
     }
 
-    void wrap(Range range, UnaryOperator<String> wrapper) {
-        add(range, () -> {
-            String before = tokens.output(range);
-            String after = wrapper.apply(before);
-            if (!after.equals(before)) {
-                tokens.wrap(range, unused -> after);
-            }
-        });
-    }
-
-    void replace(Range range, Supplier<String> text) {
-        wrap(range, unused -> text.get());
-    }
-
-    /** SQLite labels a computed column with its text, so each that the edits so far will change gets an alias. */
-    void keepLabels() {
-        Operands operands = new Operands(tokens);
-        boolean writes = tokens.is(0, "INSERT", "REPLACE", "UPDATE", "DELETE");
-        for (int at = 0; at < tokens.size(); at++) {
-            if (!tokens.is(at, writes ? "RETURNING" : "SELECT", "RETURNING")) {
-                continue;
-            }
-            for (Range item : operands.selected(at)) {
-                String label = tokens.source(item);
-                if (!operands.hasAlias(item)) {
-                    wrap(item, output -> output.equals(label) ? output : output + " AS " + SqlNames.quote(label));
-                }
+    private void keepLabels(Syntax rows) throws SQLException {
+        for (Syntax child : rows.children()) {
+            if (child instanceof Item item
+                    && item.alias().isEmpty()
+                    && !out.sql(item).equals(tree.source(item))) {
+                out.wrap(item, "", " AS " + SqlNames.quote(tree.source(item)));
             }
         }
-    }
-
-    void apply() {
-        edits.sort(Comparator.comparingInt(edit -> edit.range.last() - edit.range.first()));
-        edits.forEach(edit -> edit.action.run());
     }
 }

@@ -1,41 +1,57 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Row;
+import io.lightraft.jdbc.syntax.Expression.Unary;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Definition;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Tells whether an expression is part of an index. SQLite uses a partial index, or one on an expression, only for a
  * statement that repeats it, so such an expression must not be rewritten.
  */
-final class IndexedExpressions {
+public final class IndexedExpressions {
 
     private final TableColumn.Catalog catalog;
 
-    /** The words of all indexes, by table. */
-    private final Map<String, String> indexes = new HashMap<>();
+    /** The shapes of all expressions within the indexes, by table. */
+    private final Map<String, Set<String>> indexes = new HashMap<>();
 
-    IndexedExpressions(TableColumn.Catalog catalog) {
+    public IndexedExpressions(TableColumn.Catalog catalog) {
         this.catalog = catalog;
     }
 
-    /** Whether an index of the column's table has the expression. */
-    boolean contains(TableColumn column, String expression) throws SQLException {
-        if (column.table().isEmpty()) {
+    /** Whether an index of a table has the expression. */
+    public boolean contains(String table, Syntax expression) throws SQLException {
+        if (table.isEmpty()) {
             return false;
         }
-        String known = indexes.get(column.table());
-        if (known == null) {
-            StringBuilder all = new StringBuilder();
-            for (String definition : catalog.definitions(column.table())) {
+        Set<String> shapes = indexes.get(table);
+        if (shapes == null) {
+            shapes = new HashSet<>();
+            for (String definition : catalog.definitions(table)) {
                 if (isIndex(definition)) {
-                    all.append(words(definition));
+                    SyntaxTree.parse(definition, Dialect.SQLITE).stream()
+                            .flatMap(index -> index.root().all(Expression.class).stream())
+                            .filter(part -> !(part instanceof Reference))
+                            .map(IndexedExpressions::shape)
+                            .forEach(shapes::add);
                 }
             }
-            known = all.toString();
-            indexes.put(column.table(), known);
+            indexes.put(table, shapes);
         }
-        return !known.isEmpty() && known.contains(words(expression));
+        return !shapes.isEmpty() && shapes.contains(shape(expression));
     }
 
     static boolean isIndex(String definition) {
@@ -43,18 +59,31 @@ final class IndexedExpressions {
     }
 
     /** Leaves out what doesn't matter to SQLite: spaces, parentheses, qualifiers, and the quotes and case of names. */
-    private static String words(String sql) {
-        Tokens tokens = new Tokens(sql);
-        Operands operands = new Operands(tokens);
-        StringBuilder words = new StringBuilder(" ");
-        for (int at = 0; at < tokens.size(); at++) {
-            if (operands.isName(at)) {
-                at = operands.lastName(at);
-                words.append(SqlNames.upper(tokens.name(at))).append(' ');
-            } else if (!tokens.is(at, "(", ")")) {
-                words.append(tokens.word(at)).append(' ');
+    private static String shape(Syntax expression) {
+        StringBuilder shape = new StringBuilder();
+        for (Syntax node : expression.insideOut(any -> true)) {
+            if (!(node instanceof Row || node instanceof Definition)) {
+                shape.append(word(node))
+                        .append(' ')
+                        .append(node.children().size())
+                        .append(' ');
             }
         }
-        return words.toString();
+        return shape.toString();
+    }
+
+    private static String word(Syntax node) {
+        if (node instanceof Reference reference) {
+            return reference.name().key();
+        } else if (node instanceof Literal literal) {
+            return literal.kind() + literal.value();
+        } else if (node instanceof Call call) {
+            return call.function();
+        } else if (node instanceof Binary binary) {
+            return binary.operator();
+        } else if (node instanceof Unary unary) {
+            return unary.operator();
+        }
+        return node.getClass().getSimpleName() + Comparison.of(node).map(Comparison::isNegated);
     }
 }

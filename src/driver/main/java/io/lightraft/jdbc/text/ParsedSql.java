@@ -1,12 +1,18 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.ParameterNumbers;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +33,12 @@ public final class ParsedSql {
     private static final int MAX_REWRITTEN = 16;
     private static final int NOT_COUNTED = -1;
     private static final Pattern SEQUENCE_CALL = Pattern.compile("(?i)nextval|currval|setval|next\\s+value");
+
+    /** The words before the name of a table or view that is defined. */
+    private static final Pattern DEFINITION =
+            Pattern.compile("(CREATE|ALTER|DROP) (VIRTUAL )?(TABLE|VIEW) (IF (NOT )?EXISTS )?(\\S+ \\. )?");
+
+    private static final int MAX_WORDS_BEFORE_NAME = 9;
 
     private static final Map<String, ParsedSql> CACHE = new ConcurrentHashMap<>();
     private static final AtomicLong CACHE_CHARS = new AtomicLong();
@@ -131,7 +143,7 @@ public final class ParsedSql {
     /** Whether it begins as a query or a change of rows. */
     public boolean isDataStatement() {
         return switch (firstWord) {
-            case "SELECT", "VALUES", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE", "EXPLAIN" -> true;
+            case "SELECT", "VALUES", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE", "EXPLAIN", "(" -> true;
             default -> false;
         };
     }
@@ -163,7 +175,8 @@ public final class ParsedSql {
     public Set<Integer> storedParameters() throws SQLException {
         Set<Integer> known = storedParameters;
         if (known == null) {
-            known = ValueTargets.storedParameters(new Tokens(text));
+            Optional<SyntaxTree> tree = kind.isRead() ? Optional.empty() : SyntaxTree.parse(text, Dialect.SQLITE);
+            known = tree.isPresent() ? Writes.storedParameters(tree.get()) : Set.of();
             storedParameters = known;
         }
         return known;
@@ -173,10 +186,38 @@ public final class ParsedSql {
     public Set<String> tables() {
         Set<String> known = tables;
         if (known == null) {
-            known = Set.copyOf(new Scopes(new Tokens(text)).tables());
+            known = Set.copyOf(findTables());
             tables = known;
         }
         return known;
+    }
+
+    private List<String> findTables() {
+        List<String> found = new ArrayList<>();
+        Matcher definition = DEFINITION.matcher("");
+        StringBuilder head = new StringBuilder();
+        SqlScanner scanner = new SqlScanner(text);
+        for (int words = 0; words < MAX_WORDS_BEFORE_NAME && scanner.next(); words++) {
+            if (definition.reset(head).matches() && !scanner.word().equals("IF")) {
+                found.clear(); // it was the schema
+                found.add(scanner.name());
+            }
+            head.append(scanner.word()).append(' ');
+        }
+        anyTree()
+                .ifPresent(tree -> new Names(tree, table -> List.of())
+                        .tables()
+                        .forEach(table -> found.add(table.name().text())));
+        return found;
+    }
+
+    private Optional<SyntaxTree> anyTree() {
+        try {
+            Optional<SyntaxTree> tree = SyntaxTree.parse(text, Dialect.SQLITE);
+            return tree.isPresent() ? tree : SyntaxTree.parse(text, Dialect.POSTGRESQL);
+        } catch (SQLException e) {
+            return Optional.empty(); // nested so deeply that a node refuses it too
+        }
     }
 
     /** The statement for parameters of these kinds; see {@link Comparisons}. */

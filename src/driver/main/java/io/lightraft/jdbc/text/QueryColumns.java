@@ -1,27 +1,38 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Conversion;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.syntax.Rewriter;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /** Converts the columns of a query outside it, so that its conditions, order and DISTINCT see them as they were. */
-final class QueryColumns {
+public final class QueryColumns {
 
     private QueryColumns() {}
 
-    /** Returns the query itself if no conversion changes anything. */
-    static String convert(String query, List<UnaryOperator<String>> conversions) {
+    /** Leaves the query as it is if no conversion changes anything. */
+    public static void convert(Query query, List<Conversion> conversions, Rewriter out) throws SQLException {
         List<String> names = new ArrayList<>();
         List<String> values = new ArrayList<>();
-        for (UnaryOperator<String> conversion : conversions) {
+        for (Conversion conversion : conversions) {
             String name = "c" + (names.size() + 1);
             names.add(name);
-            values.add(conversion.apply(name));
+            values.add(conversion.of(Fragment.plain(name)).sql());
         }
-        // Without WHERE, SQLite would take an upsert's ON for that of a join.
-        return values.equals(names)
-                ? query
-                : "SELECT %s FROM (WITH new_rows_(%s) AS (%s) SELECT * FROM new_rows_) WHERE 1"
-                        .formatted(String.join(", ", values), String.join(", ", names), query);
+        if (!values.equals(names)) {
+            // SQLite would otherwise compute a column again for each use of its name.
+            String once =
+                    Rewriter.isVolatile(query) || !query.all(Subquery.class).isEmpty() ? "MATERIALIZED " : "";
+            // Without WHERE, SQLite would take an upsert's ON for that of a join.
+            out.wrap(
+                    query,
+                    "SELECT %s FROM (WITH new_rows_(%s) AS %s("
+                            .formatted(String.join(", ", values), String.join(", ", names), once),
+                    ") SELECT * FROM new_rows_) WHERE 1");
+        }
     }
 }

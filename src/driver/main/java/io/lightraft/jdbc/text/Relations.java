@@ -1,5 +1,9 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Fragment;
+import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -7,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -16,53 +19,45 @@ import java.util.regex.Pattern;
  */
 final class Relations {
 
-    /** How two values are compared. */
-    sealed interface Relation {
-        /** Returns the SQL for one of {@code = < <= > >=}. Call it when the edits within both values are done. */
-        String sql(String operator);
+    /** Writes a comparison. Call it when the edits within both values are done. */
+    interface Writer {
+        /** Returns the SQL for one of {@code = < <= > >=}. */
+        String sql(String operator) throws SQLException;
     }
 
-    /** SQLite's own comparison is right. */
-    record Plain(Function<String, String> comparison) implements Relation {
-        @Override
-        public String sql(String operator) {
-            return comparison.apply(operator);
-        }
-    }
-
-    /** The SQL is a comparison or in parentheses. */
-    record Spelled(Function<String, String> comparison) implements Relation {
-        @Override
-        public String sql(String operator) {
-            return comparison.apply(operator);
+    /**
+     * How two values are compared. The SQL is a comparison, or in parentheses.
+     *
+     * @param isPlain whether SQLite's own comparison is right
+     */
+    record Relation(boolean isPlain, Writer writer) {
+        String sql(String operator) throws SQLException {
+            return writer.sql(operator);
         }
     }
 
     /** The SQL for the spellings of a constant. */
     record Spellings(String first, String last, Optional<String> millis, List<String> all) {}
 
-    private static final Pattern SQLITE_TIMESTAMP = Pattern.compile("'\\d{4}-\\d\\d-\\d\\d( \\d\\d:\\d\\d:\\d\\d)?'");
+    private static final Pattern SQLITE_TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d( \\d\\d:\\d\\d:\\d\\d)?");
 
-    private final Tokens tokens;
-    private final Operands operands;
+    private final Rewriter out;
     private final ValueSources sources;
     private final Constants constants;
     private final boolean writesMillis;
 
-    Relations(Tokens tokens, ValueSources sources, Constants constants, boolean writesMillis) {
-        this.tokens = tokens;
+    Relations(Rewriter out, ValueSources sources, Constants constants, boolean writesMillis) {
+        this.out = out;
         this.sources = sources;
         this.constants = constants;
         this.writesMillis = writesMillis;
-        operands = new Operands(tokens);
     }
 
     /** @param shared gives its type to a side that has only constants */
     Relation between(Side left, Side right, Optional<TableColumn> shared, boolean isEquality) throws SQLException {
         if (left.isConstant() && !right.isConstant()) {
             Relation mirrored = between(right, left, shared, isEquality);
-            Function<String, String> sql = operator -> mirrored.sql(mirror(operator));
-            return mirrored instanceof Plain ? new Plain(sql) : new Spelled(sql);
+            return new Relation(mirrored.isPlain, operator -> mirrored.sql(mirror(operator)));
         }
         if (right.isConstant() && !left.isConstant()) {
             return withConstant(left, right, shared, isEquality);
@@ -70,17 +65,18 @@ final class Relations {
         Optional<DeclaredType> type = left.isConstant() ? Optional.empty() : typeIfSpellingsDiffer(left, right, shared);
         // A join on equal columns must stay one, or SQLite could not build an index for it.
         if (type.isEmpty() || (isEquality && left.hasOneSpelling(type.get()) && right.hasOneSpelling(type.get()))) {
-            return new Plain(operator -> sql(left) + " " + operator + " " + sql(right));
+            return new Relation(true, operator -> sql(left) + " " + operator + " " + sql(right));
         }
-        boolean mayIndexLeft = operands.isQualifiedName(left.range()) && isStored(left);
-        boolean mayIndexRight = operands.isQualifiedName(right.range()) && isStored(right);
-        return new Spelled(operator -> {
-            String forLeft = withExpression(sql(left), operator, sql(right), type.get());
-            String forRight = withExpression(sql(right), mirror(operator), sql(left), type.get());
-            if (mayIndexLeft && mayIndexRight) {
-                return "(" + forLeft + " AND " + forRight + ")";
+        boolean mayIndexLeft = left.value() instanceof Reference && isStored(left);
+        boolean mayIndexRight = right.value() instanceof Reference && isStored(right);
+        return new Relation(false, operator -> {
+            if (!mayIndexRight) {
+                return withExpression(left, operator, right, type.get());
             }
-            return mayIndexRight ? forRight : forLeft;
+            String forRight = withExpression(right, mirror(operator), left, type.get());
+            return mayIndexLeft
+                    ? "(" + withExpression(left, operator, right, type.get()) + " AND " + forRight + ")"
+                    : forRight;
         });
     }
 
@@ -112,30 +108,38 @@ final class Relations {
     private List<DeclaredType> typesOf(Side side, Optional<TableColumn> shared) {
         return side.sources().stream()
                 .map(source -> source instanceof ValueSources.Constant constant
-                                && sources.kindOf(constant.range()) == ParameterKind.TEXT
+                                && sources.kindOf(constant.value()) == ParameterKind.TEXT
                                 && shared.isPresent()
                         ? shared.get().type()
                         : sources.typeOf(source))
                 .toList();
     }
 
-    private static String withExpression(String kept, String operator, String other, DeclaredType type) {
-        String first = TimeSql.shortest(other, type);
-        String last = TimeSql.longest(other, type);
-        if (operator.equals("=")) {
-            return "(" + kept + " BETWEEN " + first + " AND " + last + ")";
+    private String withExpression(Side kept, String operator, Side other, DeclaredType type) throws SQLException {
+        Fragment time = out.fragment(other.value());
+        if (!operator.equals("=")) {
+            Fragment bound = needsFirst(operator) ? TimeSql.shortest(time, type) : TimeSql.longest(time, type);
+            return sql(kept) + " " + operator + " " + bound.sql();
+        } else if (time.needsName()) {
+            return sql(kept) + " IN " + TimeSql.all(time.asTable(), type);
         }
-        return kept + " " + operator + " " + (needsFirst(operator) ? first : last);
+        return "(" + sql(kept) + " BETWEEN " + TimeSql.shortest(time, type).sql() + " AND "
+                + TimeSql.longest(time, type).sql() + ")";
     }
 
     private Relation withConstant(Side kept, Side constant, Optional<TableColumn> shared, boolean isEquality)
             throws SQLException {
         Spellings spellings = spellings(constant, kept, shared);
-        Function<String, String> sql = operator -> withSpellings(sql(kept), operator, spellings);
         boolean isPlain = isEquality
                 ? spellings.all.size() == 1
                 : spellings.first.equals(spellings.last) && spellings.millis.isEmpty();
-        return isPlain ? new Plain(sql) : new Spelled(sql);
+        return new Relation(
+                isPlain,
+                operator -> spellings.millis.isEmpty() || operator.equals("=")
+                        ? withSpellings(sql(kept), operator, spellings)
+                        : out.fragment(kept.value())
+                                .let(value -> withSpellings(value, operator, spellings))
+                                .sql());
     }
 
     private static String withSpellings(String kept, String operator, Spellings spellings) {
@@ -155,11 +159,11 @@ final class Relations {
 
     /** Returns the spellings in which the other side may hold a constant. */
     Spellings spellings(Side constant, Side other, Optional<TableColumn> shared) throws SQLException {
-        ParameterKind kind = sources.kindOf(constant.range());
+        ParameterKind kind = sources.kindOf(constant.value());
         boolean takesType = other.sources().stream().allMatch(ValueSources.Constant.class::isInstance);
         Optional<TableColumn> known = takesType ? shared : other.column();
         if (known.isEmpty()) {
-            String given = constants.sql(constant.range(), ValueTarget.NONE);
+            String given = constants.sql(constant.value(), ValueTarget.NONE);
             return new Spellings(given, given, Optional.empty(), List.of(given));
         }
         TableColumn column = isUntypedTime(constant, known.get())
@@ -181,13 +185,18 @@ final class Relations {
                 all.add(millis.get());
             }
         }
+        if (constant.value() instanceof Literal text
+                && new ValueTarget(column, ValueUse.COMPARED).kindOf(text.value()) == Comparisons.Kind.UUID) {
+            all.add("unhex(" + stored + ", '-')");
+        }
         return new Spellings(first, stored, millis, all.stream().sorted().toList());
     }
 
     /** CREATE TABLE AS gives no type to what it computes, so only the literal tells that it may be a timestamp. */
-    private boolean isUntypedTime(Side constant, TableColumn column) {
+    private static boolean isUntypedTime(Side constant, TableColumn column) {
         return column.type().name().isEmpty()
-                && SQLITE_TIMESTAMP.matcher(tokens.source(constant.range())).matches();
+                && constant.value() instanceof Literal text
+                && SQLITE_TIMESTAMP.matcher(text.value()).matches();
     }
 
     /** A date is compared with a timestamp as its midnight. A copied column may have been either. */
@@ -202,13 +211,12 @@ final class Relations {
     }
 
     private String sql(Side constant, TableColumn column, Spelling spelling) throws SQLException {
-        return constants.sql(constant.range(), new ValueTarget(column, ValueUse.COMPARED, spelling));
+        return constants.sql(constant.value(), new ValueTarget(column, ValueUse.COMPARED, spelling));
     }
 
     /** An item of a list may be any expression, and must not come apart beside an operator. */
-    String sql(Side side) {
-        String sql = tokens.output(side.range());
-        return operands.startingAt(side.range().first()).last() >= side.range().last() ? sql : "(" + sql + ")";
+    String sql(Side side) throws SQLException {
+        return side.value().isAtomic() ? out.sql(side.value()) : "(" + out.sql(side.value()) + ")";
     }
 
     private static boolean needsFirst(String operator) {

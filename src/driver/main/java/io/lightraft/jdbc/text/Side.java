@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.text;
 
-import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.text.ValueSources.Computed;
 import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.FromColumn;
@@ -14,15 +14,15 @@ import java.util.Set;
 /**
  * One side of a comparison.
  *
- * @param range its tokens; for a column of a subquery, those of the whole query
+ * @param value for a column of a subquery, the whole subquery
  */
-record Side(Range range, Set<Source> sources) {
+record Side(Expression value, Set<Source> sources) {
 
     static final DeclaredType TIMESTAMP = DeclaredType.of("TIMESTAMP");
 
     /** Whether it is nothing but a parameter or a literal. */
     boolean isConstant() {
-        return sources.size() == 1 && sources.contains(new Constant(range));
+        return ValueSources.isConstant(value);
     }
 
     /** Returns the column that gives it its type. What a function computes counts as a column without a name. */

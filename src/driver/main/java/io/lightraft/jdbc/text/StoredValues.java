@@ -1,6 +1,6 @@
 package io.lightraft.jdbc.text;
 
-import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.syntax.Conversion;
 import io.lightraft.jdbc.text.ValueSources.Computed;
 import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.FromColumn;
@@ -8,77 +8,75 @@ import io.lightraft.jdbc.text.ValueSources.Source;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** Gives what a statement stores the form of its column: constants in Java, and all else in SQL. */
 final class StoredValues {
 
-    private final Operands operands;
     private final ValueSources sources;
     private final Constants constants;
     private final Edits edits;
 
     /** What to make of each stored expression and query. */
-    private final Map<Range, UnaryOperator<String>> results = new LinkedHashMap<>();
+    private final List<Runnable> results = new ArrayList<>();
 
-    StoredValues(Tokens tokens, ValueSources sources, Constants constants, Edits edits) {
+    StoredValues(ValueSources sources, Constants constants, Edits edits) {
         this.sources = sources;
         this.constants = constants;
         this.edits = edits;
-        operands = new Operands(tokens);
     }
 
     /** Call this first, so that the column has the say over a constant that it may get. */
-    void convertConstants(ValueTargets targets) throws SQLException {
-        for (ValueTargets.StoredValue stored : targets.values) {
-            if (operands.isConstant(stored.value())) {
+    void convertConstants(Writes writes) throws SQLException {
+        for (Writes.StoredValue stored : writes.values) {
+            if (ValueSources.isConstant(stored.value())) {
                 constants.convert(stored.value(), new ValueTarget(stored.column(), ValueUse.STORED));
             } else {
-                results.put(stored.value(), conversion(sources.of(stored.value()), stored.column()));
+                Conversion conversion = conversion(sources.of(stored.value()), stored.column());
+                results.add(() -> edits.convert(stored.value(), conversion));
             }
         }
-        for (ValueTargets.StoredQuery stored : targets.queries) {
+        for (Writes.StoredQuery stored : writes.queries) {
             List<Set<Source>> row = sources.ofQuery(stored.query());
-            List<UnaryOperator<String>> conversions = new ArrayList<>();
+            List<Conversion> conversions = new ArrayList<>();
             for (TableColumn column : stored.columns()) {
                 boolean isKnown = row.size() == stored.columns().size(); // otherwise a star has hidden the positions
                 conversions.add(conversion(isKnown ? row.get(conversions.size()) : ValueSources.COMPUTED, column));
             }
-            results.put(stored.query(), query -> QueryColumns.convert(query, conversions));
+            results.add(() -> edits.convertColumns(stored.query(), conversions));
         }
     }
 
     /** Call this last, because a stored expression may itself be a comparison. */
     void convertResults() {
-        results.forEach(edits::wrap);
+        results.forEach(Runnable::run);
     }
 
-    private UnaryOperator<String> conversion(Set<Source> values, TableColumn column) throws SQLException {
-        UnaryOperator<String> exchange = constants.convertAll(values, new ValueTarget(column, ValueUse.PASSED_ON));
-        UnaryOperator<String> form = form(values, column);
-        return value -> form.apply(exchange.apply(value));
+    private Conversion conversion(Set<Source> values, TableColumn column) throws SQLException {
+        return constants
+                .convertAll(values, new ValueTarget(column, ValueUse.PASSED_ON))
+                .then(form(values, column));
     }
 
-    private UnaryOperator<String> form(Set<Source> values, TableColumn column) {
+    private Conversion form(Set<Source> values, TableColumn column) {
         DeclaredType type = column.type();
         if (type.hasScale() && !values.isEmpty()) {
             return value -> DecimalSql.stored(value, type.scale());
         }
         boolean hasForm = values.stream().allMatch(value -> hasForm(value, column));
         if (hasForm || !type.isDateOrTime()) {
-            return UnaryOperator.identity();
+            return Conversion.NONE;
         } else if (type.isDate()) {
-            return TimeSql::date;
+            return value -> value.let(TimeSql::date);
         } else if (type.isTime()) {
             boolean hasDates =
                     values.stream().anyMatch(value -> sources.typeOf(value).isTimestamp());
-            return value -> TimeSql.longest(hasDates ? TimeSql.time(value) : value, type);
+            return value -> TimeSql.longest(hasDates ? value.let(TimeSql::time) : value, type);
         }
-        return values.stream().allMatch(value -> isFunctionFor(value, type)) ? TimeSql::withMillis : TimeSql::timestamp;
+        return values.stream().allMatch(value -> isFunctionFor(value, type))
+                ? value -> value.map(TimeSql::withMillis)
+                : value -> value.let(TimeSql::timestamp);
     }
 
     /**

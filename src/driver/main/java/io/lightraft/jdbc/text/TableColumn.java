@@ -1,9 +1,13 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A column of a table or view.
@@ -26,6 +30,23 @@ public record TableColumn(String table, String name, DeclaredType type, boolean 
         /** Returns the CREATE statements of a table or view, and of its indexes. */
         default List<String> definitions(String table) throws SQLException {
             return List.of();
+        }
+
+        /** Resolves the names of a tree in these tables. */
+        default Names names(SyntaxTree tree) {
+            return new Names(
+                    tree,
+                    table -> columns(table).stream().map(TableColumn::name).toList());
+        }
+
+        /** Returns the tree of a view's definition. Empty for a table. */
+        default Optional<SyntaxTree> view(String name) throws SQLException {
+            for (String definition : definitions(name)) {
+                if (definition.startsWith("CREATE VIEW")) {
+                    return SyntaxTree.parse(definition, Dialect.SQLITE);
+                }
+            }
+            return Optional.empty();
         }
 
         /** Returns the SQL of a column's default. */

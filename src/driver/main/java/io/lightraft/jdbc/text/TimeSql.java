@@ -1,6 +1,8 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.value.DeclaredType;
+import java.sql.SQLException;
 
 /**
  * SQL that changes the spelling of a date or time. One moment may be {@code 2026-03-01}, {@code 2026-03-01 00:00:00} or
@@ -8,12 +10,16 @@ import io.lightraft.jdbc.value.DeclaredType;
  * NULL and other text stay as they are. Nodes guard {@code replace} and {@code rtrim} against long texts, which makes
  * a statement slower, so these are not used.
  */
-final class TimeSql {
+public final class TimeSql {
 
     private TimeSql() {}
 
     /** Returns the spelling that sorts first. */
-    static String shortest(String value, DeclaredType type) {
+    public static Fragment shortest(Fragment value, DeclaredType type) throws SQLException {
+        return value.let(time -> shortest(time, type));
+    }
+
+    private static String shortest(String value, DeclaredType type) {
         if (type.isTime()) {
             return "iif(substr(%1$s,9)='.000',substr(%1$s,1,8),%1$s)".formatted(value);
         }
@@ -23,11 +29,23 @@ final class TimeSql {
     }
 
     /** Returns the spelling that the driver writes, which sorts last. */
-    static String longest(String value, DeclaredType type) {
+    static Fragment longest(Fragment value, DeclaredType type) throws SQLException {
+        return value.let(time -> longest(time, type));
+    }
+
+    private static String longest(String value, DeclaredType type) {
         return (type.isTime()
                         ? "iif(substr(%1$s,3,1)=':' AND length(%1$s) IN (5,8),(%1$s)||substr(':00.000',length(%1$s)-4),%1$s)"
                         : "iif(substr(%1$s,8,1)='-',(%1$s)||substr(' 00:00:00.000',length(%1$s)-9),%1$s)")
                 .formatted(value);
+    }
+
+    /** Returns a query, in parentheses, for all spellings of the column {@code value_} of a table. */
+    static String all(String table, DeclaredType type) {
+        String last = longest("value_", type);
+        return "(SELECT CASE column1 WHEN 1 THEN %s WHEN 2 THEN %s ELSE iif(%2$s GLOB '*.000',substr(%2$s,1,%d),value_) END"
+                        .formatted(shortest("value_", type), last, type.isTime() ? 8 : 19)
+                + " FROM " + table + ", (VALUES (1), (2), (3)))";
     }
 
     /** Like {@link #longest}, for the result of {@code datetime()} or CURRENT_TIMESTAMP. It is evaluated only once. */

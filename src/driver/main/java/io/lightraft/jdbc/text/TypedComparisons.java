@@ -1,8 +1,18 @@
 package io.lightraft.jdbc.text;
 
+import io.lightraft.jdbc.syntax.Conversion;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Case;
+import io.lightraft.jdbc.syntax.Expression.In;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.Comparison.Form;
 import io.lightraft.jdbc.text.Relations.Relation;
-import io.lightraft.jdbc.text.Tokens.Range;
 import io.lightraft.jdbc.text.ValueSources.Constant;
 import io.lightraft.jdbc.text.ValueSources.Source;
 import io.lightraft.jdbc.value.DeclaredType;
@@ -12,9 +22,9 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /**
@@ -24,53 +34,49 @@ import java.util.stream.Collectors;
  */
 final class TypedComparisons {
 
-    private final Tokens tokens;
-    private final Operands operands;
+    /** A longer list is not spelled out, since a statement's parameters and its chains of OR have limits. */
+    private static final int MAX_PAIRS = 500;
+
     private final ValueSources sources;
     private final Constants constants;
     private final IndexedExpressions indexed;
     private final Edits edits;
     private final Relations relations;
+    private final boolean writesMillis;
 
     TypedComparisons(
-            Tokens tokens,
-            ValueSources sources,
-            Constants constants,
-            IndexedExpressions indexed,
-            Edits edits,
-            boolean writesMillis) {
-        this.tokens = tokens;
+            ValueSources sources, Constants constants, IndexedExpressions indexed, Edits edits, boolean writesMillis) {
         this.sources = sources;
         this.constants = constants;
         this.indexed = indexed;
         this.edits = edits;
-        operands = new Operands(tokens);
-        relations = new Relations(tokens, sources, constants, writesMillis);
+        this.writesMillis = writesMillis;
+        relations = new Relations(edits.out, sources, constants, writesMillis);
     }
 
-    boolean isOfColumnWithLiterals(Comparison comparison) {
-        return operands.isQualifiedName(comparison.left())
-                && comparison.others().stream()
-                        .allMatch(other -> other.first() == other.last() && operands.isText(other.first()))
-                && List.of(Form.OPERATOR, Form.BETWEEN, Form.IN_LIST).contains(comparison.form());
-    }
-
-    void rewrite(Comparison comparison) throws SQLException {
+    /** @param namesIndex whether it is in the target of an upsert, which must repeat the condition of an index */
+    void rewrite(Comparison comparison, boolean namesIndex) throws SQLException {
         // No type changes these. They need no schema, so a lookup by a number costs a node nothing.
         if (comparison.others().stream().allMatch(this::hasOneForm)) {
             return;
         }
-        List<Side> left = sides(comparison.left());
+        List<Side> left = sources.sides(comparison.left());
         List<List<Side>> others = new ArrayList<>();
-        for (Range other : comparison.others()) {
-            others.add(comparison.form() == Form.IN_QUERY ? columns(other) : sides(other));
+        for (Expression other : comparison.others()) {
+            others.add(sources.sides(other));
         }
         if (left.isEmpty() || others.stream().anyMatch(other -> other.size() != left.size())) {
             return; // SQLite reports it, unless a star has hidden the positions
         }
-        Optional<TableColumn> column = left.get(0).column();
-        if (comparison.namesIndex() || (column.isPresent() && repeatsIndex(comparison, left.get(0), column.get()))) {
-            repeatIndex(comparison, left, others);
+        String table = left.get(0).column().map(TableColumn::table).orElse("");
+        if (namesIndex || repeatsIndex(comparison, left.get(0), table)) {
+            sourcesAt(0, left, others).stream()
+                    .filter(Constant.class::isInstance)
+                    .forEach(constant -> constants.keep(((Constant) constant).value()));
+            if (namesIndex && comparison.isOfColumnWithLiterals() && !indexed.contains(table, comparison.whole())) {
+                repeatRewrittenIndex(
+                        comparison, table, joined(comparison, left, others, pairs(comparison, left, others)));
+            }
         } else if (hasPairs(comparison, left)) {
             rewritePairs(comparison, left, others);
         } else {
@@ -78,58 +84,51 @@ final class TypedComparisons {
         }
     }
 
-    private boolean hasOneForm(Range value) {
-        return operands.isConstant(value)
-                ? sources.kindOf(value) == ParameterKind.OTHER
-                : value.first() == value.last() && tokens.is(value.first(), "NULL", "TRUE", "FALSE");
+    private boolean hasOneForm(Expression value) {
+        return ValueSources.isConstant(value) ? sources.kindOf(value) == ParameterKind.OTHER : value instanceof Literal;
     }
 
-    /** Returns the values of a row, or the one value that it is. */
-    private List<Side> sides(Range value) throws SQLException {
-        if (isQuery(value)) {
-            List<Side> columns = columns(value);
-            return columns.size() > 1 ? columns : List.of(new Side(value, sources.of(value)));
+    private static boolean isQuery(Expression value) {
+        return value.bare() instanceof Subquery;
+    }
+
+    /** Whether each value has SQL of its own, and those that are in several pairs can be repeated. */
+    private boolean hasPairs(Comparison comparison, List<Side> left) throws SQLException {
+        Form form = comparison.form();
+        boolean isRow = left.size() > 1;
+        List<Expression> repeated = new ArrayList<>();
+        if (isRow || form == Form.IS) {
+            repeated.addAll(comparison.others());
         }
-        List<Range> items = operands.isParenthesized(value) ? tokens.split(value.first(), ",") : List.of();
-        List<Side> sides = new ArrayList<>();
-        for (Range item : items.size() > 1 ? items : List.of(value)) {
-            sides.add(new Side(item, sources.of(item)));
+        if (isRow || form != Form.OPERATOR) {
+            repeated.add(comparison.left());
         }
-        return sides;
-    }
-
-    private List<Side> columns(Range query) throws SQLException {
-        return sources.ofRow(query).stream()
-                .map(column -> new Side(query, column))
-                .toList();
-    }
-
-    private boolean isQuery(Range value) {
-        return operands.isParenthesized(value) && operands.opensQuery(value.first());
-    }
-
-    /** Whether each value has SQL of its own, and there are few enough of them to be compared in pairs. */
-    private boolean hasPairs(Comparison comparison, List<Side> left) {
-        if (left.size() == 1) {
-            return comparison.form() != Form.IN_QUERY;
+        for (Expression value : repeated) {
+            // A row has each of its values at most three times, and a name in it may have an index.
+            boolean mayRepeat = isRow
+                    ? !isQuery(value) && !edits.out.traits(value).isVolatile()
+                    : edits.out.fragment(value).isRepeatable();
+            if (!mayRepeat) {
+                return false;
+            }
         }
-        return (comparison.form() == Form.OPERATOR || comparison.form() == Form.BETWEEN)
-                && !isQuery(comparison.left())
-                && comparison.others().stream().noneMatch(this::isQuery);
+        if (isRow) {
+            return form == Form.OPERATOR || form == Form.BETWEEN;
+        }
+        return form != Form.IN_QUERY && (comparison.others().size() <= MAX_PAIRS || writesMillis);
     }
 
     /** Whether an index has the comparison as it is written, and it finds what the driver stores. */
-    private boolean repeatsIndex(Comparison comparison, Side left, TableColumn column) throws SQLException {
-        if (!indexed.contains(column, tokens.source(comparison.whole()))) {
+    private boolean repeatsIndex(Comparison comparison, Side left, String table) throws SQLException {
+        if (!indexed.contains(table, comparison.whole())) {
             return false;
         }
-        for (Range other : comparison.others()) {
-            if (operands.isConstant(other)) {
-                Side constant = new Side(other, sources.of(other));
-                if (!relations
-                        .spellings(constant, left, Optional.empty())
-                        .last()
-                        .equals(tokens.source(other))) {
+        for (Expression other : comparison.others()) {
+            if (ValueSources.isConstant(other)) {
+                String stored = relations
+                        .spellings(new Side(other, sources.of(other)), left, Optional.empty())
+                        .last();
+                if (!stored.equals(constants.sql(other, ValueTarget.NONE))) {
                     return false;
                 }
             }
@@ -137,45 +136,35 @@ final class TypedComparisons {
         return true;
     }
 
-    /** Leaves the comparison as it is, unless its index was created with the rewritten one. */
-    private void repeatIndex(Comparison comparison, List<Side> left, List<List<Side>> others) throws SQLException {
-        for (Source source : sourcesAt(0, left, others)) {
-            if (source instanceof Constant constant) {
-                constants.keep(constant.range());
-            }
-        }
-        Optional<TableColumn> column = left.get(0).column();
-        if (comparison.namesIndex() && column.isPresent() && isOfColumnWithLiterals(comparison)) {
-            String rewritten = joined(comparison, left, others, pairs(comparison, left, others))
-                    .get();
-            if (!indexed.contains(column.get(), tokens.source(comparison.whole()))
-                    && indexed.contains(column.get(), rewritten)) {
-                edits.replace(comparison.whole(), () -> rewritten);
-            }
+    /** An index that was created with the option has the rewritten comparison. */
+    private void repeatRewrittenIndex(Comparison comparison, String table, String rewritten) throws SQLException {
+        Optional<SyntaxTree> tree = SyntaxTree.parseDefinition(rewritten, Dialect.SQLITE);
+        if (tree.isPresent() && indexed.contains(table, tree.get().root())) {
+            edits.replace(comparison.whole(), rewritten);
         }
     }
 
     private void rewritePairs(Comparison comparison, List<Side> left, List<List<Side>> others) throws SQLException {
         for (int i = 0; i < left.size(); i++) {
             List<Side> position = at(i, left, others);
-            for (Side side : position) {
-                edits.wrap(side.range(), conversion(side, position));
+            for (int row = 0; row < position.size(); row++) {
+                edits.convert(position.get(row).value(), conversion(row, position));
             }
         }
         List<List<Relation>> pairs = pairs(comparison, left, others);
-        if (pairs.stream().flatMap(List::stream).allMatch(Relations.Plain.class::isInstance)
-                && !hasSeveralTypes(left, others)) {
-            return;
-        } else if (comparison.form() != Form.CASE) {
-            edits.replace(comparison.whole(), joined(comparison, left, others, pairs));
+        if (pairs.stream().flatMap(List::stream).allMatch(Relation::isPlain) && !hasSeveralTypes(left, others)) {
             return;
         }
         edits.add(comparison.whole(), () -> {
-            for (int i = 0; i < pairs.size(); i++) {
-                String condition = pairs.get(i).get(0).sql("=");
-                tokens.wrap(comparison.others().get(i), unused -> condition);
+            if (comparison.form() != Form.CASE) {
+                edits.out.replace(comparison.whole(), joined(comparison, left, others, pairs));
+                return;
             }
-            tokens.wrap(comparison.left(), unused -> "");
+            for (int i = 0; i < pairs.size(); i++) {
+                edits.out.replace(
+                        comparison.others().get(i), pairs.get(i).get(0).sql("="));
+            }
+            edits.out.replace(comparison.left(), "");
         });
     }
 
@@ -196,45 +185,37 @@ final class TypedComparisons {
     /** Returns, for each of the other rows, the relation at each position. */
     private List<List<Relation>> pairs(Comparison comparison, List<Side> left, List<List<Side>> others)
             throws SQLException {
-        boolean isEquality = comparison.form() != Form.BETWEEN && !isOrdering(comparison.operator());
+
         List<List<Relation>> pairs = new ArrayList<>();
         others.forEach(other -> pairs.add(new ArrayList<>()));
         for (int i = 0; i < left.size(); i++) {
             Optional<TableColumn> shared = sharedColumn(at(i, left, others));
             for (int row = 0; row < others.size(); row++) {
                 pairs.get(row)
-                        .add(relations.between(left.get(i), others.get(row).get(i), shared, isEquality));
+                        .add(relations.between(left.get(i), others.get(row).get(i), shared, comparison.isEquality()));
             }
         }
         return pairs;
     }
 
-    private static boolean isOrdering(String operator) {
-        return List.of("<", "<=", ">", ">=").contains(operator);
-    }
-
     /** Returns the SQL for the whole comparison. */
-    private Supplier<String> joined(
-            Comparison comparison, List<Side> left, List<List<Side>> others, List<List<Relation>> pairs)
+    private String joined(Comparison comparison, List<Side> left, List<List<Side>> others, List<List<Relation>> pairs)
             throws SQLException {
         Side value = left.get(0);
-        Side other = others.get(0).get(0);
         List<Relation> first = pairs.get(0);
-        String operator = comparison.operator();
-        Supplier<String> sql = switch (comparison.form()) {
-            case OPERATOR -> () -> rows(first, isOrdering(operator) ? operator : "=");
-            case BETWEEN -> () -> "(" + rows(first, ">=") + " AND " + rows(pairs.get(1), "<=") + ")";
+        String sql = switch (comparison.form()) {
+            case OPERATOR -> rows(first, comparison.operator());
+            case BETWEEN -> "(" + rows(first, ">=") + " AND " + rows(pairs.get(1), "<=") + ")";
             case IN_LIST -> anyOf(value, others, pairs);
-            case IS -> () -> isSame(value, other, first.get(0));
-            case NULLIF -> () -> "CASE WHEN " + rows(first, "=") + " THEN NULL ELSE " + relations.sql(value) + " END";
-            case IN_QUERY, CASE -> throw new IllegalArgumentException("not made of pairs: " + comparison);
+            case IS -> isSame(value, others.get(0).get(0), first.get(0));
+            case NULLIF -> "CASE WHEN " + rows(first, "=") + " THEN NULL ELSE " + relations.sql(value) + " END";
+            case IN_QUERY, CASE -> throw new IllegalArgumentException("not made of pairs: " + comparison.form());
         };
-        boolean isNegated = comparison.isNegated() || operator.equals("<>") || operator.equals("!=");
-        return () -> isNegated ? "(NOT " + sql.get() + ")" : sql.get();
+        return comparison.isNegated() ? "(NOT " + sql + ")" : sql;
     }
 
     /** Compares rows position by position. The first position also stands alone, so that its index is used. */
-    private static String rows(List<Relation> positions, String operator) {
+    private static String rows(List<Relation> positions, String operator) throws SQLException {
         Relation first = positions.get(0);
         if (positions.size() == 1) {
             return first.sql(operator);
@@ -247,29 +228,25 @@ final class TypedComparisons {
         return "(" + first.sql(strict + "=") + " AND (" + first.sql(strict) + " OR " + rest + "))";
     }
 
-    private Supplier<String> anyOf(Side value, List<List<Side>> others, List<List<Relation>> pairs)
-            throws SQLException {
+    private String anyOf(Side value, List<List<Side>> others, List<List<Relation>> pairs) throws SQLException {
         Optional<TableColumn> shared = sharedColumn(at(0, List.of(value), others));
         Set<String> listed = new LinkedHashSet<>();
-        List<Relation> rest = new ArrayList<>();
+        List<String> terms = new ArrayList<>();
         for (int i = 0; i < others.size(); i++) {
             Side item = others.get(i).get(0);
             if (item.isConstant() && !value.isConstant()) {
                 listed.addAll(relations.spellings(item, value, shared).all());
             } else {
-                rest.add(pairs.get(i).get(0));
+                terms.add(pairs.get(i).get(0).sql("="));
             }
         }
-        return () -> {
-            List<String> terms = rest.stream().map(pair -> pair.sql("=")).collect(Collectors.toList());
-            if (!listed.isEmpty()) {
-                terms.add(relations.sql(value) + " IN (" + String.join(", ", listed) + ")");
-            }
-            return terms.size() == 1 ? terms.get(0) : "(" + String.join(" OR ", terms) + ")";
-        };
+        if (!listed.isEmpty()) {
+            terms.add(relations.sql(value) + " IN (" + String.join(", ", listed) + ")");
+        }
+        return terms.size() == 1 ? terms.get(0) : "(" + String.join(" OR ", terms) + ")";
     }
 
-    private String isSame(Side left, Side right, Relation relation) {
+    private String isSame(Side left, Side right, Relation relation) throws SQLException {
         if (left.isConstant() || right.isConstant()) { // which is not NULL
             return "(" + relation.sql("=") + " AND " + relations.sql(left.isConstant() ? right : left)
                     + " IS NOT NULL)";
@@ -281,7 +258,7 @@ final class TypedComparisons {
     private void rewritePositions(Comparison comparison, List<Side> left, List<List<Side>> others) throws SQLException {
         List<List<Side>> rows = new ArrayList<>(List.of(left));
         rows.addAll(others);
-        List<List<UnaryOperator<String>>> conversions = new ArrayList<>();
+        List<List<Conversion>> conversions = new ArrayList<>();
         rows.forEach(row -> conversions.add(new ArrayList<>()));
         for (int i = 0; i < left.size(); i++) {
             List<Side> position = at(i, left, others);
@@ -290,62 +267,89 @@ final class TypedComparisons {
                     .skip(1)
                     .flatMap(side -> relations.typeIfSpellingsDiffer(position.get(0), side, shared).stream())
                     .findFirst();
+            boolean isListOfTimes = type.isPresent()
+                    && left.size() == 1
+                    && comparison.form() == Form.IN_LIST
+                    && position.stream().skip(1).allMatch(Side::isConstant);
             for (int row = 0; row < rows.size(); row++) {
                 Side side = position.get(row);
-                UnaryOperator<String> exchange = convertConstants(side, shared);
-                boolean needsPadding = type.isPresent() && !side.hasOneSpelling(type.get());
+                Conversion exchange = withoutError(row, position, convertConstants(side, shared));
+                boolean needsPadding = type.isPresent() && !isListOfTimes && !side.hasOneSpelling(type.get());
                 conversions
                         .get(row)
-                        .add(value -> needsPadding
-                                ? TimeSql.longest(exchange.apply(value), type.get())
-                                : exchange.apply(value));
+                        .add(needsPadding ? exchange.then(value -> TimeSql.longest(value, type.get())) : exchange);
+            }
+            if (isListOfTimes) {
+                spellInSql((In) comparison.whole(), type.get());
             }
         }
         for (int row = 0; row < rows.size(); row++) {
-            Range range = row == 0 ? comparison.left() : comparison.others().get(row - 1);
-            List<UnaryOperator<String>> ofRow = conversions.get(row);
-            if (isQuery(range)) {
-                edits.wrap(operands.inside(range.first()), query -> QueryColumns.convert(query, ofRow));
+            Expression value =
+                    row == 0 ? comparison.left() : comparison.others().get(row - 1);
+            List<Conversion> ofRow = conversions.get(row);
+            if (value.bare() instanceof Subquery subquery) {
+                edits.convertColumns(subquery.query(), ofRow);
             } else {
                 for (int i = 0; i < ofRow.size(); i++) {
-                    edits.wrap(rows.get(row).get(i).range(), ofRow.get(i));
+                    edits.convert(rows.get(row).get(i).value(), ofRow.get(i));
                 }
             }
         }
     }
 
-    /** Prepares one side for a comparison in pairs, and returns what to make of its SQL. */
-    private UnaryOperator<String> conversion(Side side, List<Side> position) throws SQLException {
-        // A list of many values meets only the first, and must not cost the square of their number.
-        boolean isFirst = side.equals(position.get(0));
-        List<Side> met = isFirst ? position : List.of(position.get(0), side);
-        UnaryOperator<String> exchange = convertConstants(side, sharedColumn(met));
-        int scale = met.stream()
-                .filter(other -> !other.equals(side))
-                .flatMap(other -> other.column().stream())
-                .filter(column -> column.type().hasScale())
-                .mapToInt(column -> column.type().scale())
-                .max()
-                .orElse(-1);
-        return side.isComputedDecimal() && scale >= 0 ? value -> DecimalSql.compared(value, scale) : exchange;
+    /** Lets SQLite list the spellings of the times in a list. The value that is looked up keeps its index. */
+    private void spellInSql(In lookup, DeclaredType type) {
+        edits.add(lookup.set(), () -> {
+            StringJoiner times = new StringJoiner("), (", "(SELECT column1 AS value_ FROM (VALUES (", ")))");
+            for (Syntax time : lookup.set().children()) {
+                times.add(edits.out.sql(time));
+            }
+            edits.out.replace(lookup.set(), TimeSql.all(times.toString(), type));
+        });
     }
 
-    private UnaryOperator<String> convertConstants(Side side, Optional<TableColumn> column) throws SQLException {
+    /** Prepares one side for a comparison in pairs, and returns what to make of it. */
+    private Conversion conversion(int row, List<Side> position) throws SQLException {
+        Side side = position.get(row);
+        // A list of many values meets only the first, and must not cost the square of their number.
+        List<Side> met = row == 0 ? position : List.of(position.get(0), side);
+        return withoutError(row, position, convertConstants(side, sharedColumn(met)));
+    }
+
+    /** Returns how a computed decimal can equal the amounts that it meets, or else the given conversion. */
+    private static Conversion withoutError(int row, List<Side> position, Conversion otherwise) {
+        if (!position.get(row).isComputedDecimal()) {
+            return otherwise;
+        }
+        OptionalInt scale = (row == 0 ? position.subList(1, position.size()) : position.subList(0, 1))
+                .stream()
+                        .flatMap(other -> other.column().stream())
+                        .filter(column -> column.type().hasScale())
+                        .mapToInt(column -> column.type().scale())
+                        .max();
+        return scale.isPresent() ? value -> DecimalSql.compared(value, scale.getAsInt()) : otherwise;
+    }
+
+    private Conversion convertConstants(Side side, Optional<TableColumn> column) throws SQLException {
         if (column.isEmpty()) {
-            return UnaryOperator.identity();
+            return Conversion.NONE;
         }
         ValueTarget target = new ValueTarget(column.get(), ValueUse.COMPARED);
         if (side.isConstant()) {
-            constants.convert(side.range(), target);
-            return UnaryOperator.identity();
+            constants.convert(side.value(), target);
+            return Conversion.NONE;
         }
         return constants.convertAll(side.sources(), target);
     }
 
     /** Returns the column whose type the constants among some sides take. */
     private Optional<TableColumn> sharedColumn(List<Side> sides) {
-        List<Source> all =
-                sides.stream().flatMap(side -> side.sources().stream()).toList();
+        return sharedColumn(sides.stream()
+                .flatMap(side -> side.sources().stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new)));
+    }
+
+    private Optional<TableColumn> sharedColumn(Set<Source> all) {
         boolean hasTimestamp =
                 all.stream().anyMatch(source -> sources.typeOf(source).isTimestamp());
         return Side.columnOf(all)
@@ -368,54 +372,32 @@ final class TypedComparisons {
      * Converts the texts that stand in for a column's values, as in {@code coalesce(until, '9999-12-31')} or a UNION.
      * ORDER BY, GROUP BY and DISTINCT compare them too.
      */
-    void convertAlternatives() throws SQLException {
-        Set<Integer> seen = new HashSet<>();
-        for (int at = 0; at < tokens.size(); at++) {
-            Range token = new Range(at, at);
-            if (!operands.isConstant(token) || !sources.kindOf(token).isText() || constants.isSettled(token)) {
-                continue;
-            }
-            for (int open = tokens.parent(at); seen.add(open) && open >= 0; open = tokens.parent(open)) {
-                convertAlternativesIn(open);
-            }
-        }
-        if (seen.contains(-1)) {
-            convertCompound(new Range(0, tokens.size() - 1));
-        }
-    }
-
-    private void convertAlternativesIn(int open) throws SQLException {
-        if (operands.opensQuery(open)) {
-            convertCompound(operands.inside(open));
-        } else if (tokens.is(open, "CASE") || operands.opensArguments(open)) {
-            int first = tokens.is(open, "CASE") ? open : open - 1;
-            for (Range term : operands.termsFrom(first, first)) {
-                convertAmong(new Side(term, sources.of(term)));
-            }
-        }
-    }
-
-    private void convertCompound(Range query) throws SQLException {
-        if (tokens.find(query.first(), query.last(), "UNION", "INTERSECT", "EXCEPT") >= 0) {
-            for (Set<Source> column : sources.ofQuery(query)) {
-                convertAmong(new Side(query, column));
-            }
-        }
-    }
-
-    private void convertAmong(Side alternatives) throws SQLException {
-        Optional<TableColumn> column = sharedColumn(List.of(alternatives))
-                .filter(known -> known.type().hasTextForm() && !known.table().isEmpty());
-        if (column.isPresent()) {
-            for (Source source : alternatives.sources()) {
-                if (source instanceof Constant constant && isWithin(constant.range(), alternatives.range())) {
-                    constants.convert(constant.range(), new ValueTarget(column.get(), ValueUse.COMPARED));
+    void convertAlternatives(List<Syntax> insideOut) throws SQLException {
+        int lastText = -1; // only what has such a text needs the schema
+        for (Syntax node : insideOut) {
+            if (node instanceof Expression value && ValueSources.isConstant(value)) {
+                boolean isOpen = sources.kindOf(value).isText() && !constants.isSettled(value);
+                lastText = isOpen ? value.span().start() : lastText;
+            } else if (lastText >= node.span().start() && (node instanceof Case || node instanceof Call)) {
+                convertAmong(node, sources.of((Expression) node));
+            } else if (lastText >= node.span().start()
+                    && node instanceof Query query
+                    && query.arms().size() > 1) {
+                for (Set<Source> column : sources.ofQuery(query)) {
+                    convertAmong(query, column);
                 }
             }
         }
     }
 
-    private static boolean isWithin(Range inner, Range outer) {
-        return inner.first() >= outer.first() && inner.last() <= outer.last();
+    private void convertAmong(Syntax whole, Set<Source> alternatives) throws SQLException {
+        Optional<TableColumn> column = sharedColumn(alternatives)
+                .filter(known -> known.type().hasTextForm() && !known.table().isEmpty());
+        for (Source source : column.isPresent() ? alternatives : Set.<Source>of()) {
+            if (source instanceof Constant constant
+                    && whole.span().contains(constant.value().span())) {
+                constants.convert(constant.value(), new ValueTarget(column.get(), ValueUse.COMPARED));
+            }
+        }
     }
 }

@@ -1,12 +1,26 @@
 package io.lightraft.jdbc.text;
 
-import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Create;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.ValueSources.Constant;
+import io.lightraft.jdbc.text.ValueSources.FromColumn;
+import io.lightraft.jdbc.text.ValueSources.Source;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -23,97 +37,164 @@ public record TypedSql(ParsedSql sql, List<Parameter> parameters) {
 
     /** Finds the first column of each parameter, and leaves the text as it is. */
     public static TypedSql asWritten(ParsedSql sql, TableColumn.Catalog catalog) throws SQLException {
-        Tokens tokens = new Tokens(sql.text());
+        Optional<SyntaxTree> tree = SyntaxTree.parse(sql.text(), Dialect.SQLITE);
         Map<Integer, Parameter> parameters = new TreeMap<>();
-        firstTargets(tokens, catalog).forEach((value, target) -> {
-            int index = tokens.parameter(value.first()) - 1;
-            if (index >= 0) {
-                parameters.putIfAbsent(index, new Parameter(index, index, target));
-            }
-        });
+        if (tree.isPresent()) {
+            firstTargets(tree.get(), catalog).forEach((value, target) -> {
+                if (value instanceof Expression.Parameter parameter) {
+                    int index = parameter.number() - 1;
+                    parameters.putIfAbsent(index, new Parameter(index, index, target));
+                }
+            });
+        }
         return new TypedSql(sql, List.copyOf(parameters.values()));
     }
 
-    private static Map<Range, ValueTarget> firstTargets(Tokens tokens, TableColumn.Catalog catalog)
+    /** Returns the first column that each parameter and literal meets, in the order of the text. */
+    private static Map<Expression, ValueTarget> firstTargets(SyntaxTree tree, TableColumn.Catalog catalog)
             throws SQLException {
-        Scopes scopes = new Scopes(tokens);
-        return new ValueTargets(tokens, scopes, catalog)
-                .firstTargets(new ValueSources(tokens, scopes, catalog, List.of()));
+        Map<Expression, ValueTarget> targets =
+                new TreeMap<>(Comparator.comparingInt(value -> value.span().start()));
+        Writes writes = new Writes(tree.root(), catalog);
+        ValueSources sources = new ValueSources(tree, catalog, List.of());
+        for (Writes.StoredValue stored : writes.values) {
+            target(sources.of(stored.value()), new ValueTarget(stored.column(), ValueUse.STORED), targets);
+        }
+        for (Writes.StoredQuery stored : writes.queries) {
+            List<Set<Source>> row = sources.ofQuery(stored.query());
+            for (int i = 0; row.size() == stored.columns().size() && i < row.size(); i++) {
+                target(row.get(i), new ValueTarget(stored.columns().get(i), ValueUse.STORED), targets);
+            }
+        }
+        for (Syntax node : tree.root().insideOut(inner -> !namesIndex(tree, inner))) {
+            Comparison comparison = Comparison.of(node).orElse(null);
+            if (comparison != null) {
+                List<Side> left = sources.sides(comparison.left());
+                for (Expression other : comparison.others()) {
+                    targetEachOther(left, sources.sides(other), targets);
+                }
+            }
+        }
+        return targets;
+    }
+
+    private static void targetEachOther(List<Side> left, List<Side> right, Map<Expression, ValueTarget> targets) {
+        for (int i = 0; i < Math.min(left.size(), right.size()); i++) {
+            Set<Source> both = new LinkedHashSet<>(left.get(i).sources());
+            both.addAll(right.get(i).sources());
+            both.stream()
+                    .filter(FromColumn.class::isInstance)
+                    .findFirst()
+                    .ifPresent(from ->
+                            target(both, new ValueTarget(((FromColumn) from).column(), ValueUse.COMPARED), targets));
+        }
+    }
+
+    private static void target(Set<Source> values, ValueTarget target, Map<Expression, ValueTarget> targets) {
+        for (Source value : values) {
+            if (value instanceof Constant constant) {
+                targets.putIfAbsent(constant.value(), target);
+            }
+        }
+    }
+
+    /** Whether a node is in the target of an upsert. */
+    private static boolean namesIndex(SyntaxTree tree, Syntax node) {
+        return tree.root() instanceof Syntax.Insert insert
+                && insert.upserts().stream()
+                        .flatMap(upsert -> upsert.target().stream())
+                        .anyMatch(term -> term.span().contains(node.span()));
     }
 
     /**
      * Gives what is stored the form of its column, and makes comparisons independent of spellings. The text says which
-     * definitions it relies on, so that a node can refuse it if they have changed.
+     * definitions it relies on, so that a node can refuse it if they have changed. What doesn't parse stays as it is.
      */
     public static TypedSql declared(
             ParsedSql sql, List<ParameterKind> kinds, TableColumn.Catalog tables, DateTimes dateTimes)
             throws SQLException {
         AssumedSchema catalog = new AssumedSchema(tables);
-        Tokens tokens = withoutCasts(sql.text(), catalog);
-        Scopes scopes = new Scopes(tokens);
-        ValueSources sources = new ValueSources(tokens, scopes, catalog, kinds);
-        ValueTargets targets = new ValueTargets(tokens, scopes, catalog);
-        IndexedExpressions indexed = new IndexedExpressions(catalog);
-        Edits edits = new Edits(tokens);
-        Constants constants = new Constants(tokens, sources, indexed, edits, catalog, dateTimes);
-        StoredValues stored = new StoredValues(tokens, sources, constants, edits);
-        TypedComparisons compared =
-                new TypedComparisons(tokens, sources, constants, indexed, edits, dateTimes.asMillis());
-
-        if (scopes.creates("INDEX", "TRIGGER")) {
-            // These are created again whenever their table is rebuilt. Other rewritings would grow each time.
-            for (Comparison comparison : targets.comparisons) {
-                if (compared.isOfColumnWithLiterals(comparison)) {
-                    compared.rewrite(comparison);
-                }
-            }
-        } else {
-            stored.convertConstants(targets);
-            for (Comparison comparison : targets.comparisons) {
-                compared.rewrite(comparison);
-            }
-            compared.convertAlternatives();
-            new DecimalDivisions(tokens, sources).rewrite(edits);
-            stored.convertResults();
-            edits.keepLabels();
+        SyntaxTree tree = parseWithoutCasts(sql.text(), catalog).orElse(null);
+        if (tree == null) {
+            return new TypedSql(
+                    sql,
+                    IntStream.range(0, sql.parameterCount())
+                            .mapToObj(index -> new Parameter(index, index, ValueTarget.NONE))
+                            .toList());
         }
-        edits.apply();
-        TypedSql typed = constants.statement();
+        Writes writes = new Writes(tree.root(), catalog);
+        ValueSources sources = new ValueSources(tree, catalog, kinds);
+        IndexedExpressions indexed = new IndexedExpressions(catalog);
+        Edits edits = new Edits(tree, sources.names);
+        Constants constants = new Constants(tree, sources, indexed, edits, catalog, dateTimes);
+        StoredValues stored = new StoredValues(sources, constants, edits);
+        TypedComparisons compared = new TypedComparisons(sources, constants, indexed, edits, dateTimes.asMillis());
+        // These are created again whenever their table is rebuilt. Other rewritings would grow each time.
+        boolean isRecreated = tree.root() instanceof Create create
+                && (create.kind() == Create.Kind.INDEX || create.kind() == Create.Kind.TRIGGER);
+        List<Syntax> nodes = tree.root().insideOut(any -> true);
+        stored.convertConstants(writes);
+        for (int i = nodes.size() - 1; i >= 0; i--) { // an outer comparison has the say over a constant
+            Syntax node = nodes.get(i);
+            Comparison comparison = Comparison.of(node).orElse(null);
+            if (comparison != null && (!isRecreated || comparison.isOfColumnWithLiterals())) {
+                compared.rewrite(comparison, namesIndex(tree, node));
+            } else if (!isRecreated && node instanceof Binary division && dividesDecimal(division, sources)) {
+                edits.add(division, () -> edits.out.replace(division.operatorSpan(), "* 1.0 /"));
+            }
+        }
+        if (!isRecreated) {
+            compared.convertAlternatives(nodes);
+        }
+        stored.convertResults();
+        TypedSql typed = constants.statement(edits.apply());
         return new TypedSql(ParsedSql.of(catalog.noteIn(typed.sql.text())), typed.parameters);
     }
 
-    /** Removes each cast of a constant to the type of its column. SQLite would cast '2026-03-01' to the number 2026. */
-    private static Tokens withoutCasts(String sql, TableColumn.Catalog catalog) throws SQLException {
-        Tokens tokens = new Tokens(sql);
-        Operands operands = new Operands(tokens);
-        boolean hasCasts = IntStream.range(0, tokens.size())
-                .anyMatch(at -> operands.castOfConstant(at)
-                        .filter(DeclaredType::hasTextForm)
-                        .isPresent());
-        if (!hasCasts) {
-            return tokens;
-        }
-        Edits edits = new Edits(tokens);
-        firstTargets(tokens, catalog).forEach((value, target) -> {
-            if (operands.castOfConstant(value.first())
-                    .filter(target.column().type()::hasTextFormOf)
-                    .isPresent()) {
-                int open = value.first() - 1;
-                edits.replace(new Range(open - 1, tokens.partner(open)), () -> tokens.output(value));
+    /** SQLite stores 5.00 as the integer 5, so {@code price / 2} would give 2. A literal such as 2.0 prevents that. */
+    private static boolean dividesDecimal(Binary operation, ValueSources sources) throws SQLException {
+        Expression rest = operation;
+        while (operation.operator().equals("/")) {
+            Binary product = rest instanceof Binary inner && "*/".contains(inner.operator()) ? inner : null;
+            Expression factor = product == null ? rest : product.right();
+            if (product == null || sources.isDecimal(factor)) {
+                return !factor.isLiteral(Literal.Kind.DECIMAL) && sources.isDecimal(factor);
             }
-        });
-        edits.keepLabels();
-        edits.apply();
-        return new Tokens(tokens.output());
+            rest = product.left();
+        }
+        return false;
+    }
+
+    /** Removes each cast of a constant to the type of its column. SQLite would cast '2026-03-01' to the number 2026. */
+    private static Optional<SyntaxTree> parseWithoutCasts(String sql, TableColumn.Catalog catalog) throws SQLException {
+        Optional<SyntaxTree> tree = SyntaxTree.parse(sql, Dialect.SQLITE);
+        List<Cast> casts = tree.stream()
+                .flatMap(parsed -> parsed.root().all(Cast.class).stream())
+                .filter(ValueSources::givesTextForm)
+                .toList();
+        if (casts.isEmpty()) {
+            return tree;
+        }
+        Edits edits = new Edits(tree.get(), catalog.names(tree.get()));
+        Map<Expression, ValueTarget> targets = firstTargets(tree.get(), catalog);
+        for (Cast cast : casts) {
+            if (targets.getOrDefault(cast.value(), ValueTarget.NONE)
+                    .column()
+                    .type()
+                    .hasTextFormOf(DeclaredType.of(cast.type()))) {
+                edits.replace(cast, edits.out.sql(cast.value()));
+            }
+        }
+        return SyntaxTree.parse(edits.apply(), Dialect.SQLITE);
     }
 
     /** Returns the declared scale of what a query selects, unless that is computed or has none. */
     public static OptionalInt scaleOfResult(String query, TableColumn.Catalog catalog) throws SQLException {
-        Tokens tokens = new Tokens(query);
-        ValueSources sources = new ValueSources(tokens, new Scopes(tokens), catalog, List.of());
+        SyntaxTree tree = SyntaxTree.parse(query, Dialect.SQLITE).orElse(null);
+        List<Set<Source>> row =
+                tree == null ? List.of() : new ValueSources(tree, catalog, List.of()).ofQuery(tree.root());
         IntStream.Builder scales = IntStream.builder();
-        for (ValueSources.Source source :
-                sources.ofQuery(new Range(0, tokens.size() - 1)).get(0)) {
+        for (Source source : row.isEmpty() ? ValueSources.COMPUTED : row.get(0)) {
             if (!(source instanceof ValueSources.FromColumn from)
                     || !from.column().type().hasScale()) {
                 return OptionalInt.empty();

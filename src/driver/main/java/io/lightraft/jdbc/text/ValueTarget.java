@@ -9,8 +9,15 @@ import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** The column in which a parameter or literal is stored, or with which it is compared. */
-public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling) {
+/**
+ * The column in which a parameter or literal is stored, or with which it is compared.
+ *
+ * @param spared a text that never reaches the column, and stays as it is
+ */
+public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling, Optional<String> spared) {
+
+    /** That of {@code LocalDate.MAX} and {@code MIN}, which PostgreSQL's driver stores as infinity too. */
+    private static final String LAST_YEAR = "999999999";
 
     /** For a value that meets no column. */
     public static final ValueTarget NONE =
@@ -18,6 +25,14 @@ public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling) {
 
     ValueTarget(TableColumn column, ValueUse use) {
         this(column, use, Spelling.STORED);
+    }
+
+    ValueTarget(TableColumn column, ValueUse use, Spelling spelling) {
+        this(column, use, spelling, Optional.empty());
+    }
+
+    ValueTarget sparing(Optional<String> text) {
+        return new ValueTarget(column, use, spelling, text);
     }
 
     /** Whether a value of this kind may have another form in the column, apart from rounding. */
@@ -33,18 +48,20 @@ public record ValueTarget(TableColumn column, ValueUse use, Spelling spelling) {
 
     /** Returns a Long, Double, String or byte[] in the form of the column. */
     public Object convert(Object value, DateTimes dateTimes, TableColumn.Catalog catalog) throws SQLException {
-        return spelling == Spelling.GIVEN ? value : spelling.of(value, storedForm(value, dateTimes, catalog));
+        return spelling == Spelling.GIVEN || spared.filter(value::equals).isPresent()
+                ? value
+                : spelling.of(value, storedForm(value, dateTimes, catalog));
     }
 
     /** Like {@link #convert}, for a date or time that the driver has written in the form of the column. */
     public Object spell(Object written) throws SQLException {
         boolean hasLongYear = written instanceof String text && (text.startsWith("+") || text.startsWith("-"));
-        if (!hasLongYear || !column.type().isDateOrTime()) {
+        if (!hasLongYear || !column.type().isDateOrTime() || spelling == Spelling.GIVEN) {
             return spelling.of(written, written);
-        } else if (use != ValueUse.COMPARED) {
+        } else if (use != ValueUse.COMPARED && !written.toString().startsWith(LAST_YEAR, 1)) {
             throw new SQLDataException(
                     "Cannot store " + written + " in " + column + ": only the years 0 to 9999 sort correctly."
-                            + " For a date without an end, use 9999-12-31 or NULL.",
+                            + " For a date without an end, use LocalDate.MAX or NULL.",
                     "22008");
         }
         return written.toString().startsWith("+") ? "infinity" : "-infinity";

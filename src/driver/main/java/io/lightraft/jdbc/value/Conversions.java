@@ -66,9 +66,9 @@ public final class Conversions {
         TYPES.put(Timestamp.class, (value, moments) -> moments.timestamp(value, null));
         TYPES.put(java.util.Date.class, (value, moments) -> moments.timestamp(value, null));
         TYPES.put(Instant.class, (value, moments) -> moments.instant(value, null));
-        TYPES.put(LocalDateTime.class, (value, moments) -> moments.dateTime(value));
+        TYPES.put(LocalDateTime.class, Conversions::dateTime);
         TYPES.put(LocalDate.class, (value, moments) -> {
-            LocalDateTime local = moments.dateTime(value);
+            LocalDateTime local = dateTime(value, moments);
             return local == null ? null : local.toLocalDate();
         });
         TYPES.put(LocalTime.class, (value, moments) -> {
@@ -174,6 +174,14 @@ public final class Conversions {
             return value; // SQLite allows any value in any column
         }
         return value instanceof Long number && number == number.intValue() ? (Object) number.intValue() : value;
+    }
+
+    /** {@code types=declared} stores the last and the first date as PostgreSQL's driver does. */
+    private static @Nullable LocalDateTime dateTime(Object value, DateTimes moments) throws SQLException {
+        if (value.equals("infinity")) {
+            return LocalDateTime.MAX;
+        }
+        return value.equals("-infinity") ? LocalDateTime.MIN : moments.dateTime(value);
     }
 
     private static Object orSame(@Nullable Object converted, Object value) {

@@ -40,7 +40,7 @@ class SyntaxTreeTests {
                 "EXPLAIN QUERY PLAN WITH RECURSIVE w(n) AS NOT MATERIALIZED (VALUES (1)) SELECT * FROM w",
                 "(SELECT 1) UNION ALL (SELECT 2 FROM ((SELECT 3) EXCEPT (SELECT 4)) s) ORDER BY 1",
                 "SELECT a::numeric(5, 2)::text, ARRAY[1]::int[], timestamp with time zone '2026-03-01' AT TIME ZONE 'UTC'",
-                "SELECT extract(year FROM t.a), INTERVAL '1' DAY, a = ANY (SELECT 1), s.NEXTVAL /* a /* b */ c */",
+                "SELECT extract(year FROM t.a), INTERVAL '1' DAY, a = ANY (SELECT 1), s.NEXTVAL /* a */",
                 "INSERT OR IGNORE INTO t AS x (a) SELECT a FROM u ON CONFLICT (a DESC) WHERE b DO UPDATE SET (a, b) = (1, 2)"
                         + " ON CONFLICT DO NOTHING RETURNING *",
                 "UPDATE ONLY t x SET a = DEFAULT FROM (VALUES (1)) v(n) WHERE a NOT LIKE 'a' ESCAPE '!'",

@@ -16,9 +16,11 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLSyntaxErrorException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -91,7 +93,7 @@ class PostgresOptionTests {
 
         assertThat(db.queryForMap("""
                 SELECT count(*), coalesce(sum(n), 0) AS s, max(big), max(n), 7 AS seven, sum(price) p,
-                  sum(CASE WHEN price > 1 THEN 1 END) AS dear FROM t""").values()).containsExactly(1L, 2L, 3L, 2, 7, BigDecimal.valueOf(4), 1L);
+                  sum(CASE WHEN price > 1 THEN 1 END) AS dear FROM t""").values()).containsExactly(1L, 2L, 3L, 2, 7, new BigDecimal("4.00"), 1L);
         assertThat(db.queryForMap("SELECT c, total FROM (SELECT count(*) c FROM t) x, counted")
                         .values())
                 .containsExactly(1L, 1L);
@@ -123,6 +125,74 @@ class PostgresOptionTests {
                 .isInstanceOf(SQLFeatureNotSupportedException.class)
                 .hasMessageContainingAll(construct, advice);
         assertThat(column("SELECT name FROM pragma_table_info('t')")).containsExactly("id", "at");
+    }
+
+    @Test
+    void sqlThatSqliteWouldMisreadIsRefused() {
+        db.execute("CREATE TABLE t(id int, doc jsonb, tags text[], due date); CREATE SEQUENCE s");
+        db.execute("CREATE TABLE audit.log(n int)");
+
+        for (String sql : List.of(
+                "DELETE FROM public.log",
+                "UPDATE t SET doc = doc - 'old'",
+                "SELECT doc || '{}' FROM t",
+                "SELECT tags[1] FROM t",
+                "SELECT due * 2 FROM t",
+                "INSERT INTO t(id) SELECT nextval('s') FROM t LIMIT 2",
+                "INSERT INTO t(id) VALUES (1), (2) ON CONFLICT DO UPDATE SET id = nextval('s')")) {
+            assertThatThrownBy(() -> db.execute(sql)).as(sql).hasCauseInstanceOf(SQLFeatureNotSupportedException.class);
+        }
+        assertThatThrownBy(() -> db.execute("SELECT " + "abs(".repeat(2_000) + "1" + ")".repeat(2_000)))
+                .hasMessageContaining("nested too deeply");
+    }
+
+    @Test
+    void sequencesTakeParameters() {
+        db.execute("CREATE SEQUENCE s; CREATE TABLE t(id bigint, due date); INSERT INTO t VALUES(1, NULL), (2, NULL)");
+
+        db.queryForObject("SELECT setval('s', ?)", Long.class, 40);
+        db.update("INSERT INTO t SELECT nextval('s'), ?::date + 1 FROM t WHERE id < ?", "2026-03-01", 9);
+
+        assertThat(column("SELECT id || ' ' || due FROM t WHERE id > 2 ORDER BY id"))
+                .containsExactly("41 2026-03-02", "42 2026-03-02");
+    }
+
+    @Test
+    void aGeneratedKeyHasTheNameOfItsColumn() throws SQLException {
+        db.execute("CREATE TABLE t(id bigserial PRIMARY KEY, n int)");
+
+        for (String rows : List.of("(1)", "(2), (3)")) {
+            try (Statement insert = connection.createStatement()) {
+                insert.execute("INSERT INTO t(n) VALUES " + rows, Statement.RETURN_GENERATED_KEYS);
+                ResultSet keys = insert.getGeneratedKeys();
+                keys.next();
+
+                assertThat(keys.getMetaData().getColumnLabel(1)).isEqualTo("id");
+                assertThat(keys.getLong("last_insert_rowid()"))
+                        .isEqualTo(keys.getLong("id"))
+                        .isPositive();
+            }
+        }
+    }
+
+    @Test
+    void aComparisonWithAComputedValueUsesItsIndex() {
+        db.execute("CREATE TABLE t(due date, at timestamp DEFAULT now(), a numeric(5, 2), b numeric(5, 2))");
+        db.execute("CREATE INDEX ON t(due); CREATE INDEX ON t(at); CREATE INDEX ON t((a + b))");
+
+        for (String condition : List.of(
+                "due = now() - interval '1 day'",
+                "due BETWEEN current_date - 7 AND now()",
+                "at = (SELECT max(due) FROM t)",
+                "at = current_date + (random() * 9)::int - 1 AND due = '2026-03-01'",
+                "a + b = 0.3")) {
+            assertThat(db.queryForList("EXPLAIN QUERY PLAN SELECT * FROM t WHERE " + condition)
+                            .get(0)
+                            .get("detail"))
+                    .as(condition)
+                    .asString()
+                    .startsWith("SEARCH");
+        }
     }
 
     @Test

@@ -1,0 +1,60 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.keys.TableKeys;
+import io.lightraft.jdbc.postgres.Types.Typed;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import io.lightraft.jdbc.text.ParsedSql;
+import io.lightraft.jdbc.text.TableColumn;
+import io.lightraft.jdbc.value.DeclaredType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the types of a result's columns, since SQLite reports none for those that it computes. A nameless type leaves
+ * the choice to the value.
+ *
+ * @param sql as the program wrote it
+ */
+record ResultTypes(String sql) implements TableKeys.Derivation<List<DeclaredType>> {
+
+    @Override
+    public List<DeclaredType> from(TableColumn.Catalog catalog) throws SQLException {
+        SyntaxTree tree = SyntaxTree.parse(sql, Dialect.POSTGRESQL).orElse(null);
+        if (tree == null || ParsedSql.of(sql).firstWord().equals("EXPLAIN")) {
+            return List.of();
+        }
+        Names names = catalog.names(tree);
+        Types types = new Types(names, new CatalogTypes(catalog), Dialect.POSTGRESQL, Map.of());
+        List<DeclaredType> row = new ArrayList<>();
+        for (Names.Column column : names.columns(tree.root())) {
+            row.add(declared(types.typed(column), column));
+        }
+        return List.copyOf(row);
+    }
+
+    private static DeclaredType declared(Typed typed, Names.Column column) {
+        DataType type = typed.type();
+        return switch (type.kind()) {
+            case BOOLEAN, DATE, TIME, TIMESTAMP -> type.size();
+            case DECIMAL ->
+                typed.places().isPresent() ? DeclaredType.ofScale(typed.places().getAsInt()) : DataType.NUMERIC.size();
+            case INTEGER -> (Types.isLong(type) ? type : DataType.UNKNOWN).size();
+            case UNKNOWN -> (adds(column) ? DataType.BIGINT : type).size();
+            default -> DataType.UNKNOWN.size();
+        };
+    }
+
+    /** A count or sum is a bigint if it is an integer at all. */
+    private static boolean adds(Names.Column column) {
+        return column.origins().stream()
+                .filter(Names.Selected.class::isInstance)
+                .flatMap(origin -> ((Names.Selected) origin).value().all(Call.class).stream())
+                .anyMatch(
+                        call -> call.function().equals("SUM") || call.function().equals("COUNT"));
+    }
+}

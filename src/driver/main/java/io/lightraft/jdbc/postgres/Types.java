@@ -1,0 +1,360 @@
+package io.lightraft.jdbc.postgres;
+
+import io.lightraft.jdbc.postgres.DataType.Kind;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Between;
+import io.lightraft.jdbc.syntax.Expression.Binary;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Case;
+import io.lightraft.jdbc.syntax.Expression.Cast;
+import io.lightraft.jdbc.syntax.Expression.Collate;
+import io.lightraft.jdbc.syntax.Expression.In;
+import io.lightraft.jdbc.syntax.Expression.Like;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
+import io.lightraft.jdbc.syntax.Expression.Unary;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Nesting;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Infers the types that expressions have in PostgreSQL. What is not listed here has an unknown type. */
+final class Types {
+
+    /** Looks up the columns of tables and views. */
+    interface Columns {
+        Typed typeOf(Names.Stored column) throws SQLException;
+    }
+
+    /** @param places the most that the exact value has behind its point, if that is known */
+    record Typed(DataType type, OptionalInt places) {
+        static Typed of(DataType type) {
+            boolean isExact = type.is(Kind.INTEGER)
+                    || (type.is(Kind.DECIMAL) && type.size().hasScale());
+            return new Typed(type, isExact ? OptionalInt.of(type.size().scale()) : OptionalInt.empty());
+        }
+    }
+
+    private static final Typed UNKNOWN = Typed.of(DataType.UNKNOWN);
+    private static final Pattern PLAIN_DECIMAL = Pattern.compile("[+-]?\\d*\\.(\\d{0,30})");
+    private static final int DIGITS_OF_INT = 9;
+
+    private final Names names;
+    private final Columns columns;
+    private final Dialect dialect;
+    private final Map<Integer, DataType> parameters;
+    private final Nesting nesting = new Nesting();
+    private final IdentityHashMap<Expression, Typed> known = new IdentityHashMap<>();
+
+    /**
+     * @param dialect SQLITE for the definition of a view, which has been translated
+     * @param parameters the types that are known, by the parameter's number
+     */
+    Types(Names names, Columns columns, Dialect dialect, Map<Integer, DataType> parameters) {
+        this.names = names;
+        this.columns = columns;
+        this.dialect = dialect;
+        this.parameters = parameters;
+    }
+
+    DataType of(Expression value) throws SQLException {
+        return typed(value).type;
+    }
+
+    Typed typed(Expression value) throws SQLException {
+        Typed typed = known.get(value);
+        if (typed == null) {
+            known.put(value, UNKNOWN); // for a recursive query
+            nesting.descend(1);
+            typed = infer(value.bare());
+            nesting.descend(-1);
+            known.put(value, typed);
+        }
+        return typed;
+    }
+
+    Typed typed(Names.Column column) throws SQLException {
+        List<Typed> all = new ArrayList<>();
+        for (Names.Origin origin : column.origins()) {
+            if (origin instanceof Names.Stored stored) {
+                all.add(columns.typeOf(stored));
+            } else if (origin instanceof Names.Selected selected
+                    && !selected.value().isLiteral(Literal.Kind.NULL)) {
+                all.add(typed(selected.value()));
+            }
+        }
+        return widest(all);
+    }
+
+    /** Returns the type of an expression that chooses among others. */
+    Typed oneOf(List<Expression> choices) throws SQLException {
+        List<Typed> all = new ArrayList<>();
+        for (Expression choice : choices) {
+            if (!choice.isLiteral(Literal.Kind.NULL)) {
+                all.add(typed(choice));
+            }
+        }
+        return widest(all);
+    }
+
+    private static Typed widest(List<Typed> all) {
+        DataType type = DataType.UNKNOWN;
+        for (Typed typed : all) {
+            DataType next = typed.type;
+            if (type.is(Kind.UNKNOWN) || next.is(Kind.TIMESTAMP)) {
+                type = next;
+            } else if (type.isNumber() && next.isNumber()) {
+                boolean hasOneScale = type.is(Kind.DECIMAL)
+                        && type.size().hasScale()
+                        && next.is(Kind.DECIMAL)
+                        && Typed.of(type).places.equals(Typed.of(next).places);
+                type = hasOneScale ? type : common(type, next);
+            }
+        }
+        boolean hasPlaces = all.stream().allMatch(typed -> typed.places.isPresent());
+        return new Typed(
+                type,
+                hasPlaces
+                        ? all.stream()
+                                .mapToInt(typed -> typed.places.getAsInt())
+                                .max()
+                        : OptionalInt.empty());
+    }
+
+    /** Returns the type of a number that is computed from two others. */
+    private static DataType common(DataType one, DataType other) {
+        if (!one.isNumber() || !other.isNumber()) {
+            return DataType.UNKNOWN;
+        } else if (one.is(Kind.FLOAT) || other.is(Kind.FLOAT)) {
+            return DataType.DOUBLE;
+        } else if (one.is(Kind.DECIMAL) || other.is(Kind.DECIMAL)) {
+            return DataType.NUMERIC;
+        }
+        return isLong(one) || isLong(other) ? DataType.BIGINT : DataType.INTEGER;
+    }
+
+    static boolean isLong(DataType type) {
+        return type.declared().equals(DataType.BIGINT.declared());
+    }
+
+    private Typed infer(Expression value) throws SQLException {
+        if (value instanceof Reference reference) {
+            Optional<Names.Column> column = names.resolve(reference);
+            return column.isPresent() ? typed(column.get()) : UNKNOWN;
+        } else if (value instanceof Literal literal) {
+            return Typed.of(ofLiteral(literal));
+        } else if (value instanceof Parameter parameter) {
+            return Typed.of(parameters.getOrDefault(parameter.number(), DataType.UNKNOWN));
+        } else if (value instanceof Subquery subquery) {
+            List<Names.Column> row = names.columns(subquery);
+            return row.size() == 1 ? typed(row.get(0)) : UNKNOWN;
+        } else if (value instanceof Case choice) {
+            return oneOf(choice.results());
+        } else if (value instanceof Call call) {
+            return ofCall(call);
+        } else if (value instanceof Cast cast) {
+            return Typed.of(ofCast(cast));
+        } else if (value instanceof Binary operation) {
+            return operation.isArithmetic() ? ofArithmetic(operation) : Typed.of(ofOperator(operation));
+        } else if (value instanceof Unary unary) {
+            return "+-~".contains(unary.operator()) ? typed(unary.operand()) : Typed.of(DataType.BOOLEAN);
+        } else if (value instanceof Collate collate && collate.value().isPresent()) {
+            return typed(collate.value().get());
+        }
+        return value instanceof Like || value instanceof Between || value instanceof In
+                ? Typed.of(DataType.BOOLEAN)
+                : UNKNOWN;
+    }
+
+    /** A number with an exponent has no type. Hibernate's dialect computes with those by SQLite's rules. */
+    private static DataType ofLiteral(Literal literal) {
+        return switch (literal.kind()) {
+            case BOOLEAN -> DataType.BOOLEAN;
+            case INTEGER -> literal.value().length() > DIGITS_OF_INT + 1 ? DataType.BIGINT : DataType.INTEGER;
+            case DECIMAL -> {
+                Matcher number = PLAIN_DECIMAL.matcher(literal.value());
+                yield number.matches() ? DataType.ofScale(number.group(1).length()) : DataType.UNKNOWN;
+            }
+            default -> DataType.UNKNOWN;
+        };
+    }
+
+    /** The SQL of Hibernate's dialect casts the results of SQLite's functions, and relies on SQLite's rules for them. */
+    boolean isSqlites(Cast cast) throws SQLException {
+        DataType target = DataType.of(cast.type());
+        return cast.isStandard()
+                && (target.is(Kind.INTEGER, Kind.FLOAT, Kind.TEXT, Kind.BYTES) || target.equals(DataType.NUMERIC))
+                && !cast.value().isLiteral(Literal.Kind.TEXT)
+                && of(cast.value()).is(Kind.UNKNOWN);
+    }
+
+    private DataType ofCast(Cast cast) throws SQLException {
+        DataType target = DataType.of(cast.type());
+        if (cast.type().equalsIgnoreCase("interval")) {
+            return DataType.INTERVAL;
+        } else if (target.is(Kind.UNKNOWN)) {
+            return dialect == Dialect.POSTGRESQL ? DataType.TEXT : target; // an enum, or else it is refused
+        }
+        return isSqlites(cast) && !target.is(Kind.INTEGER, Kind.TEXT) ? DataType.UNKNOWN : target;
+    }
+
+    private DataType ofOperator(Binary operation) throws SQLException {
+        return switch (operation.operator()) {
+            case "||" ->
+                dialect == Dialect.SQLITE && of(operation.left()).is(Kind.TIMESTAMP)
+                        ? DataType.TIMESTAMP
+                        : DataType.TEXT;
+            case "->" -> DataType.of("JSON");
+            case "->>" -> DataType.UNKNOWN; // SQLite gives a number as a number
+            case "&", "|", "<<", ">>" -> common(of(operation.left()), of(operation.right()));
+            case "AT TIME ZONE" -> DataType.TIMESTAMP;
+            default -> DataType.BOOLEAN;
+        };
+    }
+
+    private Typed ofArithmetic(Binary operation) throws SQLException {
+        Typed left = typed(operation.left());
+        Typed right = typed(operation.right());
+        String operator = operation.operator();
+        if (left.type.isTemporal() || right.type.isTemporal()) {
+            boolean countsDays = operator.equals("-")
+                    && left.type.is(Kind.DATE)
+                    && (right.type.is(Kind.DATE) || operation.right().isLiteral(Literal.Kind.TEXT));
+            boolean hasTime =
+                    Stream.of(left, right).anyMatch(side -> side.type.is(Kind.TIMESTAMP, Kind.TIME, Kind.INTERVAL));
+            return Typed.of(countsDays ? DataType.INTEGER : hasTime ? DataType.TIMESTAMP : DataType.DATE);
+        } else if (left.type.is(Kind.INTERVAL) || right.type.is(Kind.INTERVAL)) {
+            return Typed.of(DataType.INTERVAL);
+        }
+        DataType type = common(asOperand(operation.left(), right.type), asOperand(operation.right(), left.type));
+        if (!type.is(Kind.DECIMAL) || operator.equals("/") || left.places.isEmpty() || right.places.isEmpty()) {
+            return Typed.of(type);
+        }
+        int one = left.places.getAsInt();
+        int other = right.places.getAsInt();
+        int places = operator.equals("*") ? one + other : Math.max(one, other);
+        boolean isExact = Typed.of(left.type).places.isPresent()
+                && Typed.of(right.type).places.isPresent();
+        return new Typed(isExact ? DataType.ofScale(places) : type, OptionalInt.of(places));
+    }
+
+    /** Whatever number a parameter is, its product with a fraction is one too. */
+    private DataType asOperand(Expression value, DataType other) throws SQLException {
+        boolean takesOther = value.bare() instanceof Parameter && other.is(Kind.DECIMAL, Kind.FLOAT);
+        return takesOther && of(value).is(Kind.UNKNOWN) ? other : of(value);
+    }
+
+    /** Returns the type of a function that gives the current time. */
+    static Optional<DataType> ofClock(String function) {
+        return switch (function) {
+            case "NOW",
+                    "CURRENT_TIMESTAMP",
+                    "LOCALTIMESTAMP",
+                    "SYSDATE",
+                    "CLOCK_TIMESTAMP",
+                    "STATEMENT_TIMESTAMP",
+                    "TRANSACTION_TIMESTAMP" -> Optional.of(DataType.TIMESTAMP);
+            case "CURRENT_DATE" -> Optional.of(DataType.DATE);
+            case "CURRENT_TIME", "LOCALTIME" -> Optional.of(DataType.TIME);
+            default -> Optional.empty();
+        };
+    }
+
+    private Typed ofCall(Call call) throws SQLException {
+        List<Expression> arguments = call.arguments();
+        if (!call.choices().isEmpty()) {
+            return oneOf(call.choices());
+        }
+        return switch (call.function()) {
+            case "ABS" -> oneOf(arguments);
+            case "SUM" ->
+                oneOf(arguments).type.is(Kind.INTEGER) ? Typed.of(DataType.BIGINT) : ifNumber(oneOf(arguments));
+            case "AVG" -> Typed.of(common(oneOf(arguments).type, DataType.NUMERIC));
+            case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> arguments.isEmpty() ? UNKNOWN : ofRounded(call);
+            default ->
+                Typed.of(ofClock(call.function())
+                        .orElse(dialect == Dialect.SQLITE ? ofTranslated(call) : ofFunction(call)));
+        };
+    }
+
+    private static Typed ifNumber(Typed typed) {
+        return typed.type.isNumber() ? typed : UNKNOWN;
+    }
+
+    private Typed ofRounded(Call call) throws SQLException {
+        DataType type = of(call.arguments().get(0));
+        if (!type.is(Kind.DECIMAL)) {
+            return ifNumber(Typed.of(type));
+        }
+        OptionalInt places = placesAskedFor(call);
+        return Typed.of(places.isPresent() ? DataType.ofScale(places.getAsInt()) : DataType.NUMERIC);
+    }
+
+    /** Returns the 2 of {@code round(x, 2)}, and 0 for {@code round(x)}. */
+    static OptionalInt placesAskedFor(Call call) {
+        if (call.arguments().size() == 1) {
+            return OptionalInt.of(0);
+        }
+        return call.arguments().get(1) instanceof Literal number
+                        && number.value().matches("\\d{1,2}")
+                ? OptionalInt.of(Integer.parseInt(number.value()))
+                : OptionalInt.empty();
+    }
+
+    private static DataType ofFunction(Call call) {
+        return switch (call.function()) {
+            case "GEN_RANDOM_UUID", "UUID_GENERATE_V4", "RANDOM_UUID", "UUIDV4", "UUID", "UUIDV7" -> DataType.UUID;
+            case "LOWER",
+                    "UPPER",
+                    "BTRIM",
+                    "TRIM",
+                    "SUBSTR",
+                    "SUBSTRING",
+                    "REPLACE",
+                    "CONCAT",
+                    "CONCAT_WS",
+                    "REGEXP_REPLACE" -> DataType.TEXT;
+            case "LENGTH", "CHAR_LENGTH", "CHARACTER_LENGTH" -> DataType.INTEGER;
+            case "COUNT", "ROW_NUMBER", "RANK", "DENSE_RANK", "NEXTVAL", "CURRVAL", "SETVAL" -> DataType.BIGINT;
+            case "SQRT", "POWER", "EXP", "LN", "RANDOM" -> DataType.DOUBLE;
+            case "EXTRACT" -> DataType.NUMERIC;
+            case "DATE" -> call.arguments().size() == 1 ? DataType.DATE : DataType.UNKNOWN;
+            case "TIMEZONE" -> DataType.TIMESTAMP;
+            case "ARRAY" -> DataType.ARRAY;
+            default -> DataType.UNKNOWN;
+        };
+    }
+
+    /** Knows the SQL that {@link Times} and {@link Casts} write for dates and times. */
+    private DataType ofTranslated(Call call) throws SQLException {
+        List<Expression> arguments = call.arguments();
+        if (call.function().equals("STRFTIME") && !arguments.isEmpty() && arguments.get(0) instanceof Literal format) {
+            return Stream.of(DataType.DATE, DataType.TIME, DataType.TIMESTAMP)
+                    .filter(type -> Times.format(type).equals("'" + format.value() + "'"))
+                    .findFirst()
+                    .orElse(DataType.UNKNOWN);
+        } else if (call.function().equals("SUBSTR")
+                && arguments.size() == 3
+                && of(arguments.get(0)).is(Kind.TIMESTAMP)) {
+            return arguments.get(2) instanceof Literal length && length.value().equals("10")
+                    ? DataType.DATE
+                    : DataType.TEXT;
+        }
+        return switch (call.function()) {
+            case "DATE" -> DataType.DATE;
+            case "RANDOM" -> DataType.UNKNOWN;
+            default -> ofFunction(call);
+        };
+    }
+}
