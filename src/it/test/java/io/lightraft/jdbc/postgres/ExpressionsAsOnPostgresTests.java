@@ -1,0 +1,182 @@
+package io.lightraft.jdbc.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.lightraft.Oracles;
+import io.lightraft.Seeds;
+import io.lightraft.jdbc.OneNode;
+import io.lightraft.jdbc.postgres.NestedStatements.Generated;
+import io.lightraft.load.source.SourceServer;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares nested expressions with PostgreSQL, and with the driver of the last release. */
+@Tag("thorough")
+class ExpressionsAsOnPostgresTests {
+
+    private static final String OPTION = "?compatibility=postgresql";
+    private static final int STATEMENTS = 150;
+
+    @TempDir
+    static Path directory;
+
+    private static SourceServer server;
+
+    private sealed interface Answer {}
+
+    private record Failure(String message) implements Answer {}
+
+    /** A query's rows, or those of the table after a write. Each value has its class. */
+    private record Rows(List<String> rows) implements Answer {}
+
+    @BeforeAll
+    static void startPostgres() throws Exception {
+        server = SourceServer.postgres(directory);
+    }
+
+    @AfterAll
+    static void stopPostgres() throws Exception {
+        if (server != null) {
+            server.stop();
+        }
+    }
+
+    /** None of these statements is refused, so none that the last release got right is refused or different. */
+    @Test
+    void generatedStatementsGiveTheSameValuesAndClasses() throws SQLException {
+        SoftAssertions softly = new SoftAssertions();
+        try (OneNode node = OneNode.shared();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection lightraft = node.connect(OPTION)) {
+            for (long seed : Seeds.upTo(50)) {
+                NestedStatements statements = new NestedStatements(new Random(new Random(seed).nextLong()));
+                createTables(statements, postgres, lightraft);
+                for (int i = 0; i < STATEMENTS; i++) {
+                    Generated statement = statements.next();
+                    Answer expected = answer(postgres, statement, true);
+                    if (expected instanceof Failure failure) { // it has types of a smaller range
+                        softly.assertThat(failure.message())
+                                .as("-Dseeds=%d: %s", seed, statement)
+                                .containsAnyOf("out of range", "overflow");
+                    } else {
+                        softly.assertThat(answer(lightraft, statement, true))
+                                .as("-Dseeds=%d: %s", seed, statement)
+                                .isEqualTo(expected);
+                    }
+                }
+            }
+        }
+        softly.assertAll();
+    }
+
+    /** The file has statements that worked there, many in SQLite's or H2's SQL, for which PostgreSQL is no measure. */
+    @ParameterizedTest
+    @ValueSource(strings = {"?types=declared", OPTION})
+    void whatTheLastReleaseRanGivesTheSameValues(String properties) throws Exception {
+        SoftAssertions softly = new SoftAssertions();
+        try (OneNode node = OneNode.shared();
+                URLClassLoader release = lastRelease();
+                Connection before = ((Driver) release.loadClass("io.lightraft.jdbc.Driver")
+                                .getConstructor()
+                                .newInstance())
+                        .connect(node.url + properties, new Properties());
+                Connection now = node.connect(properties);
+                Connection creator = node.connect(OPTION)) {
+            createTables(new NestedStatements(new Random(1)), creator);
+            before.setAutoCommit(false);
+            now.setAutoCommit(false);
+            int accepted = 0;
+            List<String> lines = Files.readAllLines(Path.of("src/it/test/resources/postgres/released.sql"));
+            for (String sql : lines) {
+                Generated statement = new Generated(sql, sql.contains("?") ? List.of("2026-3-2") : List.of());
+                if (answer(before, statement, false) instanceof Rows expected) {
+                    accepted++;
+                    softly.assertThat(answer(now, statement, false)).as(sql).isEqualTo(expected);
+                }
+            }
+            assertThat(accepted).isGreaterThan(lines.size() / 2);
+        }
+        softly.assertAll();
+    }
+
+    private static URLClassLoader lastRelease() throws IOException {
+        try (Stream<Path> files = Files.list(Oracles.folder("previous-release", "target"))) {
+            Path jar = files.filter(
+                            file -> file.getFileName().toString().matches("lightraft-jdbc-[\\d.]+(-SNAPSHOT)?\\.jar"))
+                    .findFirst()
+                    .orElseThrow();
+            return new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+        }
+    }
+
+    private static void createTables(NestedStatements statements, Connection... connections) throws SQLException {
+        for (String table : List.of("a", "b")) {
+            String rows = IntStream.rangeClosed(1, 6).mapToObj(statements::row).collect(Collectors.joining(", "));
+            for (Connection connection : connections) {
+                connection.setAutoCommit(false);
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute("DROP TABLE IF EXISTS " + table + "; CREATE TABLE " + table
+                            + NestedStatements.COLUMNS + "; INSERT INTO " + table + " VALUES " + rows);
+                }
+                connection.commit();
+            }
+        }
+    }
+
+    /** Runs a statement, and undoes it. */
+    private static Answer answer(Connection connection, Generated statement, boolean hasClasses) throws SQLException {
+        try (PreparedStatement prepared = connection.prepareStatement(statement.sql());
+                Statement all = connection.createStatement()) {
+            for (int i = 0; i < statement.values().size(); i++) {
+                prepared.setObject(i + 1, statement.values().get(i));
+            }
+            ResultSet result = prepared.execute() ? prepared.getResultSet() : all.executeQuery("SELECT * FROM a");
+            List<String> rows = new ArrayList<>();
+            while (result.next()) {
+                List<String> row = new ArrayList<>();
+                for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                    row.add(hasClasses ? shown(result.getObject(i)) : String.valueOf(result.getString(i)));
+                }
+                rows.add(row.toString());
+            }
+            return new Rows(rows.stream().sorted().toList());
+        } catch (SQLException e) {
+            return new Failure(String.valueOf(e.getMessage()));
+        } finally {
+            connection.rollback();
+        }
+    }
+
+    private static String shown(Object value) {
+        if (value instanceof BigDecimal number) {
+            return "decimal " + number.stripTrailingZeros().toPlainString();
+        }
+        return value == null ? "null" : value.getClass().getSimpleName() + " " + value;
+    }
+}

@@ -1,0 +1,138 @@
+package io.lightraft.jdbc.postgres;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Generates queries and writes in PostgreSQL's SQL, with nested expressions and correlated subqueries. It uses only two
+ * aliases, so that they hide each other. It avoids the differences that the manual lists.
+ */
+final class NestedStatements {
+
+    record Generated(String sql, List<Object> values) {}
+
+    static final String COLUMNS =
+            "(id int PRIMARY KEY, n int, price numeric(12, 2), due date, at timestamp, name text, paid boolean)";
+
+    private static final String TYPES = "IMDTSB";
+    private static final List<String> NAMES = List.of("n", "price", "due", "at", "name", "paid");
+    private static final Pattern HOLE = Pattern.compile("\\{(.)}");
+
+    /** For each type, the forms of its expressions. A letter in braces is an operand, with X for one of the same type. */
+    private static final List<List<String>> FORMS = List.of(
+            forms("({I} + {I});({I} * 2 - {I});({I} / 2);({I} % 3);abs({I});length({S});({D} - {D});({M})::int"
+                    + ";CAST({M} * 1.5 AS integer);extract(day FROM {T})::int;({B})::int;(({I})::text)::int"),
+            forms("({M} + {M});({M} - 0.1);({M} * {I});({M} * 1.1)::numeric(12, 2);round({M} * 0.5, 2);({M} % 0.3)"
+                    + ";floor({M} * 10);({I})::numeric(12, 2);({M} / 4)::numeric(12, 2)"),
+            forms("({D} + {I});({D} - 1);({I} + {D});({T})::date;CAST({T} AS date);(({D})::text)::date"),
+            forms("({T} + interval '1 month');({T} - {I} * interval '12 hours');({D} + interval '1 day')"
+                    + ";({D})::timestamp;coalesce({D}, {T});({D} + time '12:00')"),
+            forms("({S} || {I} + 1);({S} || {D});upper({S});({B})::text;concat({S}, {I});({T})::text;substr({S}, 2)"),
+            forms("({I} < {I});({M} = {M});({M} + 0.1 >= {M});({D} >= {T});({T} = {D});({T} > {T});({T} = {T})"
+                    + ";({D} BETWEEN {D} AND {T});({T} BETWEEN {D} AND {T});({D} IN ({D}, '2026-3-2'))"
+                    + ";({T} IN ({D}, '2026-03-02'));({T} <= '2026-03-02');({S} LIKE 'A%');({S} NOT LIKE {S})"
+                    + ";({B} AND {B});({B} OR NOT {B});({I} = {I} IS NULL);({D} IS DISTINCT FROM {T});({B} = 't')"));
+
+    private static final List<String> FOR_ANY_TYPE =
+            forms("coalesce({X}, {X});coalesce({X});CASE WHEN {B} THEN {X} ELSE {X} END;nullif({X}, {X})");
+
+    private static final List<List<String>> CONSTANTS = List.of(
+            forms("0;1;2;5;(-3)"),
+            forms("0.10;0.20;0.30;2.67;5.00;(-1.15)"),
+            forms("date '2026-03-01';'2026-03-02'::date;date '2026-01-31'"),
+            forms("timestamp '2026-03-01 00:00';'2026-03-02'::timestamp;timestamp '2026-03-01 12:00:00.5'"),
+            forms("'Ann'::text;'ann'::text;'A_n'::text;'7'::text"),
+            forms("true;false"));
+
+    private final Random random;
+
+    /** The aliases that the expression which is being written can see. */
+    private final List<String> visible = new ArrayList<>();
+
+    NestedStatements(Random random) {
+        this.random = random;
+    }
+
+    private static List<String> forms(String all) {
+        return List.of(all.split(";"));
+    }
+
+    private <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    String row(int id) {
+        StringBuilder row = new StringBuilder("(" + id);
+        CONSTANTS.forEach(constants -> row.append(", ").append(random.nextInt(8) == 0 ? "NULL" : oneOf(constants)));
+        return row + ")";
+    }
+
+    Generated next() {
+        visible.clear();
+        visible.add("x");
+        int type = random.nextInt(TYPES.length());
+        // PostgreSQL converts these when it stores them.
+        String column = NAMES.get(random.nextBoolean() && type < 4 ? type ^ 1 : type);
+        String value = expression(type, 3);
+        String condition = expression(TYPES.indexOf('B'), 2);
+        String sql = switch (random.nextInt(9)) {
+            case 0 -> "UPDATE a x SET " + column + " = " + value + " WHERE " + condition;
+            case 1 -> "UPDATE a AS x SET (id, " + column + ") = (x.id, " + value + ")";
+            case 2 -> "DELETE FROM a x WHERE " + expression(TYPES.indexOf('B'), 3);
+            case 3 -> "INSERT INTO a(id, " + column + ") SELECT x.id + 10, " + value + " FROM b x WHERE " + condition;
+            case 4 ->
+                "UPDATE a SET " + column + " = v.it FROM (SELECT x.id, " + value
+                        + " AS it FROM b x) v WHERE v.id = a.id";
+            case 5 -> "UPDATE a x SET n = " + expression(0, 1) + " * ? WHERE " + condition;
+            case 6 -> {
+                String rows = "(SELECT x.id, " + value + " AS it FROM a x) UNION ALL (SELECT x.id, "
+                        + expression(type, 1) + " AS it FROM b x)";
+                String outer = fill(oneOf(FOR_ANY_TYPE).replaceFirst("\\{X}", "v.it"), type, 0)
+                        .replace("x.", "a.");
+                yield "SELECT " + outer + (type == 2 ? " + 7" : "") + " FROM (" + rows + ") v JOIN a ON a.id = v.id";
+            }
+            default -> "SELECT x.id, " + value + " FROM a x WHERE " + condition;
+        };
+        return new Generated(
+                sql, sql.contains("?") ? List.of(oneOf(List.<Object>of(3, new BigDecimal("1.25"), 0.5))) : List.of());
+    }
+
+    private String expression(int type, int depth) {
+        int choice = random.nextInt(10);
+        if (depth <= 0) {
+            return choice < 3 ? oneOf(CONSTANTS.get(type)) : oneOf(visible) + "." + NAMES.get(type);
+        } else if (choice == 0) {
+            return subquery(type, depth - 1);
+        }
+        return fill(oneOf(choice < 3 ? FOR_ANY_TYPE : FORMS.get(type)), type, depth);
+    }
+
+    private String fill(String form, int type, int depth) {
+        return HOLE.matcher(form)
+                .replaceAll(hole -> Matcher.quoteReplacement(expression(
+                        hole.group(1).equals("X") ? type : TYPES.indexOf(hole.group(1)),
+                        depth - 1 - random.nextInt(2))));
+    }
+
+    private String subquery(int type, int depth) {
+        String outer = oneOf(visible);
+        String alias = outer.equals("x") ? "y" : "x";
+        String from = " FROM " + oneOf(List.of("a ", "b ")) + alias + " WHERE " + alias + ".id ";
+        visible.add(alias);
+        String sql;
+        if (type == TYPES.indexOf('B')) {
+            sql = "EXISTS (SELECT 1" + from + "> " + outer + ".id AND " + expression(type, depth) + ")";
+        } else if (type < 4 && random.nextBoolean()) {
+            String function = type == 1 ? "sum" : "max";
+            sql = "(SELECT " + function + "(" + alias + "." + NAMES.get(type) + ")" + from + "<= " + outer + ".id)";
+        } else {
+            sql = "(SELECT " + expression(type, depth) + from + "= " + outer + ".id - 1)";
+        }
+        visible.remove(visible.size() - 1);
+        return sql;
+    }
+}
