@@ -70,6 +70,18 @@ final class Statistics {
               count(s.idx) FILTER (WHERE i.partial IS NOT 1)
             FROM sqlite_stat1 s LEFT JOIN pragma_index_list(s.tbl) i ON i.name = s.idx GROUP BY s.tbl""";
 
+    /** No table can have this name. */
+    private static final String MARK = "sqlite_saved_rowid";
+
+    /**
+     * A request without a session inherits last_insert_rowid() from the write before it, so storing statistics must keep
+     * that. A marked row holds it meanwhile. This then writes the row with that rowid again, or adds another marked one.
+     */
+    private static final String RESTORE_ROWID = """
+            REPLACE INTO sqlite_stat1(rowid, tbl, idx, stat)
+            SELECT saved.stat, ifnull(same.tbl, saved.tbl), same.idx, same.stat
+            FROM sqlite_stat1 saved LEFT JOIN sqlite_stat1 same ON same.rowid = saved.stat WHERE saved.tbl = ?""";
+
     /** Changes no table's statistics. It creates SQLite's tables for them, and makes all connections read those again. */
     private static final Command RELOAD = new Command.SetStatistics("_lightraft_state", List.of());
 
@@ -282,6 +294,7 @@ final class Statistics {
     private List<Statement> replacing(String table, List<IndexStatistics> rows) {
         SchemaCatalog catalog = readers.analyzer().schema().catalog();
         List<Statement> writes = new ArrayList<>();
+        writes.add(statement("INSERT INTO sqlite_stat1 VALUES(?, NULL, last_insert_rowid())", MARK));
         writes.add(statement("DELETE FROM sqlite_stat1 WHERE tbl = ? COLLATE NOCASE", table));
         writes.add(statement("DELETE FROM sqlite_stat4 WHERE tbl = ? COLLATE NOCASE", table));
         for (IndexStatistics row : rows) {
@@ -300,6 +313,8 @@ final class Statistics {
                         sample.keyInHex()));
             }
         }
+        writes.add(statement(RESTORE_ROWID, MARK));
+        writes.add(statement("DELETE FROM sqlite_stat1 WHERE tbl = ?", MARK));
         return writes;
     }
 

@@ -108,6 +108,31 @@ class StatisticsTests {
         assertThat(measured).contains("of_a, 20 1").isEqualTo(run(all));
     }
 
+    @Tag("thorough")
+    @Test
+    void storingStatisticsKeepsTheRowidThatTheNextRequestInherits() throws IOException {
+        makeDatabaseLarge();
+        run("ANALYZE");
+        String measured = statistics();
+
+        for (long rowid : new long[] {-1, 0, 1, 2, 3, 4, 5, 6, 7, 1L << 60}) {
+            request("INSERT INTO empty(rowid) VALUES(" + rowid + ")");
+            run("ANALYZE");
+            request("UPDATE empty SET a = last_insert_rowid() || ';'");
+
+            assertThat(run("SELECT 'inherited ' || a FROM empty")).contains("inherited " + rowid + ";");
+            assertThat(statistics()).contains("of_a: 20 1");
+            run("DELETE FROM empty; ANALYZE");
+            assertThat(statistics()).isEqualTo(measured);
+        }
+        assertThat(run("SELECT tbl FROM sqlite_stat1")).doesNotContain("sqlite_");
+    }
+
+    private void request(String write) throws IOException {
+        WriteOptions options = new WriteOptions(/* atomic= */ false, ReadOptions.DEFAULT.timeout());
+        node.database.execute(new Session(), List.of(Statement.of(write)), options, new RecordingSink());
+    }
+
     @Test
     void analyzeInALargeDatabaseTakesTheSameNamesAndReachesOpenReaders() throws IOException {
         makeDatabaseLarge();
