@@ -49,7 +49,7 @@ final class SerialOrder {
         for (int position = first; position < log.size(); position++) {
             Command command = CommandCodec.decode(log.get(position).command().duplicate());
             plain.reset();
-            if (command instanceof Command.Transaction transaction) {
+            if (command instanceof Command.Transaction transaction && !isIndexCreatedAloneAt(position)) {
                 run(transaction);
             } else {
                 runWrite(position);
@@ -60,6 +60,13 @@ final class SerialOrder {
         assertThat(writers)
                 .as("transactions that were called committed, and are not in the log")
                 .noneMatch(left -> !hasOnlyRead(left) && left.commit.join().equals(Answer.OK));
+    }
+
+    /** The leader tries CREATE INDEX IF NOT EXISTS first, and then logs it as a transaction. */
+    private boolean isIndexCreatedAloneAt(int position) {
+        return writers.stream()
+                .filter(writer -> writer.begin.isEmpty() && writer.from == position)
+                .anyMatch(writer -> writer.exchanges.get(0).statement().sql().startsWith("CREATE INDEX IF NOT EXISTS"));
     }
 
     private void runWrite(int position) {
