@@ -15,11 +15,18 @@ public final class Seeds {
     /** Few enough that a test can cast a seed to an int. */
     private static final int HASH_DIGITS = 7;
 
+    private static volatile boolean ignoresCommit;
+
     private Seeds() {}
+
+    /** For a class loader that has its own copy of the project: makes its tests begin at seed 1 on every commit. */
+    public static void ignoreCommit() {
+        ignoresCommit = true;
+    }
 
     /** Returns the seed in {@code -Dseed}, the commit's, or else a new one. The test must print it if it fails. */
     public static long fresh() {
-        return Long.getLong("seed", variable("SEEDS_COMMIT").map(Seeds::firstOf).orElseGet(new Random()::nextLong));
+        return Long.getLong("seed", commit().map(Seeds::firstOf).orElseGet(new Random()::nextLong));
     }
 
     /**
@@ -45,13 +52,17 @@ public final class Seeds {
             return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
                     .toArray();
         }
-        return share(all, percent, variable("SEEDS_COMMIT"));
+        return share(all, percent, commit());
     }
 
     static long[] share(int all, int percent, Optional<String> commit) {
         long first = commit.map(Seeds::firstOf).orElse(1L);
         return LongStream.range(first, first + ((long) all * percent + 99) / 100)
                 .toArray();
+    }
+
+    private static Optional<String> commit() {
+        return variable("SEEDS_COMMIT").filter(hash -> !ignoresCommit);
     }
 
     private static long firstOf(String commit) {

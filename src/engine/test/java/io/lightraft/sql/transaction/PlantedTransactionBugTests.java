@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.LongRunning;
+import io.lightraft.Seeds;
 import io.lightraft.node.MutantLoader;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -28,7 +29,7 @@ class PlantedTransactionBugTests {
     private static final int MAX_RUNS = 5;
 
     /** Several bugs may name the same test. */
-    private static final Map<Method, List<Throwable>> FAILURES_WITHOUT_BUG = new HashMap<>();
+    private static final Map<String, List<Throwable>> FAILURES_WITHOUT_BUG = new HashMap<>();
 
     @ParameterizedTest
     @EnumSource
@@ -40,11 +41,13 @@ class PlantedTransactionBugTests {
     @Tag("thorough")
     @ParameterizedTest
     @EnumSource
-    void isCaught(PlantedTransactionBug bug) throws ClassNotFoundException {
-        Method test = test(MutantLoader.of(bug.source, bug.original, bug.replacement), bug);
+    void isCaught(PlantedTransactionBug bug) throws ReflectiveOperationException {
+        Method test = testWith(bug.replacement, bug);
 
-        assertThat(FAILURES_WITHOUT_BUG.computeIfAbsent(
-                        test(getClass().getClassLoader(), bug), PlantedTransactionBugTests::run))
+        if (!FAILURES_WITHOUT_BUG.containsKey(test.toString())) {
+            FAILURES_WITHOUT_BUG.put(test.toString(), run(testWith(bug.original, bug)));
+        }
+        assertThat(FAILURES_WITHOUT_BUG.get(test.toString()))
                 .as("failures of %s without the bug", test)
                 .isEmpty();
 
@@ -58,6 +61,13 @@ class PlantedTransactionBugTests {
         System.out.printf(
                 "%s: caught by %s: %.200s%n",
                 bug, bug.testMethod, cause.toString().replace('\n', ' '));
+    }
+
+    /** The seeds are fixed, as those of another commit could miss the bug. */
+    private static Method testWith(String code, PlantedTransactionBug bug) throws ReflectiveOperationException {
+        MutantLoader copy = MutantLoader.of(bug.source, bug.original, code);
+        copy.loadClass(Seeds.class.getName()).getMethod("ignoreCommit").invoke(null);
+        return test(copy, bug);
     }
 
     private static Method test(ClassLoader loader, PlantedTransactionBug bug) throws ClassNotFoundException {
