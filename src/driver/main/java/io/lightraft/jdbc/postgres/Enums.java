@@ -88,6 +88,8 @@ final class Enums {
             String label = action.word();
             if (!labels.contains(old)) {
                 throw Schema.invalid("The enum " + name + " has no label " + literal(old) + ".");
+            } else if (labels.contains(label)) {
+                throw Schema.invalid("The enum " + name + " has the label " + literal(label) + " already.");
             }
             labels.set(labels.indexOf(old), label);
             renameLabel(new RenamedLabel(schema, name, old, label), labels);

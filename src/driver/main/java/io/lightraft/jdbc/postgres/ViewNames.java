@@ -48,6 +48,9 @@ final class ViewNames {
             names.checkNaturalJoins(newName);
             names.checkNaturalJoins(oldName.orElse(newName));
             names.qualify(newName);
+            if (oldName.isPresent()) {
+                names.qualifyRenamed(oldName.get());
+            }
             names.spellOutResults(oldName);
             if (!names.output.sql().equals(view.tree().sql())) {
                 tables.schema.runAll(tables.dependents.dropForNow(view, names.output.sql()));
@@ -89,6 +92,20 @@ final class ViewNames {
                     output.replace(reference, sqlOf(column.orElseThrow()));
                 } else if (!column.equals(afterwards.resolve(reference))) {
                     throw wouldChange(newName);
+                }
+            }
+        }
+    }
+
+    /** Keeps a subquery's table from capturing the renamed column, as it would if it has a column of the new name. */
+    private void qualifyRenamed(String oldName) throws SQLException {
+        for (Reference reference : root.all(Reference.class)) {
+            if (reference.name().is(oldName) && reference.name().qualifier().isEmpty()) {
+                Optional<Column> column = view.names().resolve(reference);
+                if (column.flatMap(ViewNames::stored)
+                        .filter(one -> one.table().name().is(table))
+                        .isPresent()) {
+                    output.replace(reference, sqlOf(column.orElseThrow()));
                 }
             }
         }

@@ -188,6 +188,13 @@ class MigrationsTests {
     }
 
     @Test
+    void setvalTakesAParameter() {
+        db.execute("CREATE SEQUENCE s");
+        db.queryForObject("SELECT setval('s', ?)", Long.class, 41);
+        assertThat(column("SELECT nextval('s')")).containsExactly("42");
+    }
+
+    @Test
     void aTextWithoutItsEndIsRefused() {
         assertThatThrownBy(() -> db.execute("SELECT 1;\nCOMMENT ON TABLE t IS $$open; DROP TABLE t"))
                 .hasMessageContainingAll("Line 2", "has no end");
