@@ -33,10 +33,10 @@ enum PlantedBug {
     A_PRE_VOTE_HAS_A_WEAKER_LOG_CHECK_THAN_THE_VOTE(
             "raft/role/Elections.java",
             "request.term() > state.term())\n"
-                    + "                && isUpToDate(request.lastLogIndex(), request.lastLogTerm())",
+                    + "                && isUpToDate(request.from(), request.lastLogIndex(), request.lastLogTerm())",
             "request.term() > state.term())"),
     TWO_VOTES_ARE_GIVEN_IN_ONE_TERM(
-            "raft/role/Elections.java", "(free || state.vote() == request.from()) &&", "state.leaderId() == 0 &&"),
+            "raft/role/Elections.java", "(free || state.vote() == request.from())", "state.leaderId() == 0"),
     READ_INDEX_BEFORE_AN_ENTRY_OF_THE_OWN_TERM_IS_COMMITTED(
             "raft/role/ReadIndexRounds.java", "if (!state.log.matches(committed, state.term()))", "if (committed < 0)"),
     A_READ_JOINS_A_ROUND_THAT_IS_UNDER_WAY(
