@@ -1,6 +1,7 @@
 package io.lightraft;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.stream.LongStream;
 
@@ -15,13 +16,13 @@ public final class Seeds {
     /** Few enough that a test can cast a seed to an int. */
     private static final int HASH_DIGITS = 7;
 
-    private static volatile boolean ignoresCommit;
+    private static volatile OptionalInt fixedPercent = OptionalInt.empty();
 
     private Seeds() {}
 
-    /** For a class loader that has its own copy of the project: makes its tests begin at seed 1 on every commit. */
-    public static void ignoreCommit() {
-        ignoresCommit = true;
+    /** For a class loader that has its own copy of the project: makes its tests run the same seeds everywhere. */
+    public static void fixAt(int percent) {
+        fixedPercent = OptionalInt.of(percent);
     }
 
     /** Returns the seed in {@code -Dseed}, the commit's, or else a new one. The test must print it if it fails. */
@@ -37,7 +38,7 @@ public final class Seeds {
         int percent = variable("SEEDS_PERCENT")
                 .map(Integer::valueOf)
                 .orElse(Boolean.getBoolean("thorough") ? 100 : DEFAULT_PERCENT);
-        return namedOr(all, Integer.getInteger("seeds.percent", percent));
+        return namedOr(all, fixedPercent.orElse(Integer.getInteger("seeds.percent", percent)));
     }
 
     /** Like {@link #upTo}, but never fewer: for a test whose cases are cheap, or few. */
@@ -62,7 +63,7 @@ public final class Seeds {
     }
 
     private static Optional<String> commit() {
-        return variable("SEEDS_COMMIT").filter(hash -> !ignoresCommit);
+        return variable("SEEDS_COMMIT").filter(hash -> fixedPercent.isEmpty());
     }
 
     private static long firstOf(String commit) {

@@ -28,6 +28,8 @@ class PlantedTransactionBugTests {
     /** A planted race shows only if the test's threads overlap, which a busy machine may prevent in one run. */
     private static final int MAX_RUNS = 5;
 
+    private static final int PERCENT_OF_SEEDS = 25;
+
     /** Several bugs may name the same test. */
     private static final Map<String, List<Throwable>> FAILURES_WITHOUT_BUG = new HashMap<>();
 
@@ -66,7 +68,7 @@ class PlantedTransactionBugTests {
     /** The seeds are fixed, as those of another commit could miss the bug. */
     private static Method testWith(String code, PlantedTransactionBug bug) throws ReflectiveOperationException {
         MutantLoader copy = MutantLoader.of(bug.source, bug.original, code);
-        copy.loadClass(Seeds.class.getName()).getMethod("ignoreCommit").invoke(null);
+        copy.loadClass(Seeds.class.getName()).getMethod("fixAt", int.class).invoke(null, PERCENT_OF_SEEDS);
         return test(copy, bug);
     }
 
