@@ -69,12 +69,13 @@ record IndexStatistics(@Nullable String index, String stat, List<Sample> samples
         });
     }
 
-    /** Whether each of its numbers is within a factor of two of another row's. */
-    boolean resembles(IndexStatistics other) {
+    /** Whether each of its numbers is within a factor of another row's. */
+    boolean resembles(IndexStatistics other, int factor) {
         long[] own = numbers(stat);
         long[] others = numbers(other.stat);
         return own.length == others.length
-                && IntStream.range(0, own.length).allMatch(i -> own[i] <= 2 * others[i] && others[i] <= 2 * own[i]);
+                && IntStream.range(0, own.length)
+                        .allMatch(i -> own[i] / factor <= others[i] && others[i] / factor <= own[i]);
     }
 
     boolean isOfSameIndexAs(IndexStatistics other) {

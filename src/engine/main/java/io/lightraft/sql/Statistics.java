@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -162,20 +161,21 @@ final class Statistics {
         boolean lacksSamples =
                 !isMeasured && ofKeys.stream().allMatch(row -> row.samples().isEmpty());
         boolean isDue = isMeasured ? isOutdated : lacksSamples && !stored.equals(examined.get(table.name()));
-        if (!isDue) {
+        // Nothing tells whether ANALYZE or an operator has written a row for the table itself.
+        if (!isDue || stored.stream().anyMatch(row -> row.index() == null)) {
             return;
         }
         List<IndexStatistics> measured = new TableMeasurer(readers, reads.call(session, LOCAL)).measure(table);
         Optional<List<IndexStatistics>> updated = isMeasured ? Optional.of(measured) : withSamples(ofKeys, measured);
         if (updated.isPresent() && stored.equals(stored(session, table))) {
-            store(LOCAL, Map.of(table.name(), withTableRow(updated.get(), stored)));
+            store(LOCAL, Map.of(table.name(), updated.get()));
         }
         examined.put(table.name(), stored);
     }
 
     /**
      * Rows without samples come from a dump, from an earlier release, or from an operator, so they stay as they are. They
-     * get samples if they are about right, as averages alone can give worse plans than no statistics.
+     * get samples unless they are too far off to be merely old, as averages alone can give worse plans than no statistics.
      */
     private static Optional<List<IndexStatistics>> withSamples(
             List<IndexStatistics> stored, List<IndexStatistics> measured) {
@@ -183,7 +183,7 @@ final class Statistics {
         for (IndexStatistics fresh : measured) {
             IndexStatistics kept =
                     stored.stream().filter(fresh::isOfSameIndexAs).findAny().orElse(fresh);
-            if (!kept.resembles(fresh)) {
+            if (!kept.resembles(fresh, FACTOR)) {
                 return Optional.empty();
             }
             all.add(new IndexStatistics(kept.index(), kept.stat(), fresh.samples()));
@@ -192,13 +192,6 @@ final class Statistics {
                 .filter(row -> measured.stream().noneMatch(row::isOfSameIndexAs))
                 .forEach(all::add);
         return Optional.of(all);
-    }
-
-    /** Keeps a row for the table itself, which may be an operator's. It comes first, as the last row that SQLite reads wins. */
-    private static List<IndexStatistics> withTableRow(List<IndexStatistics> updated, List<IndexStatistics> stored) {
-        Stream<IndexStatistics> kept = stored.stream()
-                .filter(row -> row.index() == null && updated.stream().noneMatch(row::isOfSameIndexAs));
-        return Stream.concat(kept, updated.stream()).toList();
     }
 
     private List<IndexStatistics> stored(Session session, SchemaObject table) throws IOException {

@@ -231,19 +231,32 @@ class StatisticsTests {
         assertThat(run(OF_TASKS)).contains("of_state: 20 10");
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"", "DROP INDEX of_state; CREATE INDEX some ON task(state) WHERE state > 0"})
     @Tag("thorough")
-    void averagesOfAnEarlierReleaseGetSamples() throws IOException {
+    void theLeaderLeavesATableAloneThatHasARowOfItsOwn(String indexes) throws IOException {
         createTasks();
-        Command averages =
-                new Command.SetStatistics("task", List.of(new Command.SetStatistics.Row("of_state", "4900 2450")));
+        run(indexes + "; ANALYZE sqlite_schema; INSERT INTO sqlite_stat1 VALUES('task', NULL, '5000000')");
+
+        node.database.upkeep().updateStatistics();
+
+        assertThat(run("SELECT group_concat(stat) FROM sqlite_stat1 WHERE tbl = 'task'"))
+                .contains("[5000000]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4900 2450", "600 300"})
+    @Tag("thorough")
+    void averagesOfAnEarlierReleaseGetSamples(String old) throws IOException {
+        createTasks();
+        Command averages = new Command.SetStatistics("task", List.of(new Command.SetStatistics.Row("of_state", old)));
         node.database.commands().propose(averages, Deadline.in(Duration.ofSeconds(30)));
         assertThat(run(POLL)).contains("SCAN task");
 
         node.database.upkeep().updateStatistics();
 
         assertThat(run(POLL)).contains("of_state");
-        assertThat(run(OF_TASKS)).contains("of_state: 4900 2450");
+        assertThat(run(OF_TASKS)).contains("of_state: " + old);
     }
 
     @Test
