@@ -120,7 +120,7 @@ final class HeavyWrites {
             throw new ReplicaException.Busy(SessionTransactions.refusal(reply).message());
         }
         WriteOutcome applied = WriteOutcome.of(reply.results());
-        if (key != null) {
+        if (key != null && !reply.results().isEmpty()) { // a COMMIT without an entry has none
             return applied instanceof WriteOutcome.Answered logged ? withUnlogged(logged, trial) : applied;
         }
         if (reply.status() == Status.COMMITTED) {

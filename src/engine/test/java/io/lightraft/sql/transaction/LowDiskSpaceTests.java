@@ -13,29 +13,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("thorough")
 class LowDiskSpaceTests {
 
+    /** An entry takes space in the log, so endless writes that change nothing would leave none for a DELETE. */
+    enum Outcome {
+        WITHOUT_ENTRY,
+        LOGGED,
+        REFUSED
+    }
+
     private static final List<String> BEGINNINGS =
             List.of("BEGIN", "BEGIN IMMEDIATE", "BEGIN CONCURRENT", "BEGIN ISOLATION LEVEL READ COMMITTED");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            true  | SELECT count(*) FROM t
-            true  | PRAGMA table_info(t); WITH c AS (SELECT 1) SELECT * FROM c; VALUES(1)
-            true  | SELECT * FROM t WHERE id = 1 FOR UPDATE
-            true  | UPDATE t SET v = 1 WHERE id = 9
-            true  | INSERT INTO t VALUES(1, 1) ON CONFLICT DO NOTHING
-            true  | CREATE TABLE IF NOT EXISTS t(id)
-            true  | DELETE FROM t WHERE id = 1
-            true  | UPDATE t SET v = v; DROP TABLE large
-            true  | UPDATE large SET v = NULL
-            false | INSERT INTO t VALUES(2, 2)
-            false | UPDATE t SET v = 2
-            false | INSERT INTO keyed VALUES(1)
-            false | INSERT INTO shown VALUES(2, 2)
-            false | CREATE VIEW other AS SELECT 1
-            false | DELETE FROM t; INSERT INTO t VALUES(2, 2)
-            false | DROP TABLE large; INSERT INTO t VALUES(2, zeroblob(200000))
+            WITHOUT_ENTRY | SELECT count(*) FROM t
+            WITHOUT_ENTRY | PRAGMA table_info(t); WITH c AS (SELECT 1) SELECT * FROM c; VALUES(1)
+            WITHOUT_ENTRY | SELECT * FROM t WHERE id = 1 FOR UPDATE
+            WITHOUT_ENTRY | UPDATE t SET v = 1 WHERE id = 9
+            WITHOUT_ENTRY | INSERT INTO t VALUES(1, 1) ON CONFLICT DO NOTHING
+            WITHOUT_ENTRY | CREATE TABLE IF NOT EXISTS t(id)
+            LOGGED        | DELETE FROM t WHERE id = 1
+            LOGGED        | UPDATE t SET v = v; DROP TABLE large
+            LOGGED        | UPDATE large SET v = NULL
+            REFUSED       | INSERT INTO t VALUES(2, 2)
+            REFUSED       | UPDATE t SET v = 2
+            REFUSED       | INSERT INTO keyed VALUES(1)
+            REFUSED       | INSERT INTO shown VALUES(2, 2)
+            REFUSED       | PRAGMA user_version = 5
+            REFUSED       | CREATE VIEW other AS SELECT 1
+            REFUSED       | DELETE FROM t; INSERT INTO t VALUES(2, 2)
+            REFUSED       | DROP TABLE large; INSERT INTO t VALUES(2, zeroblob(200000))
             """)
-    void onlyThoseThatDeleteChangeNothingOrFreeSpace(boolean commits, String statements, @TempDir Path directory) {
+    void onlyThoseThatDeleteChangeNothingOrFreeSpace(Outcome outcome, String statements, @TempDir Path directory) {
         for (String begin : BEGINNINGS) {
             try (ScriptedLeader leader = new ScriptedLeader(directory.resolve(begin))) {
                 leader.client(
@@ -46,13 +54,15 @@ class LowDiskSpaceTests {
                         "CREATE VIEW shown AS SELECT * FROM t",
                         "CREATE TRIGGER hidden INSTEAD OF INSERT ON shown BEGIN INSERT INTO t VALUES(new.id, 0); END");
                 leader.log.runLowOnDisk();
+                int before = leader.log.entries().size();
 
                 String answer = new Client(leader.follower)
                         .run(begin)
                         .run(statements.split(";"))
                         .commit();
 
-                if (commits) {
+                assertThat(leader.log.entries().size() - before).as(begin).isEqualTo(outcome == Outcome.LOGGED ? 1 : 0);
+                if (outcome != Outcome.REFUSED) {
                     assertThat(answer).as(begin).doesNotStartWith(Answer.FAILED);
                 } else {
                     assertThat(answer).as(begin).contains("disk full on node").doesNotContainIgnoringCase("retry");

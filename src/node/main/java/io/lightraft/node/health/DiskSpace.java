@@ -75,9 +75,7 @@ public final class DiskSpace implements StateMachine.DiskSpaceWaiter, AutoClosea
         if (low == null) {
             log.info("Enough disk space is free again; this node accepts writes");
         } else {
-            log.warn(
-                    "{}. As the leader, this node refuses writes other than DELETE and DROP until disk space is freed",
-                    low);
+            log.warn("{}. As the leader, this node refuses writes that need disk space until some is freed", low);
         }
     }
 

@@ -15,6 +15,9 @@ public final class Deletions {
     /** Statements that come with a deletion in a transaction, and add no rows. */
     private static final Set<String> HARMLESS = Set.of("BEGIN", "SAVEPOINT", "RELEASE", "ROLLBACK", "SELECT");
 
+    private static final Set<String> OF_ROWS_AND_SCHEMA =
+            Set.of("INSERT", "REPLACE", "UPDATE", "DELETE", "WITH", "VALUES", "CREATE", "ALTER", "DROP");
+
     private Deletions() {}
 
     /**
@@ -43,6 +46,11 @@ public final class Deletions {
 
     public static boolean onlyReads(Command.Write statements) {
         return writingVerbs(statements).isEmpty();
+    }
+
+    /** Whether SQLite counts all their changes, which it doesn't for ANALYZE or {@code PRAGMA user_version}. */
+    public static boolean onlyWritesRowsAndSchema(Command.Write statements) {
+        return OF_ROWS_AND_SCHEMA.containsAll(writingVerbs(statements));
     }
 
     private static Set<String> writingVerbs(Command command) {

@@ -1,6 +1,8 @@
 package io.lightraft.sql.transaction.leader;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.apply.Deletions;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -15,6 +17,12 @@ import java.sql.SQLException;
  */
 record LowDiskCheck(LeaderTransaction transaction, LeaderServices leader, WriterAccess writer) {
 
+    enum Commit {
+        AS_USUAL,
+        /** It has changed nothing. Enough such entries would take the space that a DELETE needs in the log. */
+        WITHOUT_ENTRY
+    }
+
     private record Size(long pages, long schemaVersion) {
         static Size of(TransactionConnection connection) throws SQLException {
             return new Size(connection.usedPages(), connection.schemaVersion());
@@ -22,22 +30,27 @@ record LowDiskCheck(LeaderTransaction transaction, LeaderServices leader, Writer
     }
 
     /** Returns if the transaction may commit, for which it may have taken the write lock. */
-    void run(RequestDeadline deadline) throws SQLException, TransactionLost, TransactionEndedException {
-        if (!leader.replicator().isLowOnDisk() || transaction.record().onlyDeletes()) {
-            return;
+    Commit run(RequestDeadline deadline) throws SQLException, TransactionLost, TransactionEndedException {
+        if (!leader.replicator().isLowOnDisk()) {
+            return Commit.AS_USUAL;
         }
-        if (transaction.state() instanceof TransactionState.Optimistic) {
+        Command.Write statements = transaction.record().loggedStatements();
+        if (Deletions.onlyReads(statements)) {
+            return Commit.WITHOUT_ENTRY;
+        } else if (Deletions.addsNothing(statements)) {
+            return Commit.AS_USUAL;
+        } else if (transaction.state() instanceof TransactionState.Optimistic) {
             writer.takeLock(LockReason.LOW_DISK_SPACE, deadline);
-        } else if (!(transaction.state() instanceof TransactionState.Exclusive)) {
-            return; // it has only read
         }
         Size before = transaction.onCommittedState(Size::of);
         Size after = transaction.onOwnConnection(Size::of);
-        boolean isUnchanged =
-                after.equals(before) && !transaction.onOwnConnection(TransactionConnection::hasChangedRows);
-        if (!isUnchanged && after.pages >= before.pages) {
-            throw EndReason.LOW_DISK_SPACE.exception(
-                    leader.replicator().status().nodeId());
+        if (after.pages < before.pages) {
+            return Commit.AS_USUAL;
+        } else if (after.equals(before)
+                && Deletions.onlyWritesRowsAndSchema(statements)
+                && !transaction.onOwnConnection(TransactionConnection::hasChangedRows)) {
+            return Commit.WITHOUT_ENTRY;
         }
+        throw EndReason.LOW_DISK_SPACE.exception(leader.replicator().status().nodeId());
     }
 }

@@ -190,10 +190,9 @@ public final class RequestRunner {
             turn.unlock();
         }
         TransactionReply reply = replyTo(
-                () -> {
-                    lockForCommit(taken, deadline);
-                    return reply(Status.OPEN, "", List.of());
-                },
+                () -> lockForCommit(taken, deadline) == LowDiskCheck.Commit.AS_USUAL
+                        ? reply(Status.OPEN, "", List.of())
+                        : commitWithoutEntry(deadline),
                 new ArrayList<>());
         return switch (reply.status()) {
             case OPEN -> Optional.empty();
@@ -202,7 +201,15 @@ public final class RequestRunner {
         };
     }
 
-    private void lockForCommit(Optional<RowsTakenException> first, RequestDeadline deadline)
+    /** Without an entry, nothing else would prove that this node still led when the statements found no work. */
+    private TransactionReply commitWithoutEntry(RequestDeadline deadline) throws TransactionEndedException {
+        freshness.awaitConfirmed(deadline);
+        return transaction.rollBack(EndReason.COMMITTED.ending())
+                ? TransactionReply.of(Status.COMMITTED, "")
+                : TransactionReply.ofRollback(transaction.ending(), List.of(), transaction.term());
+    }
+
+    private LowDiskCheck.Commit lockForCommit(Optional<RowsTakenException> first, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         LockWaits waits = new LockWaits(writer);
         Optional<RowsTakenException> taken = first;
@@ -217,8 +224,7 @@ public final class RequestRunner {
                 if (reason.isPresent()) {
                     writer.takeLock(reason.get(), deadline);
                 }
-                new LowDiskCheck(transaction, leader, writer).run(deadline);
-                return;
+                return new LowDiskCheck(transaction, leader, writer).run(deadline);
             } catch (RowsTakenException e) {
                 taken = Optional.of(e);
             }

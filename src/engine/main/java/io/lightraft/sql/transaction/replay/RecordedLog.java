@@ -1,7 +1,6 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.apply.Counts;
-import io.lightraft.sql.apply.Deletions;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
@@ -53,12 +52,11 @@ final class RecordedLog {
         return CommandCodec.decodeRecorded(encoded.get(position));
     }
 
-    /** Whether its statements only read and delete. */
-    boolean onlyDeletes() {
+    Command.Write asWrite() {
         List<Statement> statements = encoded.stream()
                 .map(statement -> CommandCodec.decodeRecorded(statement).statement())
                 .toList();
-        return Deletions.addsNothing(new Command.Write(statements, Command.Mode.ATOMIC));
+        return new Command.Write(statements, Command.Mode.ATOMIC);
     }
 
     /** Replaces a statement by one that has the same result. */

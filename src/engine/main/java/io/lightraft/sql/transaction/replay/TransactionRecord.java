@@ -4,6 +4,7 @@ import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
@@ -864,9 +865,9 @@ public final class TransactionRecord {
 
     // The COMMIT.
 
-    /** Whether the statements that its COMMIT appends only read and delete. */
-    public boolean onlyDeletes() {
-        return log.onlyDeletes();
+    /** Returns the statements that its COMMIT appends. */
+    public Command.Write loggedStatements() {
+        return log.asWrite();
     }
 
     /** Whether COMMIT and ROLLBACK would be the same. */
