@@ -11,6 +11,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -114,7 +115,12 @@ public final class SimulatedFiles implements LogFiles {
                 result = put(result, write.position + from, Arrays.copyOfRange(write.bytes, from, to));
             }
         }
-        return result;
+        // The log takes a write that lacks just one bit for damaged, as it can't know better. Only a flip should do
+        // that.
+        byte[] whole = put(content, write.position, write.bytes);
+        BitSet missing = BitSet.valueOf(whole);
+        missing.xor(BitSet.valueOf(result));
+        return missing.cardinality() == 1 ? whole : result;
     }
 
     private static byte[] put(byte[] content, int position, byte[] bytes) {
