@@ -6,6 +6,7 @@ import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Fragment.Traits;
 import io.lightraft.jdbc.text.DecimalSql;
 import io.lightraft.jdbc.value.DateTimes;
+import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
 import io.lightraft.jdbc.value.UuidForm;
 import java.sql.SQLException;
@@ -116,6 +117,8 @@ final class Casts {
     private static String toNumber(Value value, DataType to) throws SQLException {
         if (to.is(Kind.INTEGER)) {
             return "CAST(" + rounded(value) + " AS INTEGER)";
+        } else if (to.size().hasScale() && to.size().precision() <= Decimals.DIGITS && isLongAndExact(value)) {
+            return roundedOnce(value, to.size().scale());
         } else if (to.size().hasScale()) {
             Fragment number = value.fragment().map(sql -> "CAST((" + sql + ") AS NUMERIC)");
             return "(" + DecimalSql.stored(number, to.size().scale()).sql() + ")";
@@ -125,10 +128,26 @@ final class Casts {
 
     /** PostgreSQL rounds half of a float to the even neighbor, and half of a decimal away from zero. */
     private static String rounded(Value value) throws SQLException {
+        if (isLongAndExact(value)) {
+            return roundedOnce(value, 0);
+        }
         Traits traits = value.fragment().traits();
         return value.type().is(Kind.FLOAT) && !(traits.isVolatile() && traits.isPinned())
                 ? value.let("iif(abs(%1$s - trunc(%1$s)) = 0.5, 2 * round(%1$s / 2), round(%1$s))"::formatted)
                 : DecimalSql.stored(value.fragment(), 0).sql();
+    }
+
+    /** Whether it is a decimal with known places that can't be repeated, as in casts within casts. */
+    private static boolean isLongAndExact(Value value) {
+        return value.type().is(Kind.DECIMAL)
+                && value.type().size().scale() > 0
+                && !value.fragment().isRepeatable();
+    }
+
+    /** The inner rounding gives the exact value, so that the outer one sees a half as a half. */
+    private static String roundedOnce(Value value, int scale) {
+        int rest = Math.max(0, value.type().size().scale() - scale);
+        return "(round(round(%s * 1e%d, %d)) / 1e%2$d)".formatted(value.operand(), scale, rest);
     }
 
     /** Returns SQL that reads a text as a type, and fails the statement if a row has another text. */

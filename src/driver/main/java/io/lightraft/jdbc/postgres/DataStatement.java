@@ -192,9 +192,32 @@ final class DataStatement implements Expressions.Context {
             noteIntegerParameters(value);
         }
         requireKnownDate(value, type);
-        if (!(value instanceof Parameter) || !settings.fractions.isEmpty()) {
+        if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
+            out.replace(value, casts.assign(new Value(out.fragment(value), DataType.NUMERIC), type));
+        } else if (!(value instanceof Parameter) || !settings.fractions.isEmpty()) {
             out.replace(value, casts.assign(expressions.value(value), type));
         }
+    }
+
+    /** Whether arithmetic of an unknown type has an operand that may be no integer, as in {@code (doc ->> 'n') * 1.5}. */
+    private boolean mayHaveFraction(Expression value) throws SQLException {
+        if (!(value.bare() instanceof Binary operation)
+                || !operation.isArithmetic()
+                || !types.of(value).is(Kind.UNKNOWN)) {
+            return false;
+        }
+        for (Expression operand :
+                List.of(operation.left().bare(), operation.right().bare())) {
+            boolean isComputed = operand instanceof Binary inner
+                    && inner.isArithmetic()
+                    && types.of(inner).is(Kind.UNKNOWN);
+            if (isComputed
+                    ? mayHaveFraction(operand)
+                    : !(operand instanceof Parameter) && !types.of(operand).is(Kind.INTEGER)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void assignRows(Query query, List<TableColumn> targets) throws SQLException {

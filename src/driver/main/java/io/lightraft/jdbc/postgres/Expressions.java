@@ -20,6 +20,7 @@ import io.lightraft.jdbc.syntax.Expression.Parameter;
 import io.lightraft.jdbc.syntax.Expression.Reference;
 import io.lightraft.jdbc.syntax.Expression.Row;
 import io.lightraft.jdbc.syntax.Expression.Star;
+import io.lightraft.jdbc.syntax.Expression.Subquery;
 import io.lightraft.jdbc.syntax.Expression.Unary;
 import io.lightraft.jdbc.syntax.Fragment;
 import io.lightraft.jdbc.syntax.Names;
@@ -30,17 +31,21 @@ import io.lightraft.jdbc.syntax.Syntax.Definition;
 import io.lightraft.jdbc.syntax.Syntax.Table;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.DecimalSql;
+import io.lightraft.jdbc.text.QueryColumns;
 import io.lightraft.jdbc.text.TimeSql;
 import io.lightraft.jdbc.value.Decimals;
 import java.sql.SQLException;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rewrites the expressions that SQLite would read differently: LIKE, casts, arithmetic on dates and decimals, the
@@ -67,6 +72,7 @@ final class Expressions {
 
     final Rewriter out;
     private final SyntaxTree tree;
+    private final Names names;
     private final Types types;
     private final Context context;
     private final Casts casts;
@@ -82,6 +88,7 @@ final class Expressions {
 
     Expressions(SyntaxTree tree, Names names, Types types, Context context, Casts casts) throws SQLException {
         this.tree = tree;
+        this.names = names;
         this.types = types;
         this.context = context;
         this.casts = casts;
@@ -137,6 +144,8 @@ final class Expressions {
             like(like);
         } else if (node instanceof Between range) {
             compare(List.of(range.value(), range.low(), range.high()), "BETWEEN");
+        } else if (node instanceof In in && in.set() instanceof Subquery rows) {
+            lookUp(in.value(), rows);
         } else if (node instanceof In in) {
             List<Expression> sides = new ArrayList<>(List.of(in.value()));
             sides.addAll(in.set() instanceof Row list ? list.items() : List.of());
@@ -144,6 +153,12 @@ final class Expressions {
         } else if (node instanceof Unary unary && unary.operator().endsWith("NULL")) {
             group(unary.operand(), unary.operator());
         } else if (node instanceof Case choice) {
+            if (choice.operand().isPresent()) {
+                compare(
+                        Stream.concat(choice.operand().stream(), choice.whens().stream())
+                                .toList(),
+                        "CASE");
+            }
             unify(choice.results());
         } else if (node instanceof Cast cast) {
             cast(cast);
@@ -275,7 +290,7 @@ final class Expressions {
             if (type.is(Kind.BOOLEAN) || (isDefinition && !type.isNumber())) {
                 convertConstantsAndDates(sides, type);
             } else if (type.isTemporal() && !isSettled) {
-                compareTimes(sides, type);
+                compareTimes(sides, type, /* returnsFirst= */ operator.equals("NULLIF"));
             }
         }
         for (int i = 0; i < sides.size(); i++) {
@@ -300,16 +315,13 @@ final class Expressions {
     }
 
     /** {@code types=declared} compares columns. It doesn't know the type of what is computed here. */
-    private void compareTimes(List<Expression> sides, DataType type) throws SQLException {
+    private void compareTimes(List<Expression> sides, DataType type, boolean returnsFirst) throws SQLException {
         Expression first = sides.get(0);
-        boolean meetsOnlyDates = true;
+        boolean meetsOnlyDates = !returnsFirst && sides.size() > 1;
         for (Expression other : sides.subList(1, sides.size())) {
             meetsOnlyDates &= types.of(other).is(Kind.DATE);
         }
-        boolean hasColumn = false;
-        for (Expression side : sides) {
-            hasColumn |= isSimple(side) && types.of(side).kind() == type.kind();
-        }
+        boolean hasColumn = isSimple(first) && types.of(first).kind() == type.kind();
         boolean keepsDates = meetsOnlyDates || types.of(first).is(Kind.DATE); // a date may have an index
         for (Expression side : sides) {
             Value value = value(side);
@@ -320,34 +332,63 @@ final class Expressions {
             } else if (isSimple(side)) {
                 continue;
             }
-            // Midnight is then only a date. With ||, types=declared doesn't cut a constant to its date.
+
             out.replace(
                     side,
                     keepsDates && value.type().is(Kind.TIMESTAMP)
-                            ? "("
-                                    + TimeSql.shortest(value.fragment(), type.size())
-                                            .sql() + " || '')"
+                            ? besideDates(value.fragment()).sql()
                             : value.sql());
         }
+    }
+
+    /** Makes midnight only a date. With {@code ||}, {@code types=declared} doesn't cut a constant to its date. */
+    private static Fragment besideDates(Fragment timestamp) throws SQLException {
+        return TimeSql.shortest(timestamp, DataType.TIMESTAMP.size()).map(sql -> "(" + sql + " || '')");
+    }
+
+    /** Makes the two sides of {@code IN (SELECT …)} comparable. */
+    private void lookUp(Expression value, Subquery rows) throws SQLException {
+        DataType type = types.of(value);
+        if (type.is(Kind.DATE) && types.of(rows).is(Kind.TIMESTAMP)) {
+            QueryColumns.convert(rows.query(), List.of(Expressions::besideDates), out);
+        } else if (type.is(Kind.TIMESTAMP) && !isSimple(value) && types.of(rows).is(Kind.DATE)) {
+            out.convert(value, Expressions::besideDates);
+        }
+        makeExact(value);
+        group(value, "IN");
     }
 
     /** Rounds a computed decimal to the places that its exact value has, so that 1.10 + 2.20 is 3.30. */
     private void makeExact(Expression value) throws SQLException {
         Expression inner = value.bare();
-        if (isSimple(inner) || inner instanceof Cast) {
+        if (inner instanceof Literal || inner instanceof Parameter || inner instanceof Cast) {
             return;
         }
         Typed typed = types.typed(value);
         int places = typed.places().orElse(0);
-        if (typed.type().is(Kind.DECIMAL) && places > 0 && computes(inner) && !context.mayBeIndexed(value)) {
+        if (typed.type().is(Kind.DECIMAL)
+                && places > 0
+                && computes(inner, new HashSet<>())
+                && !context.mayBeIndexed(value)) {
             out.wrap(value, "round(", ", " + places + ")");
         }
     }
 
-    private static boolean computes(Expression value) {
-        return value.insideOut(any -> true).stream()
-                .anyMatch(node -> (node instanceof Binary operation && operation.isArithmetic())
-                        || (node instanceof Call call && call.function().equals("SUM")));
+    /** Whether a value has arithmetic in it, or in the subqueries' columns that it names. */
+    private boolean computes(Expression value, Set<Span> seen) throws SQLException {
+        for (Syntax node : seen.add(value.span()) ? value.insideOut(any -> true) : List.<Syntax>of()) {
+            if ((node instanceof Binary operation && operation.isArithmetic())
+                    || (node instanceof Call call && call.function().equals("SUM"))) {
+                return true;
+            }
+            Optional<Names.Column> column = node instanceof Reference name ? names.resolve(name) : Optional.empty();
+            for (Names.Origin origin : column.map(Names.Column::origins).orElse(List.of())) {
+                if (origin instanceof Names.Selected selected && computes(selected.value(), seen)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private void arithmetic(Binary operation) throws SQLException {
@@ -507,6 +548,9 @@ final class Expressions {
         String function = call.function();
         if (tree.source(call.nameSpan()).contains(".")) {
             out.replace(call.nameSpan(), function.toLowerCase(Locale.ROOT));
+        }
+        if (function.equals("NULLIF") && call.arguments().size() == 2) {
+            compare(call.arguments(), function);
         }
         unify(call.choices());
         if (function.equals("COALESCE") && call.arguments().size() == 1) {

@@ -10,7 +10,7 @@ public record Fragment(String sql, Traits traits) {
      * What is within an expression.
      *
      * @param isVolatile whether each evaluation may give another value, as with {@code random()}
-     * @param isPinned whether it can't move into a subquery: it has an aggregate, or is part of a definition
+     * @param isPinned whether it can't move into a subquery: it has an aggregate, is part of a definition, or lacks an anchor that it needs
      * @param anchor a column of its row, or "". SQLite evaluates a subquery that has none only once for all rows
      */
     public record Traits(boolean isVolatile, boolean hasQuery, boolean isPinned, String anchor) {

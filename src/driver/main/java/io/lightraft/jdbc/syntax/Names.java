@@ -442,19 +442,26 @@ public final class Names {
         }
     }
 
-    /** Returns the SQL for any column of the rows for which a call is evaluated. Empty if it is evaluated only once. */
+    /**
+     * Returns the SQL for any column of the rows for which a call is evaluated: "" if it is evaluated only once, and
+     * empty if no column of them has a name.
+     */
     Optional<String> anyColumnAt(Call call) throws SQLException {
         for (Scope scope = scopes.get(call); scope != null; scope = scope.outer) {
             for (Relation relation : scope.relations) {
+                // RETURNING doesn't know the alias of its table.
+                boolean isPlain = relation.alias.isEmpty() || scope.relations.size() == 1;
                 for (Column column : columns(relation.source)) {
                     if (hasOwnName(column)) {
-                        return Optional.of(
-                                (relation.alias.isEmpty() ? "" : quote(relation.alias) + ".") + quote(column.name));
+                        return Optional.of((isPlain ? "" : quote(relation.alias) + ".") + quote(column.name));
                     }
                 }
             }
+            if (!scope.relations.isEmpty()) {
+                return Optional.empty();
+            }
         }
-        return Optional.empty();
+        return Optional.of("");
     }
 
     /** SQLite doesn't name a computed column as {@link #label} does. */

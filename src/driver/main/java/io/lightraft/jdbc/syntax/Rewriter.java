@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -143,7 +144,8 @@ public final class Rewriter {
 
     private Traits ownTraits(Syntax node) throws SQLException {
         if (node instanceof Call call && VOLATILE.contains(call.function())) {
-            return new Traits(true, false, false, names.anyColumnAt(call).orElse(""));
+            Optional<String> anchor = names.anyColumnAt(call);
+            return new Traits(true, false, anchor.isEmpty(), anchor.orElse(""));
         }
         if (node instanceof Reference reference) {
             if (names.mayBeAlias(reference)) {

@@ -61,6 +61,9 @@ final class ValueSources {
     /** By constant, the text for which a {@code nullif} around it gives NULL. */
     private final Map<Source, String> dropped = new HashMap<>();
 
+    /** What a {@code nullif} both compares and passes on. */
+    private final Set<Source> comparedToo = new HashSet<>();
+
     /** Null until it is needed. */
     private @Nullable Set<Source> shared;
 
@@ -151,10 +154,13 @@ final class ValueSources {
         List<Expression> choices = call.choices();
         if (!choices.isEmpty()) {
             Set<Source> sources = ofAny(choices);
-            if (call.function().equals("NULLIF") && arguments.get(arguments.size() - 1) instanceof Literal text) {
-                sources.stream()
-                        .filter(Constant.class::isInstance)
-                        .forEach(source -> dropped.put(source, text.value()));
+            Expression other = arguments.get(arguments.size() - 1);
+            for (Source source : call.function().equals("NULLIF") ? sources : Set.<Source>of()) {
+                if (other instanceof Literal text) {
+                    dropped.put(source, text.value());
+                } else if (!isConstant(other)) {
+                    comparedToo.add(source);
+                }
             }
             return sources;
         }
@@ -258,12 +264,12 @@ final class ValueSources {
         return Optional.ofNullable(dropped.get(constant));
     }
 
-    /** Whether a constant is in a column of a subquery that is used more than once, maybe for different types. */
+    /** Whether a constant has several uses, maybe for different types, as in a column of a subquery. */
     boolean isShared(Constant constant) throws SQLException {
         if (shared == null) {
             shared = sharedSources();
         }
-        return shared.contains(constant);
+        return shared.contains(constant) || comparedToo.contains(constant);
     }
 
     private Set<Source> sharedSources() throws SQLException {

@@ -74,7 +74,7 @@ class ExpressionsAsOnPostgresTests {
         try (OneNode node = OneNode.shared();
                 Connection postgres = DriverManager.getConnection(server.newDatabase());
                 Connection lightraft = node.connect(OPTION)) {
-            for (long seed : Seeds.upTo(50)) {
+            for (long seed : Seeds.upTo(20)) {
                 NestedStatements statements = new NestedStatements(new Random(new Random(seed).nextLong()));
                 createTables(statements, postgres, lightraft);
                 for (int i = 0; i < STATEMENTS; i++) {

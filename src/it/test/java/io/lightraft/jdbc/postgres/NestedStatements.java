@@ -35,6 +35,9 @@ final class NestedStatements {
             forms("({I} < {I});({M} = {M});({M} + 0.1 >= {M});({D} >= {T});({T} = {D});({T} > {T});({T} = {T})"
                     + ";({D} BETWEEN {D} AND {T});({T} BETWEEN {D} AND {T});({D} IN ({D}, '2026-3-2'))"
                     + ";({T} IN ({D}, '2026-03-02'));({T} <= '2026-03-02');({S} LIKE 'A%');({S} NOT LIKE {S})"
+                    + ";CASE {T} WHEN {D} THEN true WHEN {T} THEN false END;(nullif({T}, {D}) IS NULL)"
+                    + ";({D} IN (SELECT at - interval '12 hours' FROM b));({T} IN (SELECT due + 1 FROM b))"
+                    + ";({T} IN (SELECT at + interval '1 day' FROM b))"
                     + ";({B} AND {B});({B} OR NOT {B});({I} = {I} IS NULL);({D} IS DISTINCT FROM {T});({B} = 't')"));
 
     private static final List<String> FOR_ANY_TYPE =
