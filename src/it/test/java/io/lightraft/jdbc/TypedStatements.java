@@ -22,6 +22,7 @@ final class TypedStatements {
     /** Where a result may be SQLite's instead of PostgreSQL's, with the words in which the manual says so. */
     enum Limit {
         FLOATING_POINT("Arithmetic in a native query stays floating point"),
+        SAME_COLUMN("between rows of one column"),
         CAST("SQLite turns them into a number");
 
         final String manual;
@@ -131,7 +132,9 @@ final class TypedStatements {
     }
 
     private Generated exact(String sql) {
-        return finish(sql, Optional.empty());
+        boolean meetsItself = sql.contains("(SELECT made FROM b AS c")
+                && (sql.contains("b.made") || sql.contains("(SELECT made FROM b WHERE"));
+        return finish(sql, meetsItself ? Optional.of(Limit.SAME_COLUMN) : Optional.empty());
     }
 
     private String condition(String left, String right) {
