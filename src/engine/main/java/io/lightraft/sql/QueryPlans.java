@@ -41,7 +41,7 @@ public final class QueryPlans {
      * own names are up to the application.
      */
     private static final Set<String> BOOKKEEPING_COLUMNS =
-            Set.of("installed_rank", "orderexecuted", "lockgranted", "next_val");
+            Set.of("installed_rank", "migration_lock", "orderexecuted", "lockgranted", "next_val");
 
     private final Reads reads;
     private final StatementAnalyzer analyzer;

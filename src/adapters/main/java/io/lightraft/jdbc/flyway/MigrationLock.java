@@ -99,10 +99,10 @@ final class MigrationLock {
     private void lockRow(Connection second) throws SQLException {
         second.setAutoCommit(false);
         if (!exists(second, table)) {
-            run(second, "CREATE TABLE IF NOT EXISTS " + quote(table) + " AS SELECT 1 AS id");
+            run(second, "CREATE TABLE IF NOT EXISTS " + quote(table) + " AS SELECT 1 AS migration_lock");
             second.commit();
         }
-        run(second, "SELECT id FROM " + quote(table) + " FOR UPDATE");
+        run(second, "SELECT migration_lock FROM " + quote(table) + " FOR UPDATE");
     }
 
     /** Returns false for a user who may only read, and so can't migrate. Each attempt waits as long as a statement may. */
