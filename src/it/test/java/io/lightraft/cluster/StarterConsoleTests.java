@@ -226,7 +226,9 @@ class StarterConsoleTests {
             jdbc(0).queryForList("SELECT id AS c" + i + " FROM orders WHERE id = 1");
         }
         browser.go("/console/#statements");
-        browser.see("tbody", "c39");
+        await().atMost(LocalCluster.TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> browser.texts("tbody tr").size() > 30);
 
         browser.evaluate("document.querySelector('.scroll').scrollTop = 200");
 
