@@ -89,9 +89,12 @@ final class Types {
         for (Names.Origin origin : column.origins()) {
             if (origin instanceof Names.Stored stored) {
                 all.add(columns.typeOf(stored));
-            } else if (origin instanceof Names.Selected selected
-                    && !selected.value().isLiteral(Literal.Kind.NULL)) {
-                all.add(typed(selected.value()));
+            } else if (origin instanceof Names.Selected selected) {
+                if (!selected.value().isLiteral(Literal.Kind.NULL)) {
+                    all.add(typed(selected.value()));
+                }
+            } else {
+                throw new IllegalStateException("unexpected origin of a column: " + origin);
             }
         }
         return widest(all);
@@ -169,12 +172,14 @@ final class Types {
             return operation.isArithmetic() ? ofArithmetic(operation) : Typed.of(ofOperator(operation));
         } else if (value instanceof Unary unary) {
             return "+-~".contains(unary.operator()) ? typed(unary.operand()) : Typed.of(DataType.BOOLEAN);
-        } else if (value instanceof Collate collate && collate.value().isPresent()) {
-            return typed(collate.value().get());
+        } else if (value instanceof Collate collate) {
+            return collate.value().isPresent() ? typed(collate.value().get()) : UNKNOWN;
+        } else if (value instanceof Like || value instanceof Between || value instanceof In) {
+            return Typed.of(DataType.BOOLEAN);
+        } else if (value instanceof Expression.Row || value instanceof Expression.Star) {
+            return UNKNOWN;
         }
-        return value instanceof Like || value instanceof Between || value instanceof In
-                ? Typed.of(DataType.BOOLEAN)
-                : UNKNOWN;
+        throw new IllegalStateException("unexpected kind of expression: " + value.getClass());
     }
 
     /** A number with an exponent has no type. Hibernate's dialect computes with those by SQLite's rules. */
