@@ -388,6 +388,7 @@ class IndexBuildsTests {
         "BEGIN; SELECT 1; %s; SELECT 2; COMMIT, true",
         "BEGIN ISOLATION LEVEL READ COMMITTED; UPDATE t SET b = 1 WHERE id = 1; SELECT 1; %s; COMMIT, false"
     })
+    @Tag("thorough")
     void ifNotExistsWaitsUntilTheBuildHasEnded(String script, boolean buildSucceeds) {
         beginUniqueIndex();
         int before = node.readIndexes;

@@ -120,6 +120,7 @@ class BootStarterTests {
         }
     }
 
+    @Tag("thorough")
     @Test
     void startsANodeBesideAnotherDatabaseOnRequest() {
         for (ApplicationContextRunner both : List.of(

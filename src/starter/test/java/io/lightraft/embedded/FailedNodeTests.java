@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ class FailedNodeTests {
     @TempDir
     Path directory;
 
+    @Tag("thorough")
     @Test
     void theApplicationGoesOnAndIsTold() {
         Path data = directory.resolve("data");

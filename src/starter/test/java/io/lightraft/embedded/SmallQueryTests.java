@@ -236,6 +236,7 @@ class SmallQueryTests {
     }
 
     /** A query runs on a thread of the node the first time after a change of the schema, and mostly on this one later. */
+    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void repeatedQueriesAnswerAsPlainSqliteDoes(long seed) throws SQLException {

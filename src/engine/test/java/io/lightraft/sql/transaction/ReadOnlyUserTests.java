@@ -79,6 +79,7 @@ class ReadOnlyUserTests {
         return reader;
     }
 
+    @Tag("thorough")
     @Test
     void noSequenceOfStatementsAsksForALock() {
         int before = leader.log.lockRequests();

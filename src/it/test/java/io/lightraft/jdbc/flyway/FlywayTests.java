@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("thorough")
 class FlywayTests {
 
     @Test
@@ -152,7 +153,6 @@ class FlywayTests {
                 "?compatibility=postgresql&isolation=serializable",
                 "?begin=immediate"
             })
-    @Tag("thorough")
     void instancesThatStartTogetherRunEachMigrationOnce(String properties, @TempDir Path scripts) throws Exception {
         Files.writeString(scripts.resolve("V1__table.sql"), "CREATE TABLE a(n);");
         for (int version = 2; version <= 9; version++) {
