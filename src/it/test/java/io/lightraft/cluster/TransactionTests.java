@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Interactive transactions, typed into nc sessions on different nodes. */
 @LongRunning
+@Tag("thorough")
 class TransactionTests {
 
     private static final Duration IDLE = Duration.ofMillis(6_000);
@@ -292,7 +293,6 @@ class TransactionTests {
         assertThat(values(b)).isEqualTo("1,1");
     }
 
-    @Tag("thorough")
     @Test
     void anErrorIsUndoneByRollingBackToAnEarlierSavepoint() throws Exception {
         a.ask(".bail auto");
@@ -318,7 +318,6 @@ class TransactionTests {
         assertThat(cells(a.ask("SELECT count(*) FROM child"))).isEqualTo("0");
     }
 
-    @Tag("thorough")
     @Test
     void writersWaitInLineAndFailAsBusyAtTheirDeadline() throws Exception {
         a.ask("BEGIN IMMEDIATE");
@@ -371,7 +370,6 @@ class TransactionTests {
         assertThat(values(b)).isEqualTo("11,20");
     }
 
-    @Tag("thorough")
     @Test
     void aTransactionWhoseLeaderStopsIsRolledBackAndSaysSo() throws Exception {
         a.ask("BEGIN");
@@ -389,7 +387,6 @@ class TransactionTests {
     }
 
     @Test
-    @Tag("thorough")
     void transfersOverAllNodesNeverChangeTheTotalThoughLeadersStop() throws Exception {
         long seed = Seeds.fresh();
         var threads = Executors.newFixedThreadPool(3);

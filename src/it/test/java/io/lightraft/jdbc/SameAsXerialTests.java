@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Makes the same calls on xerial's SQLite driver and on this one, and compares the values. Differences are listed. */
 @ParameterizedClass
 @ValueSource(strings = {"auto", "http"})
+@Tag("thorough")
 class SameAsXerialTests {
 
     @Parameter
@@ -125,7 +126,6 @@ class SameAsXerialTests {
         }
     }
 
-    @Tag("thorough")
     @Test
     void valuesAreReadTheSameWay() throws Exception {
         Map<String, Read> reads = new LinkedHashMap<>();

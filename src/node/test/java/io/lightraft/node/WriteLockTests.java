@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a transaction uses the leader's write lock, with whole replicas. */
+@Tag("thorough")
 class WriteLockTests {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -137,7 +138,6 @@ class WriteLockTests {
         assertThat(old.state).containsExactly("newer");
     }
 
-    @Tag("thorough")
     @Test
     void aLeaderThatIsElectedAgainCommitsWhatItAppendedAlone() throws Exception {
         ThreadedCluster.Node old = cluster.leader();

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ClassPathResource;
 
 /** Who can reach the console and {@code /admin} of an application. */
+@Tag("thorough")
 class ConsoleAccessTests {
 
     private static final int ANY_PORT = 0;
@@ -67,7 +68,6 @@ class ConsoleAccessTests {
         }
     }
 
-    @Tag("thorough")
     @Test
     void withAPasswordTheyNeedTheNodesLoginAlsoAfterARestart() throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "correct horse");
@@ -109,7 +109,6 @@ class ConsoleAccessTests {
         }
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({
         "db.example, lightraft.http.allowed-hosts, db.example",

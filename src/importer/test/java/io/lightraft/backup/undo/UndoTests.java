@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests finding statements in the backup, and undoing them on a live node. */
 @LongRunning
+@Tag("thorough")
 class UndoTests {
 
     private static final String SCHEMA = "SELECT type, name, sql FROM sqlite_schema ORDER BY name";
@@ -49,7 +50,6 @@ class UndoTests {
                 "INSERT INTO purchase VALUES(10, 1), (20, 2), (30, 3)");
     }
 
-    @Tag("thorough")
     @Test
     void restoresCascadesAndSkipsReusedKeysWithTheirChildren() throws IOException {
         createShop();
@@ -348,7 +348,6 @@ class UndoTests {
         assertThat(db.rows("SELECT id FROM purchase")).isEqualTo("10 20 30 60");
     }
 
-    @Tag("thorough")
     @Test
     void findsAndUndoesHeavyAndLongWrites() throws IOException {
         db.run("CREATE TABLE t(id INTEGER PRIMARY KEY, v)", NUMBERS + "INSERT INTO t SELECT i, i FROM n");

@@ -14,11 +14,13 @@ import java.time.Instant;
 import java.util.UUID;
 import org.hibernate.annotations.ColumnDefault;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A column with a computed default can be added to a table that has rows. */
+@Tag("thorough")
 class AddedColumnsTests {
 
     @Entity(name = "Note")

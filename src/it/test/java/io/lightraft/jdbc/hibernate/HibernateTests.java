@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests Hibernate without Spring Boot, and with no setting but the URL. */
 @Timeout(120)
+@Tag("thorough")
 class HibernateTests {
 
     @Entity(name = "Item")
@@ -144,7 +145,6 @@ class HibernateTests {
     }
 
     /** The generator fetches ids in a nested transaction, inside a Java lock that the other writers wait for. */
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(strings = {"auto", "concurrent"})
     void theDefaultIdGeneratorWorksAfterAWriteInManyThreads(String begin) throws Exception {

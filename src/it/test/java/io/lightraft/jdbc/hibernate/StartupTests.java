@@ -21,12 +21,14 @@ import java.util.UUID;
 import org.hibernate.SessionFactory;
 import org.hibernate.annotations.ColumnDefault;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What would lose data, or leave the application without a table, fails its start. */
+@Tag("thorough")
 class StartupTests {
 
     @Entity(name = "Live")

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hibernate, JDBC and SQL agree on a UUID, in new databases and in those that hold 16 bytes. */
+@Tag("thorough")
 class UuidTests {
 
     @Entity(name = "Account")
@@ -105,7 +106,6 @@ class UuidTests {
         }
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({"uuid, text", "text, text", "char(36), text", "varchar(36), text", "blob, blob", "binary(16), blob"})
     void anEmptyColumnGoesByItsTypeAndNewTablesFollow(String type, String form) throws SQLException {

@@ -21,6 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Two connections use one sequence. They share a thread, so one that waited for the other would time out. */
+@Tag("thorough")
 class ConcurrentSequenceTests {
 
     private static final String OPTIONS = "?compatibility=postgresql&socketTimeout=10s";
@@ -101,7 +102,6 @@ class ConcurrentSequenceTests {
                 .containsExactly("1default", "2drawn", "3other", "4default again");
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -122,7 +122,6 @@ class ConcurrentSequenceTests {
     }
 
     @Test
-    @Tag("thorough")
     void soItDoesAfterAWaitIfItHasLockedTheSequencesTable() throws SQLException {
         first.setAutoCommit(false);
         on(first).execute("SELECT * FROM a FOR UPDATE");
@@ -167,7 +166,6 @@ class ConcurrentSequenceTests {
         assertThat(value(second, "currval('a')")).isEqualTo(2);
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -245,7 +243,6 @@ class ConcurrentSequenceTests {
     }
 
     /** Under READ COMMITTED most values are drawn outside the transaction, and in a serializable one none is. */
-    @Tag("thorough")
     @ParameterizedTest
     @MethodSource("seeds")
     void bothWaysOfDrawingCountAlike(long seed) throws SQLException {

@@ -31,12 +31,14 @@ import java.util.stream.Stream;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the commands {@code backup} and {@code load} of {@code java -jar lightraft.jar}. */
+@Tag("thorough")
 class RemoteCommandsTests extends HttpApiTestBase {
 
     @TempDir
