@@ -63,11 +63,12 @@ public final class Raft {
         }
     }
 
-    /** Whether the message is a response from a node that is not a member. */
+    /** Whether the message is a response from a node that is not a member, and that an election doesn't need. */
     boolean isResponseOfNonMember(Message message) {
+        boolean isVote =
+                message instanceof Message.RequestVoteResponse || message instanceof Message.RequestPreVoteResponse;
         boolean answer = message instanceof Message.AppendEntriesResponse
-                || message instanceof Message.RequestVoteResponse
-                || message instanceof Message.RequestPreVoteResponse
+                || (isVote && !state.elections.asksForVoteOf(message.from()))
                 || message instanceof Message.HeartbeatResponse
                 || message instanceof Message.ReadIndexResponse;
         return answer && state.tracker.progress(message.from()) == null;

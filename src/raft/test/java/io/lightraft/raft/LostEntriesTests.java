@@ -156,12 +156,15 @@ class LostEntriesTests {
         assertThat(cluster.applied()).containsOnly(List.of("written"));
     }
 
-    @Test
-    void theClusterGoesOnIfTheNewVoterLacksTheEntryToo() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theClusterGoesOnIfTheNewVoterLacksTheEntryToo(boolean wasLearner) {
         TestCluster cluster = TestCluster.of(2);
         cluster.elect(1);
         cluster.add(3, cluster.raft(1).confState());
-        cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_LEARNER, 3));
+        if (wasLearner) {
+            cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_LEARNER, 3));
+        }
         cluster.tickAll(3);
         cluster.isolate(2L);
         cluster.raft(1).proposeConfChange(ConfChange.of(Kind.ADD_VOTER, 3));

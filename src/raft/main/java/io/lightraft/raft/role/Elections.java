@@ -111,6 +111,10 @@ public final class Elections {
                 : state.tracker.voters().ids();
     }
 
+    public boolean asksForVoteOf(long node) {
+        return askedForVotes().contains(node);
+    }
+
     /** Starts an election. The node's own vote is sent like any other, so it counts only once it is on disk. */
     void election(boolean transfer, String reason) {
         state.becomeCandidate(reason);
