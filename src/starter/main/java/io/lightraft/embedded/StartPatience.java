@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Decides how long a start waits for its node. The timeout begins anew while the node catches up, as an instance that gave
+ * Decides how long a start waits for its node. The timeout restarts while the node catches up, as an instance that gave
  * up would only have more to catch up with at its next start.
  */
 final class StartPatience {
@@ -34,7 +34,7 @@ final class StartPatience {
 
     /**
      * Notes the status of a node that is not ready, and returns whether it is catching up. One that has a leader counts
-     * even if its index stands still: that lasts minutes during a migration, or while the leader copies its database.
+     * even if its index doesn't move: that lasts minutes during a migration, or while the leader copies its database.
      */
     boolean observe(ReplicaStatus status) {
         boolean isCatchingUp = status.lastApplied() > appliedIndex

@@ -238,7 +238,8 @@ final class Types {
                     && (right.type.is(Kind.DATE) || operation.right().isLiteral(Literal.Kind.TEXT));
             boolean hasTime =
                     Stream.of(left, right).anyMatch(side -> side.type.is(Kind.TIMESTAMP, Kind.TIME, Kind.INTERVAL));
-            return Typed.of(countsDays ? DataType.INTEGER : hasTime ? DataType.TIMESTAMP : DataType.DATE);
+            DataType shifted = hasTime ? DataType.TIMESTAMP : DataType.DATE;
+            return Typed.of(countsDays ? DataType.INTEGER : shifted);
         } else if (left.type.is(Kind.INTERVAL) || right.type.is(Kind.INTERVAL)) {
             return Typed.of(DataType.INTERVAL);
         }
