@@ -59,7 +59,8 @@ final class Indexes {
         String index =
                 given.isEmpty() ? ObjectNames.unused(name, String.join("_", columns), "idx", schema::has) : given;
         String create = isUnique ? "CREATE UNIQUE INDEX " : "CREATE INDEX ";
-        String definition = (ifMissing ? "IF NOT EXISTS " : "") + quote(index) + (isConstraint ? "" : NO_CONSTRAINT)
+        String marked = quote(index) + (isConstraint ? "" : NO_CONSTRAINT);
+        String definition = (ifMissing ? "IF NOT EXISTS " : "") + marked
                 + " ON " + quote(name) + " (" + String.join(", ", terms) + ")"
                 + (condition.isEmpty() ? "" : " WHERE " + condition);
         if (!concurrently || !tryToRun(create + "CONCURRENTLY " + definition)) {

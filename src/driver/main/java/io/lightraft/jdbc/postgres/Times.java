@@ -88,7 +88,8 @@ final class Times {
         if (!moment.type().is(Kind.DATE, Kind.TIMESTAMP) || (hasBoth && !factor.isRepeatable())) {
             return Optional.empty();
         }
-        String shifts = factor.isRepeatable() ? months + ", " + seconds : interval.months != 0 ? months : seconds;
+        String onlyShift = interval.months != 0 ? months : seconds;
+        String shifts = factor.isRepeatable() ? months + ", " + seconds : onlyShift;
         Fragment time = moment.fragment();
         if (time.needsName()) { // the factor moves into the subquery too
             time = new Fragment(time.sql(), time.traits().and(factor.traits()));
