@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Golden files with the bytes of each format, as they were when the format got its version number. They are in {@code
@@ -29,10 +30,13 @@ public final class Golden {
         });
     }
 
+    /** Reads a file, and unpacks it if its name ends in {@code .gz}. */
     public static Golden of(String file) {
         try (InputStream in = Golden.class.getResourceAsStream("/formats/" + file)) {
             assertThat(in).as("src/testing/test/resources/formats/%s", file).isNotNull();
-            return new Golden(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            try (InputStream text = file.endsWith(".gz") ? new GZIPInputStream(in) : in) {
+                return new Golden(file, new String(text.readAllBytes(), StandardCharsets.UTF_8));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
