@@ -11,6 +11,7 @@ import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Creates and renames indexes. What only makes PostgreSQL faster is left out. */
 final class Indexes {
@@ -18,12 +19,21 @@ final class Indexes {
     /** Tells it from an index that stands for a unique constraint, as those of Hibernate, Liquibase and imports do. */
     private static final String NO_CONSTRAINT = " /* no constraint */";
 
+    /** How the baselines of earlier releases spell every unique index, also one that was a constraint in the source. */
+    private static final Pattern IN_OLD_BASELINE =
+            Pattern.compile("(?m)^CREATE UNIQUE INDEX \"[^\"]+\" ON \"[^\"]+\"\\(\"");
+
     private final Tables tables;
     private final Schema schema;
 
     Indexes(Tables tables) {
         this.tables = tables;
         schema = tables.schema;
+    }
+
+    static boolean standsForConstraint(String createIndex) {
+        return createIndex.contains(Compatibility.UNIQUE_CONSTRAINT)
+                || IN_OLD_BASELINE.matcher(createIndex).find();
     }
 
     /** @param words what follows CREATE INDEX */

@@ -15,10 +15,11 @@ import java.util.regex.Pattern;
 /** What a connection has chosen with SET. A setting works, is listed as ignored in the manual, or is refused. */
 public final class SessionVariables {
 
-    private static final Pattern IGNORED = Pattern.compile("client_(encoding|min_messages|connection_check_interval)|"
-            + "(idle_(in_transaction_)?session|transaction|deadlock|default_lock)_timeout|check_function_bodies|xmloption|"
-            + "row_security|default_(tablespace|table_access_method|with_oids)|(maintenance_)?work_mem|"
-            + "application_name|mode");
+    /** These steer only PostgreSQL's planner, resources and messages, or what Lightraft lacks. The last is H2's. */
+    private static final Pattern IGNORED =
+            Pattern.compile("(client|enable|log|max_parallel)_\\w+|\\w+_(timeout|mem|cost)|"
+                    + "application_name|check_function_bodies|default_(tablespace|table_access_method|with_oids)|"
+                    + "escape_string_warning|jit|row_security|synchronous_commit|temp_buffers|xmloption|mode");
 
     private static final Pattern DURATION = Pattern.compile("(\\d+\\.?\\d*) *(|us|ms|s|min|h|d)");
     private static final Map<String, Double> MILLIS_PER_UNIT =
@@ -102,6 +103,9 @@ public final class SessionVariables {
                 words.accept("SET SESSION", "SET", "RESET");
             }
             String name = words.accept("TIME ZONE") ? "timezone" : words.word();
+            if (words.sees(".")) { // an extension's or the program's own, which no function here reads
+                return;
+            }
             words.accept("TO", "=");
             words.accept("DEFAULT");
             change = change(name.toLowerCase(Locale.ROOT), words, sql);
@@ -132,8 +136,7 @@ public final class SessionVariables {
                 return old -> new Values(old.path, old.lockMillis, millis);
             }
             case "timezone" -> {
-                if (!value.isAtEnd()
-                        && !(value.sees("'UTC'", "UTC") && zone.normalized().equals(ZoneOffset.UTC))) {
+                if (!value.isAtEnd() && !isOwnZone(value.word())) {
                     throw new Refusal(sql, "Give the zone in the URL, as in zone=Europe/Berlin.");
                 }
             }
@@ -147,6 +150,11 @@ public final class SessionVariables {
             }
         }
         return UnaryOperator.identity();
+    }
+
+    private boolean isOwnZone(String name) {
+        return name.equalsIgnoreCase(zone.getId())
+                || (name.matches("(?i)(Etc/)?(UTC|GMT)") && zone.normalized().equals(ZoneOffset.UTC));
     }
 
     private static long millis(Cursor value) throws SQLException {

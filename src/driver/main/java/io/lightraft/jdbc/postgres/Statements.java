@@ -103,7 +103,7 @@ final class Statements {
         } else if (words.sees("INDEX", "UNIQUE INDEX")) {
             boolean isUnique = words.accept("UNIQUE");
             words.expect("INDEX");
-            new Indexes(tables).create(words, isUnique, sql.contains(Compatibility.UNIQUE_CONSTRAINT));
+            new Indexes(tables).create(words, isUnique, Indexes.standsForConstraint(sql));
         } else if (words.accept("SEQUENCE")) {
             boolean ifMissing = words.accept("IF NOT EXISTS");
             Name name = words.qualifiedName();

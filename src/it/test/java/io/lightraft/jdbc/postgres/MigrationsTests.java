@@ -189,6 +189,44 @@ class MigrationsTests {
                 .hasMessageContaining("no schemas");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"DROP CONSTRAINT t_key", "DROP CONSTRAINT IF EXISTS t_key"})
+    void theIndexOfAnEarlierReleasesBaselineIsDroppedAsAConstraint(String action) {
+        db.execute("""
+                CREATE TABLE "t"("a" TEXT, "b" TEXT);
+                CREATE UNIQUE INDEX "t_key" ON "t"("a", "b")""");
+
+        db.execute("ALTER TABLE t " + action);
+
+        assertThat(db.update("INSERT INTO t VALUES(1, 1), (1, 1)")).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET tcp_user_timeout = 0",
+                "SET client_min_messages TO warning",
+                "SET LOCAL enable_seqscan = off",
+                "SET synchronous_commit = off",
+                "SET shop.tenant = '7'",
+                "SET TIME ZONE 'Etc/UTC'"
+            })
+    void aSettingThatChangesNoResultIsIgnored(String sql) {
+        assertThat(db.update(sql)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SET session_replication_role = replica",
+                "SET datestyle = 'ISO, DMY'",
+                "SET standard_conforming_strings = off",
+                "SET TIME ZONE 'Europe/Vienna'"
+            })
+    void aSettingThatChangesResultsIsRefused(String sql) {
+        assertFails(sql, "HYC00");
+    }
+
     @Test
     void setvalTakesAParameter() {
         db.execute("CREATE SEQUENCE s");
