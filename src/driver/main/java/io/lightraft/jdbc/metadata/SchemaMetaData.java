@@ -1,7 +1,6 @@
 package io.lightraft.jdbc.metadata;
 
 import io.lightraft.jdbc.base.SelfWrapper;
-import io.lightraft.jdbc.text.CreateTable;
 import io.lightraft.jdbc.value.DeclaredType;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -216,22 +215,12 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
         List<@Nullable Object[]> rows = new ArrayList<>();
         String table = "";
         long position = 0;
-        Optional<CreateTable> definition = Optional.empty();
         for (@Nullable Object[] row : queryColumns(pattern(tablePattern), pattern(columnPattern))) {
             TableColumn column = TableColumn.of(row);
             position = table.equals(column.table()) ? position + 1 : 1;
             table = column.table();
-            if (position == 1) {
-                definition = Optional.ofNullable(column.createTable())
-                        .filter(sql -> sql.contains(" fits "))
-                        .map(CreateTable::parse);
-            }
             if (column.matchesPattern()) {
-                String type = definition // which knows of a VARCHAR that was widened
-                        .flatMap(parsed -> parsed.findColumn(column.name()))
-                        .map(CreateTable.Column::type)
-                        .orElse(column.type());
-                rows.add(describe(column, DeclaredType.of(type), position));
+                rows.add(describe(column, position));
             }
         }
         return schema.result(
@@ -267,7 +256,8 @@ public final class SchemaMetaData extends EmptyAnswers implements SelfWrapper {
         }
     }
 
-    private static @Nullable Object[] describe(TableColumn column, DeclaredType type, long position) {
+    private static @Nullable Object[] describe(TableColumn column, long position) {
+        DeclaredType type = DeclaredType.of(column.type());
         boolean autoIncrement = column.inPrimaryKey() && new KeyNames(column.createTable()).hasAutoIncrement();
         long nullable = column.notNull() ? columnNoNulls : columnNullable;
         return new @Nullable Object[] {

@@ -376,10 +376,16 @@ final class AlterTable {
     }
 
     private void setDefault(Column column, String value) throws SQLException {
+        boolean wasGenerated =
+                edit().table.isRowid(column) || Sequences.of(column).isPresent();
         edit().stopGenerating(column);
         edit().setDefault(column, DataType.of(column.type()), value);
-        completeKey(column);
-        change().byCopy();
+        if (wasGenerated || Sequences.of(column).isPresent()) {
+            completeKey(column);
+            change().byCopy();
+        } else {
+            change().inPlaceIfPossible(column, "SET DEFAULT " + column.defaultValue());
+        }
     }
 
     private void changeType(String columnName, Cursor action) throws SQLException {

@@ -171,17 +171,14 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
         return DeclaredType.of(declared);
     }
 
-    /** Whether this is a VARCHAR or TEXT that takes all values of a VARCHAR. Hibernate reads a VARCHAR(1) as a char. */
+    /** Whether it takes all values of another type as they are: a longer text, or a decimal with more digits. */
     boolean widens(DataType old) {
-        boolean isLonger = size().name().equals("VARCHAR")
-                && collation.isEmpty()
-                && (size().precision() == 0 || size().precision() >= old.size().precision());
-        return old.size().name().equals("VARCHAR") && old.size().precision() > 1 && (isLonger || equals(TEXT));
-    }
-
-    /** Returns a CHECK that only names this type, for one without limits. */
-    String mark(String column) {
-        return limited(declared, value -> value + " IS " + value).check(column).orElseThrow();
+        boolean isAlike = is(Kind.TEXT) ? old.size().name().equals("VARCHAR") : is(Kind.DECIMAL);
+        boolean isUnlimited = is(Kind.TEXT) && limit.isEmpty();
+        boolean isLonger = old.size().precision() > 0
+                && size().precision() >= old.size().precision()
+                && size().scale() == old.size().scale();
+        return kind == old.kind && isAlike && collation.isEmpty() && (isUnlimited || isLonger);
     }
 
     /** Returns the CHECK that keeps a column within this type, if it needs one. */

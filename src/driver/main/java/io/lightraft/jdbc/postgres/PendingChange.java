@@ -17,9 +17,13 @@ import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.sql.SQLSyntaxErrorException;
 
 /** What the actions of an ALTER TABLE have asked for. SQLite's own ALTERs do it if they can do all of it, or else one rebuild. */
 final class PendingChange {
+
+    /** @param mayNeedCopy whether a node may refuse it for these rows, or lack it before version 9 of the rules */
+    private record Step(String action, boolean mayNeedCopy) {}
 
     final CreateTable before;
     final TableEdit edit;
@@ -27,7 +31,7 @@ final class PendingChange {
     private final Tables tables;
     private final Schema schema;
     private final String name;
-    private final List<String> steps = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
     private final List<String> releasedSequences = new ArrayList<>();
     private final List<String> convertedColumns = new ArrayList<>();
 
@@ -47,7 +51,12 @@ final class PendingChange {
 
     /** Notes an edit of the definition, and the action of SQLite's that makes it. */
     void inPlace(String action) {
-        steps.add("ALTER TABLE " + quote(name) + " " + action);
+        steps.add(new Step(action, false));
+    }
+
+    /** Notes a column's new default or type, which a node can set unless rows depend on the old one. */
+    void inPlaceIfPossible(Column column, String action) {
+        steps.add(new Step("ALTER COLUMN " + quote(column.name()) + " " + action, true));
     }
 
     /** Notes an edit for which SQLite has no action. */
@@ -72,17 +81,24 @@ final class PendingChange {
     /** Gives a column a type that stores values as its old one does, and so needs only another CHECK. */
     void widen(Column column, DataType type) {
         List<Constraint> old = dropLimits(column);
-        edit.setType(column, type);
-        Constraint limit = Constraint.of(type.check(column.name()).orElseGet(() -> type.mark(column.name())));
-        if (storedWithNameOf(limit) > 0 && old.stream().noneMatch(one -> SqlNames.same(one.name(), limit.name()))) {
-            byCopy(); // a renamed column has kept that name
+        if (!column.type().equals(type.declared())) {
+            inPlaceIfPossible(column, "TYPE " + type.declared());
         }
-        inPlace("ADD " + limit.sql());
+        edit.setType(column, type);
+        for (Constraint limit : limitsOf(column)) {
+            if (storedWithNameOf(limit) > 0 && old.stream().noneMatch(one -> SqlNames.same(one.name(), limit.name()))) {
+                byCopy(); // a renamed column has kept that name
+            }
+            inPlace("ADD " + limit.sql());
+        }
+    }
+
+    private static List<Constraint> limitsOf(Column column) {
+        return column.constraints().stream().filter(Constraint::isTypeLimit).toList();
     }
 
     private List<Constraint> dropLimits(Column column) {
-        List<Constraint> limits =
-                column.constraints().stream().filter(Constraint::isTypeLimit).toList();
+        List<Constraint> limits = limitsOf(column);
         limits.forEach(this::dropped);
         return limits;
     }
@@ -158,10 +174,9 @@ final class PendingChange {
             return;
         }
         UpdateTimes.dropTrigger(schema, name);
+        copies = copies || !tryInPlace();
         if (copies) {
             tables.rebuild(edit);
-        } else {
-            schema.runAll(steps);
         }
         schema.runAll(indexes);
         UpdateTimes.createTrigger(tables, name);
@@ -176,6 +191,21 @@ final class PendingChange {
                 .anyMatch(column -> before.findColumn(column.name()).isEmpty())) {
             tables.dependents.checkViewsOf(name);
         }
+    }
+
+    /** Returns false if a rebuild has to do the rest. */
+    private boolean tryInPlace() throws SQLException {
+        for (Step step : steps) {
+            try {
+                schema.run("ALTER TABLE " + quote(name) + " " + step.action);
+            } catch (SQLSyntaxErrorException e) {
+                if (step.mayNeedCopy) {
+                    return false;
+                }
+                throw e;
+            }
+        }
+        return true;
     }
 
     /** A converted key may have lost the values that other rows refer to. */

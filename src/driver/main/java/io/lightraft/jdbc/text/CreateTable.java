@@ -278,10 +278,7 @@ public final class CreateTable {
         List.copyOf(constraints).stream().filter(Constraint::isTypeLimit).forEach(this::returnToColumn);
     }
 
-    /**
-     * A limit that was replaced without a rebuild stands behind the columns. SQLite can't change a declared type, so it
-     * also names the type of a text that was widened.
-     */
+    /** A limit that was replaced without a rebuild stands behind the columns. */
     private void returnToColumn(Constraint limit) {
         columns.stream()
                 .filter(column -> limit.covers(column.name()))
@@ -289,10 +286,6 @@ public final class CreateTable {
                 .ifPresent(column -> {
                     constraints.remove(limit);
                     column.constraints.add(limit);
-                    String type = limit.name().replaceFirst(".* fits ", "");
-                    if (type.matches("TEXT|VARCHAR.*")) {
-                        column.setType(type);
-                    }
                 });
     }
 

@@ -121,6 +121,8 @@ class MigrationsTests {
                 "TABLE t ADD CHECK (n < 5), ADD m int, ALTER n SET NOT NULL",
                 "TABLE t ALTER s TYPE varchar(9)",
                 "TABLE t ALTER s TYPE text",
+                "TABLE t ALTER s SET DEFAULT 'b', ALTER e DROP DEFAULT",
+                "TABLE t ALTER s TYPE varchar(9), ALTER s SET DEFAULT upper('b')",
                 "TYPE mood ADD VALUE 'sad'"
             })
     void anAlterThatChangesNoRowKeepsTheTable(String change) {
@@ -136,6 +138,17 @@ class MigrationsTests {
                 .containsExactly("t", "later");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"; ALTER TABLE t", ","})
+    void rowsThatAreOlderThanAColumnKeepItsFirstDefault(String separator) {
+        db.execute("CREATE TABLE t(id int); INSERT INTO t VALUES(1)");
+
+        db.execute("ALTER TABLE t ADD n int DEFAULT 1" + separator + " ALTER n SET DEFAULT 2");
+        other.execute("INSERT INTO t(id) VALUES(2)");
+
+        assertThat(column("SELECT n FROM t ORDER BY id")).containsExactly("1", "2");
+    }
+
     @Test
     void aWidenedColumnHasItsNewLengthAlsoAfterARebuild() throws SQLException {
         db.execute("CREATE TABLE t(s varchar(3))");
@@ -146,6 +159,8 @@ class MigrationsTests {
                 assertThat(column.next()).isTrue();
                 assertThat(column.getInt("COLUMN_SIZE")).isEqualTo(5);
             }
+            assertThat(db.queryForRowSet("SELECT s FROM t").getMetaData().getPrecision(1))
+                    .isEqualTo(5);
             db.execute("DELETE FROM t; INSERT INTO t VALUES('12345')");
             assertThatThrownBy(() -> db.execute("INSERT INTO t VALUES('123456')"))
                     .hasMessageContaining("VARCHAR(5)");

@@ -22,6 +22,7 @@ import io.lightraft.sql.guard.OlderRowidCheck;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.TableList;
+import io.lightraft.sql.text.AlterColumn;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.SqlLexer;
 import java.sql.SQLException;
@@ -341,6 +342,13 @@ final class StatementRunner implements AutoCloseable {
 
     private StatementResult change(Statement statement, CachedStatement text, SqlHead head) throws SQLException {
         command.changedSchema = true;
+        Optional<AlterColumn> ofColumn =
+                rules.changesColumnsInPlace() && head.verb().equals("ALTER")
+                        ? AlterColumn.of(statement.sql())
+                        : Optional.empty();
+        if (ofColumn.isPresent()) {
+            return changeColumn(ofColumn.get(), head);
+        }
         boolean byHand = schema.isWrittenByHand(statement.sql(), head);
         if (byHand) {
             writer.execute("PRAGMA writable_schema = 1");
@@ -359,6 +367,18 @@ final class StatementRunner implements AutoCloseable {
         }
         Optional<StatementResult.Failed> violation = schema.finish(statement.sql(), head);
         return violation.isPresent() ? violation.get() : result;
+    }
+
+    /** It may read the whole table, which only a transaction may do without counting its steps. */
+    private StatementResult changeColumn(AlterColumn change, SqlHead head) throws SQLException {
+        if (!command.isTransaction) {
+            return TOO_HEAVY;
+        }
+        try {
+            return new ColumnChanges(writer, counts).run(change, last -> runInstead(last, head));
+        } finally {
+            forgetSchema();
+        }
     }
 
     /** Runs a statement, switching to replacement functions if a text is too long for SQLite's own. */

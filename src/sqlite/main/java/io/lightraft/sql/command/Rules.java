@@ -13,7 +13,7 @@ public record Rules(int version) {
      * The newest rules. Their version is also the newest format of commands and of Lightraft's own tables. They may be
      * extended until a release ships them.
      */
-    public static final Rules NEWEST = new Rules(8);
+    public static final Rules NEWEST = new Rules(9);
 
     /** The rules of a new cluster's commands that come before the first {@link Command.RaiseRules}. */
     public static final Rules UNTIL_NAMED = new Rules(5);
@@ -277,5 +277,10 @@ public record Rules(int version) {
     /** Whether a client's savepoint keeps last_insert_rowid() and changes(), even if a full-text index writes then. */
     public boolean keepsCountsAtSavepoints() {
         return areAtLeast(8);
+    }
+
+    /** Whether ALTER COLUMN can set a default or a type. */
+    public boolean changesColumnsInPlace() {
+        return areAtLeast(9);
     }
 }

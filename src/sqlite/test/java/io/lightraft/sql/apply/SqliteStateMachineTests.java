@@ -755,9 +755,9 @@ class SqliteStateMachineTests {
                 .hasMessageContaining("newer release");
         EntryHeader known = new EntryHeader(1, 0, 0, new UUID(0, 0), 1);
         assertThatThrownBy(() -> Log.apply(
-                        machine, new CommittedEntry(1, 1, known, ByteBuffer.wrap(new byte[] {9, 0, 0}), null)))
+                        machine, new CommittedEntry(1, 1, known, ByteBuffer.wrap(new byte[] {99, 0, 0}), null)))
                 .isInstanceOf(UnappliableEntryException.class)
-                .hasMessageContaining("command format version 9");
+                .hasMessageContaining("command format version 99");
         assertThatThrownBy(() -> Log.apply(machine, new Log(5).entry("SELECT 1")))
                 .isInstanceOf(NodeFault.class);
         assertThat(machine.applied().index()).isZero();

@@ -188,9 +188,9 @@ class CommandCodecTests {
     @Test
     void namesAVersionItDoesNotKnow() {
         byte[] bytes = CommandCodec.encode(Command.Write.EMPTY);
-        bytes[0] = 9;
+        bytes[0] = 99;
         assertThatThrownBy(() -> CommandCodec.decode(ByteBuffer.wrap(bytes)))
-                .hasMessageContaining("version 9")
+                .hasMessageContaining("version 99")
                 .hasMessageContaining("newer release");
     }
 
