@@ -144,7 +144,7 @@ final class ColumnForms {
         return new Argument(given, converted, isDecimalText ? Kind.DECIMAL : target.kindOf(converted));
     }
 
-    private static BoundStatement withComparisons(ParsedSql sql, List<Argument> arguments) {
+    private static BoundStatement withComparisons(ParsedSql sql, List<Argument> arguments) throws SQLException {
         List<@Nullable Object> values = new ArrayList<>(arguments.size());
         boolean plain = true;
         for (Argument argument : arguments) {

@@ -69,8 +69,11 @@ public record Fragment(String sql, Traits traits) {
         return new Fragment(expression.apply("(" + sql + ")"), traits);
     }
 
-    /** Returns a table of one row, whose {@code value_} is this. SQLite never merges it into the query around it. */
+    /**
+     * Returns a table of one row, whose {@code value_} is this. SQLite never merges it into the query around it. The
+     * LIMIT tells that to a node, which would otherwise count a copy for each use, and refuse nested ones as too large.
+     */
     public String asTable() {
-        return "(SELECT " + sql + " AS value_" + (traits.anchor.isEmpty() ? "" : ", " + traits.anchor) + ")";
+        return "(SELECT " + sql + " AS value_" + (traits.anchor.isEmpty() ? "" : ", " + traits.anchor) + " LIMIT 1)";
     }
 }

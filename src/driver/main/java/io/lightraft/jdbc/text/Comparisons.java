@@ -1,9 +1,29 @@
 package io.lightraft.jdbc.text;
 
-import io.lightraft.jdbc.text.Tokens.Range;
+import io.lightraft.jdbc.syntax.Dialect;
+import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Expression.Call;
+import io.lightraft.jdbc.syntax.Expression.Case;
+import io.lightraft.jdbc.syntax.Expression.In;
+import io.lightraft.jdbc.syntax.Expression.Literal;
+import io.lightraft.jdbc.syntax.Expression.Parameter;
+import io.lightraft.jdbc.syntax.Expression.Reference;
+import io.lightraft.jdbc.syntax.Names;
+import io.lightraft.jdbc.syntax.Span;
+import io.lightraft.jdbc.syntax.Syntax;
+import io.lightraft.jdbc.syntax.Syntax.Item;
+import io.lightraft.jdbc.syntax.Syntax.Query;
+import io.lightraft.jdbc.syntax.Syntax.Select;
+import io.lightraft.jdbc.syntax.SyntaxTree;
+import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Rewrites comparisons with values that are sent as text, but have another spelling in the database. Only comparisons
@@ -30,230 +50,194 @@ public final class Comparisons {
         UUID
     }
 
-    static final Set<String> OPERATORS =
-            Set.of("+", "-", "*", "/", "%", "||", "&", "|", "~", "<<", ">>", "->", "->>", ".", "COLLATE");
-    private static final String[] EQUALITY = {"=", "==", "<>", "!="};
-
-    private final Tokens tokens;
-    private final Range value;
-    private final boolean decimal;
-
     /** SQL for the spelling that sorts first, for the one that sorts last, and a list of all. */
-    private final String lowest;
+    private record Spellings(Kind kind, String lowest, String highest, String all) {
 
-    private final String highest;
-    private final String all;
+        static Spellings of(Kind kind, String sql) {
+            return switch (kind) {
+                case PLAIN -> new Spellings(kind, sql, sql, sql);
+                case DECIMAL -> new Spellings(kind, asNumber(sql), asNumber(sql), sql + ", " + asNumber(sql));
+                case WHOLE_SECOND -> ofTime("replace(" + sql + ", '.000', '')", sql);
+                case UUID -> new Spellings(kind, sql, sql, sql + ", unhex(" + sql + ", '-')");
+            };
+        }
 
-    private Comparisons(Tokens tokens, Range value, Kind kind, String lowest, String highest, String all) {
-        this.tokens = tokens;
-        this.value = value;
-        this.decimal = kind == Kind.DECIMAL;
-        this.lowest = lowest;
-        this.highest = highest;
-        this.all = all;
+        static Spellings ofTime(String shortest, String longest) {
+            return new Spellings(Kind.WHOLE_SECOND, shortest, longest, shortest + ", " + longest);
+        }
+    }
+
+    private static final Set<String> CHOOSING = Set.of("COALESCE", "IFNULL", "IIF", "IF");
+
+    private final Edits edits;
+
+    /** The constants that have several spellings. */
+    private final Map<Span, Spellings> spellings;
+
+    private Comparisons(SyntaxTree tree, Map<Span, Spellings> spellings) {
+        this.spellings = spellings;
+        edits = new Edits(tree, new Names(tree, table -> List.of()));
     }
 
     /** Returns the SQL for parameters of these kinds. */
-    public static String rewrite(String sql, List<Kind> parameters) {
-        Tokens tokens = new Tokens(sql);
-        for (int i = 0; i < tokens.size(); i++) {
-            int number = tokens.parameter(i);
-            Kind kind = number == 0 || number > parameters.size() ? Kind.PLAIN : parameters.get(number - 1);
-            rewrite(tokens, new Range(i, i), "?" + number, kind);
-        }
-        if (tokens.isEdited()) {
-            keepLabels(tokens);
-        }
-        return tokens.output();
+    public static String rewrite(String sql, List<Kind> parameters) throws SQLException {
+        return rewrite(sql, value -> {
+            if (!(value instanceof Parameter parameter) || parameter.number() > parameters.size()) {
+                return Optional.empty();
+            }
+            return Optional.of(parameters.get(parameter.number() - 1))
+                    .filter(kind -> kind != Kind.PLAIN)
+                    .map(kind -> Spellings.of(kind, "?" + parameter.number()));
+        });
     }
 
-    /** SQLite labels a computed column with its text, so each that has changed gets an alias. */
-    private static void keepLabels(Tokens tokens) {
-        Operands operands = new Operands(tokens);
-        boolean writes = tokens.is(0, "INSERT", "REPLACE", "UPDATE", "DELETE");
-        for (int at = tokens.size() - 1; at >= 0; at--) { // a subquery comes before the item that has it
-            for (Range item : tokens.is(at, writes ? "RETURNING" : "SELECT", "RETURNING")
-                    ? operands.selected(at)
-                    : List.<Range>of()) {
-                String label = tokens.source(item);
-                if (!operands.hasAlias(item) && !tokens.output(item).equals(label)) {
-                    tokens.wrap(item, output -> output + " AS " + SqlNames.quote(label));
+    /** Returns a statement in which these texts, which are times without a fraction, also equal those with one. */
+    static String rewriteTimes(String sql, Set<String> times) throws SQLException {
+        return rewrite(
+                sql,
+                value -> value instanceof Literal text && times.contains(text.value())
+                        ? Optional.of(Spellings.ofTime(
+                                SqlNames.literal(text.value()), SqlNames.literal(text.value() + ".000")))
+                        : Optional.empty());
+    }
+
+    private static String rewrite(String sql, Function<Expression, Optional<Spellings>> spell) throws SQLException {
+        SyntaxTree tree = SyntaxTree.parse(sql, Dialect.SQLITE).orElse(null);
+        if (tree == null) {
+            return sql;
+        }
+        Map<Span, Spellings> spellings = new HashMap<>();
+        for (Expression value : tree.root().all(Expression.class)) {
+            spell.apply(value).ifPresent(found -> spellings.put(value.span(), found));
+        }
+        Comparisons comparisons = new Comparisons(tree, spellings);
+        for (Syntax node : tree.root().insideOut(any -> true)) {
+            Comparison.of(node).ifPresent(comparisons::compare);
+            sortedBy(node).forEach(comparisons::useNumbers);
+            if (node instanceof In in) {
+                comparisons.useNumbers(in.value());
+            }
+        }
+        return comparisons.edits.apply();
+    }
+
+    /** Returns the values that a node puts in order. */
+    private static List<Expression> sortedBy(Syntax node) {
+        if (node instanceof Call call) {
+            return call.function().equals("MIN") || call.function().equals("MAX") ? call.arguments() : call.modifiers();
+        } else if (node instanceof Query query) {
+            return query.order().stream().map(Item::value).toList();
+        }
+        return node instanceof Select select ? select.grouping() : List.of();
+    }
+
+    private void compare(Comparison comparison) {
+        Expression left = comparison.left();
+        List<Expression> others = comparison.others();
+        switch (comparison.form()) {
+            case OPERATOR -> {
+                if (comparison.isEquality()) {
+                    match(comparison, left, others.get(0));
+                } else {
+                    boolean isLowerBound = comparison.operator().equals(">=")
+                            || comparison.operator().equals("<");
+                    useBound(left, isLowerBound ? Spellings::highest : Spellings::lowest);
+                    useBound(others.get(0), isLowerBound ? Spellings::lowest : Spellings::highest);
                 }
             }
-        }
-    }
-
-    /** Rewrites the comparison with a parameter, if it is in one. */
-    private static void rewrite(Tokens tokens, Range value, String sql, Kind kind) {
-        switch (kind) {
-            case PLAIN -> {}
-            case DECIMAL -> {
-                String cast = "CAST(" + sql + " AS NUMERIC)";
-                new Comparisons(tokens, value, kind, cast, cast, sql + ", " + cast).rewrite();
+            case BETWEEN -> between(comparison, others.get(0), others.get(1));
+            case IN_LIST ->
+                others.forEach(item -> spellingsOf(item).ifPresent(found -> edits.replace(item, found.all)));
+            case IS -> {
+                if (!mayBeText(left)) {
+                    useNumbers(others.get(0));
+                }
             }
-            case WHOLE_SECOND -> rewriteTime(tokens, value, "replace(" + sql + ", '.000', '')", sql);
-            case UUID -> new Comparisons(tokens, value, kind, sql, sql, sql + ", unhex(" + sql + ", '-')").rewrite();
+            case NULLIF, CASE -> others.forEach(this::useNumbers);
+            case IN_QUERY -> {}
         }
     }
 
-    /** Rewrites the comparison with a time of a whole second, if it is in one. */
-    static void rewriteTime(Tokens tokens, Range value, String withoutFraction, String withFraction) {
-        new Comparisons(
-                        tokens,
-                        value,
-                        Kind.WHOLE_SECOND,
-                        withoutFraction,
-                        withFraction,
-                        withoutFraction + ", " + withFraction)
-                .rewrite();
+    private Optional<Spellings> spellingsOf(Expression value) {
+        return Optional.ofNullable(spellings.get(value.bare().span()));
     }
 
-    private void rewrite() {
-        Range operand = operand(value);
-        int before = operand.first() - 1;
-        int after = operand.last() + 1;
-        if (OPERATORS.contains(tokens.word(before)) || OPERATORS.contains(tokens.word(after))) {
-            return; // arithmetic converts the text by itself
+    /** Returns the constants with several spellings that an expression may pass on, as {@code coalesce(x, ?)} does. */
+    private Stream<Expression> passedOn(Expression value) {
+        Expression inner = value.bare();
+        if (inner instanceof Case choice) {
+            return choice.results().stream().flatMap(this::passedOn);
+        } else if (inner instanceof Call call && CHOOSING.contains(call.function())) {
+            return call.choices().stream().flatMap(this::passedOn);
         }
-        if (tokens.is(before, ">=", "<", "BETWEEN") || tokens.is(after, "<=", ">")) {
-            useInOrdering(operand, lowest);
-        } else if (tokens.is(before, "<=", ">") || tokens.is(after, ">=", "<") || isUpperBound(before)) {
-            useInOrdering(operand, highest);
-        } else if (decimal && needsNumber(operand)) {
-            use(lowest);
-        } else if (operand.equals(value)) {
-            rewriteMatch(before, after);
-        }
+        return Stream.of(inner).filter(constant -> spellings.containsKey(constant.span()));
     }
 
-    private void useInOrdering(Range operand, String spelling) {
-        if (!decimal || operand.equals(value)) {
-            use(spelling);
-        } else if (!tokens.isEdited(operand.first())) {
-            // Only an outermost CAST makes SQLite convert a TEXT column on the other side.
-            tokens.replace(operand.first(), "CAST(" + tokens.word(operand.first()));
-            tokens.append(operand.last(), " AS NUMERIC)");
-        }
+    private boolean isDecimal(Expression constant) {
+        return spellingsOf(constant).filter(found -> found.kind == Kind.DECIMAL).isPresent();
     }
 
-    private void use(String spelling) {
-        tokens.replace(value.first(), value.last(), spelling);
+    private static String asNumber(String sql) {
+        return "CAST(" + sql + " AS NUMERIC)";
     }
 
-    /** Widens a value to the expression that may pass it on unchanged, such as {@code coalesce(x, ?)}. */
-    private Range operand(Range inner) {
-        int open = tokens.parent(inner.first());
-        int close = tokens.partner(open);
-        if (close < 0) {
-            return inner;
-        } else if (tokens.is(open, "CASE")) {
-            boolean result =
-                    tokens.is(inner.first() - 1, "THEN", "ELSE") && tokens.is(inner.last() + 1, "WHEN", "ELSE", "END");
-            return result ? operand(new Range(open, close)) : inner;
-        } else if (isItemOf(inner, "COALESCE", "IFNULL", "IIF", "IF")) {
-            return operand(new Range(open - 1, close));
-        }
-        boolean parenthesized = open == inner.first() - 1
-                && close == inner.last() + 1
-                && tokens.word(open - 1).matches("\\W{1,2}|AND|OR|NOT|BETWEEN|WHERE|HAVING|ON|WHEN|THEN|ELSE|SELECT");
-        return parenthesized ? operand(new Range(open, close)) : inner;
+    private void castToNumber(Expression value) {
+        edits.convert(value, text -> text.map(Comparisons::asNumber));
     }
 
-    /** Whether the range is a whole item of a parenthesized list that follows one of these words. */
-    private boolean isItemOf(Range item, String... words) {
-        int open = tokens.parent(item.first());
-        return tokens.is(open - 1, words)
-                && tokens.is(item.first() - 1, "(", ",")
-                && tokens.is(item.last() + 1, ")", ",")
-                && !tokens.is(open + 1, "SELECT", "WITH", "VALUES");
+    /** For the places where no list of spellings fits, and no column would convert a decimal. */
+    private void useNumbers(Expression value) {
+        passedOn(value).filter(this::isDecimal).forEach(this::castToNumber);
     }
 
-    private boolean isUpperBound(int and) {
-        if (!tokens.is(and, "AND")) {
-            return false;
-        }
-        int at = and - 1;
-        while (at > tokens.parent(and) && !tokens.is(at, "AND", "BETWEEN")) {
-            at = previous(at);
-        }
-        return tokens.is(at, "BETWEEN");
-    }
-
-    private int previous(int index) {
-        int partner = tokens.partner(index);
-        return (partner >= 0 && partner < index ? partner : index) - 1;
-    }
-
-    /** Whether a decimal is compared where no list of spellings fits, and no column would convert it. */
-    private boolean needsNumber(Range operand) {
-        int before = operand.first() - 1;
-        int after = operand.last() + 1;
-        int parent = tokens.parent(operand.first());
-        int is = tokens.is(before, "FROM") && tokens.is(before - 1, "DISTINCT") ? before - 2 : before;
-        is = tokens.is(is, "NOT") ? is - 1 : is;
-        boolean nested = !operand.equals(value);
-        return isItemOf(operand, "MAX", "MIN")
-                || (isItemOf(operand, "NULLIF") && tokens.is(before, ","))
-                || (tokens.is(before, "WHEN") && tokens.is(after, "THEN") && before != parent + 1)
-                || tokens.is(tokens.is(after, "NOT") ? after + 1 : after, "IN")
-                || (tokens.is(is, "IS") && !followsColumn(is))
-                || (nested && tokens.is(before, "BY"))
-                || (nested && tokens.is(before, EQUALITY) && !followsColumn(before) && !isAssignment(before))
-                || (nested
-                        && tokens.is(after, EQUALITY)
-                        && !tokens.word(after + 1).matches("['?].*"));
-    }
-
-    private boolean followsColumn(int operator) {
-        int start = operator - 1;
-        while (tokens.is(start - 1, ".")) {
-            start -= 2;
-        }
-        return !tokens.word(start).matches("\\)|}|END|\\d.*") && !OPERATORS.contains(tokens.word(start - 1));
-    }
-
-    private boolean isAssignment(int equals) {
-        int at = previous(equals - 1);
-        if (tokens.is(at, ",")) {
-            while (at > tokens.parent(equals) && !tokens.is(at, "SET", "SELECT", "RETURNING", "BY")) {
-                at = previous(at);
-            }
-        }
-        return tokens.is(at, "SET");
-    }
-
-    /** Rewrites the comparisons that need more than one spelling. */
-    private void rewriteMatch(int before, int after) {
-        int between = tokens.is(after, "NOT") ? after + 1 : after;
-        if (tokens.is(before, EQUALITY) && !isAssignment(before)) {
-            if (!tokens.isEdited(before)) {
-                tokens.replace(before, value.last(), in(before));
-            }
-        } else if (isItemOf(value, "IN")) {
-            use(all);
-        } else if (tokens.is(after, EQUALITY)) {
-            int end = endOfOperand(after + 1);
-            if (end >= 0) {
-                tokens.replace(value.first(), after, "");
-                tokens.append(end, " " + in(after));
-            }
-        } else if (tokens.is(between, "BETWEEN")) {
-            int and = endOfOperand(between + 1) + 1;
-            int end = tokens.is(and, "AND") ? endOfOperand(and + 1) : -1;
-            if (end >= 0) {
-                tokens.replace(value.first(), between, (between > after ? "NOT (" : "(") + highest + " >=");
-                tokens.replace(and, "AND " + lowest + " <=");
-                tokens.append(end, ")");
-            }
+    private void useBound(Expression value, Function<Spellings, String> bound) {
+        if (passedOn(value).anyMatch(this::isDecimal)) {
+            castToNumber(value); // only an outermost CAST makes SQLite convert a TEXT column on the other side
+        } else {
+            passedOn(value).forEach(one -> spellingsOf(one).map(bound).ifPresent(sql -> edits.replace(one, sql)));
         }
     }
 
-    private String in(int operator) {
-        return (tokens.is(operator, "<>", "!=") ? "NOT IN (" : "IN (") + all + ")";
+    /** Whether a decimal may have to match it as a text, with all its digits. */
+    private static boolean mayBeText(Expression value) {
+        return value instanceof Reference || value instanceof Parameter || value.isLiteral(Literal.Kind.TEXT);
     }
 
-    /** Returns the last token of the arithmetic expression that starts here, or -1 if there is none. */
-    private int endOfOperand(int first) {
-        return new Operands(tokens).startingAt(first).last();
+    private void match(Comparison comparison, Expression left, Expression right) {
+        boolean isMirrored = spellingsOf(right).isEmpty();
+        Optional<Spellings> constant = spellingsOf(isMirrored ? left : right);
+        if (constant.isPresent()) {
+            String list = (comparison.isNegated() ? " NOT IN (" : " IN (") + constant.get().all + ")";
+            edits.add(
+                    comparison.whole(),
+                    () -> edits.out.replace(comparison.whole(), operand(isMirrored ? right : left) + list));
+        }
+        if (spellingsOf(right).isEmpty() && !mayBeText(left)) {
+            useNumbers(right);
+        }
+        if (spellingsOf(left).isEmpty() && (right instanceof Reference || !mayBeText(right))) {
+            useNumbers(left);
+        }
+    }
+
+    private void between(Comparison range, Expression low, Expression high) {
+        useBound(low, Spellings::lowest);
+        useBound(high, Spellings::highest);
+        spellingsOf(range.left())
+                .ifPresent(value -> edits.add(
+                        range.whole(),
+                        () -> edits.out.replace(
+                                range.whole(),
+                                "(%s(%s >= %s AND %s <= %s))"
+                                        .formatted(
+                                                range.isNegated() ? "NOT " : "",
+                                                value.highest,
+                                                operand(low),
+                                                value.lowest,
+                                                operand(high)))));
+    }
+
+    private String operand(Expression value) throws SQLException {
+        return value.isAtomic() ? edits.out.sql(value) : "(" + edits.out.sql(value) + ")";
     }
 }

@@ -109,7 +109,8 @@ public final class CreateTable {
         }
 
         private List<String> namesAt(int open) {
-            return tokens.is(open, "(") ? new Operands(tokens).names(open) : List.of();
+            List<Range> names = tokens.is(open, "(") ? tokens.split(open, ",") : List.of();
+            return names.stream().map(name -> tokens.name(name.first())).toList();
         }
 
         /** Whether it is a CHECK for the limits of the column's type, which has a name like "title fits VARCHAR(20)". */

@@ -13,7 +13,10 @@ import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Translates JDBC's escape syntax, such as <code>{d '2026-12-22'}</code>, to SQLite's SQL. */
 public final class Escapes {
@@ -27,20 +30,34 @@ public final class Escapes {
         }
         Tokens tokens = new Tokens(sql);
         boolean keepsTypes = mode == TypeMode.DECLARED && ParsedSql.of(sql).isDataStatement();
+        Set<String> wholeSeconds = new HashSet<>();
         // Inner escapes close first. SQLite reports braces that don't match.
         for (int close = 0; close < tokens.size(); close++) {
             int open = tokens.partner(close);
             if (tokens.is(close, "}") && open >= 0) {
-                translate(tokens, open, close, moments, keepsTypes);
+                if (tokens.is(open + 1, "D", "T", "TS")) {
+                    literal(tokens, open, close, moments, keepsTypes).ifPresent(wholeSeconds::add);
+                } else {
+                    translate(tokens, open, close);
+                }
             }
         }
-        return tokens.output();
+        return wholeSeconds.isEmpty() ? tokens.output() : comparingTimes(tokens.output(), wholeSeconds);
     }
 
-    private static void translate(Tokens tokens, int open, int close, DateTimes moments, boolean keepsTypes)
-            throws SQLException {
+    private static String comparingTimes(String script, Set<String> times) throws SQLException {
+        StringBuilder rewritten = new StringBuilder();
+        int copied = 0;
+        for (String statement : SqlScanner.statements(script)) {
+            int start = script.indexOf(statement, copied);
+            rewritten.append(script, copied, start).append(Comparisons.rewriteTimes(statement, times));
+            copied = start + statement.length();
+        }
+        return rewritten.append(script, copied, script.length()).toString();
+    }
+
+    private static void translate(Tokens tokens, int open, int close) throws SQLException {
         switch (tokens.word(open + 1)) {
-            case "D", "T", "TS" -> literal(tokens, open, close, moments, keepsTypes);
             case "FN" -> tokens.replace(open, close, function(tokens, open + 2, close));
             case "OJ" -> tokens.replace(open, close, tokens.output(new Range(open + 2, close - 1)));
             case "ESCAPE", "LIMIT" -> tokens.replace(open, close, tokens.output(new Range(open + 1, close - 1)));
@@ -53,8 +70,12 @@ public final class Escapes {
         return new SQLSyntaxErrorException("Invalid JDBC escape: " + tokens.output(new Range(open, close)), "42000");
     }
 
-    /** @param keepsTypes whether to mark a timestamp as one, because a mere text loses its time beside a date */
-    private static void literal(Tokens tokens, int open, int close, DateTimes moments, boolean keepsTypes)
+    /**
+     * Replaces a date or time, and returns its text if that is a whole second.
+     *
+     * @param keepsTypes whether to mark a timestamp as one, because a mere text loses its time beside a date
+     */
+    private static Optional<String> literal(Tokens tokens, int open, int close, DateTimes moments, boolean keepsTypes)
             throws SQLException {
         if (close != open + 3 || !tokens.word(open + 2).startsWith("'")) {
             throw invalid(tokens, open, close);
@@ -62,17 +83,14 @@ public final class Escapes {
         Object value = moments.write(parse(tokens.word(open + 1), tokens.name(open + 2)), null);
         if (!(value instanceof String text)) {
             tokens.replace(open, close, "(" + value + ")");
-            return;
-        }
-        String shortest = "'" + text.replaceFirst("\\.000$", "") + "'";
-        if (keepsTypes && tokens.is(open + 1, "TS") && text.matches(".*\\.\\d{3}")) {
+            return Optional.empty();
+        } else if (keepsTypes && tokens.is(open + 1, "TS") && text.matches(".*\\.\\d{3}")) {
             tokens.replace(open, close, "datetime('" + text + "', 'subsec')");
-            return;
+            return Optional.empty();
         }
-        tokens.replace(open, close, shortest);
-        if (text.endsWith(".000")) {
-            Comparisons.rewriteTime(tokens, new Range(open, close), shortest, "'" + text + "'");
-        }
+        String shortest = text.replaceFirst("\\.000$", "");
+        tokens.replace(open, close, "'" + shortest + "'");
+        return text.endsWith(".000") ? Optional.of(shortest) : Optional.empty();
     }
 
     private static Object parse(String kind, String text) throws SQLException {

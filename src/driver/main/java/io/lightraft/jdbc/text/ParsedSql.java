@@ -221,11 +221,16 @@ public final class ParsedSql {
     }
 
     /** The statement for parameters of these kinds; see {@link Comparisons}. */
-    public ParsedSql comparing(List<Comparisons.Kind> parameters) {
+    public ParsedSql comparing(List<Comparisons.Kind> parameters) throws SQLException {
         if (comparing.size() > MAX_REWRITTEN) {
             comparing.clear();
         }
-        return of(comparing.computeIfAbsent(parameters, kinds -> Comparisons.rewrite(text, kinds)));
+        String rewritten = comparing.get(parameters);
+        if (rewritten == null) {
+            rewritten = Comparisons.rewrite(text, parameters);
+            comparing.put(parameters, rewritten);
+        }
+        return of(rewritten);
     }
 
     /** What the text says about generated keys, or null if it is not one INSERT or REPLACE. */

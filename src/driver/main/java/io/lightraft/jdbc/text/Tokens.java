@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /**
  * The tokens of a statement, for rewriting it. Edits change the output, but not the words and brackets that were found.
@@ -36,7 +35,6 @@ public final class Tokens {
         // What is written for it, in this order. Edits change these.
         String spaceBefore = "";
         String output = "";
-        String suffix = "";
         boolean edited;
     }
 
@@ -115,7 +113,7 @@ public final class Tokens {
     }
 
     /** Whether an operand may end with this token, so that the next one doesn't continue it. */
-    boolean endsOperand(int index) {
+    private boolean endsOperand(int index) {
         String word = word(index);
         if (word.equals(".")) {
             return isDigits(index - 1);
@@ -123,7 +121,7 @@ public final class Tokens {
         return !word.isEmpty() && "(,;=<>!+-*/%|&~{".indexOf(word.charAt(0)) < 0 && !BEFORE_OPERAND.contains(word);
     }
 
-    boolean isDigits(int index) {
+    private boolean isDigits(int index) {
         return !word(index).isEmpty() && Character.isDigit(word(index).charAt(0));
     }
 
@@ -203,45 +201,29 @@ public final class Tokens {
             } else if (token.spaceBefore.isEmpty() && i > 0) {
                 token.spaceBefore = " ";
             }
-            if (i < last) {
-                token.suffix = "";
-            }
         }
         if (last + 1 < size() && get(last + 1).spaceBefore.isEmpty() && !is(last + 1, ")", ",")) {
             tokens.get(last + 1).spaceBefore = " ";
         }
     }
 
-    /** Replaces some tokens by a text that is made from their output so far. */
-    public void wrap(Range range, UnaryOperator<String> wrapper) {
-        String wrapped = wrapper.apply(output(range));
-        tokens.get(range.last).suffix = "";
-        replace(range.first, range.last, wrapped);
-    }
-
-    /** Adds text after a token. It stays if the token is replaced later. */
-    public void append(int index, String text) {
+    /** Adds text after a token. */
+    void append(int index, String text) {
         Token token = tokens.get(index);
         token.edited = true;
-        token.suffix = text + token.suffix;
-    }
-
-    boolean isEdited(int index) {
-        return get(index).edited;
+        token.output += text;
     }
 
     public String output(Range range) {
         StringBuilder output = new StringBuilder();
         for (int i = range.first; i <= range.last; i++) {
             Token token = tokens.get(i);
-            output.append(i == range.first ? "" : token.spaceBefore)
-                    .append(token.output)
-                    .append(token.suffix);
+            output.append(i == range.first ? "" : token.spaceBefore).append(token.output);
         }
         return output.toString();
     }
 
-    boolean isEdited() {
+    private boolean isEdited() {
         return tokens.stream().anyMatch(token -> token.edited);
     }
 
