@@ -2,31 +2,27 @@ package io.lightraft.jdbc.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.lightraft.Oracles;
 import io.lightraft.Seeds;
 import io.lightraft.jdbc.OneNode;
 import io.lightraft.jdbc.postgres.NestedStatements.Generated;
 import io.lightraft.load.source.SourceServer;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Properties;
-import java.util.Random;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,8 +48,14 @@ class ExpressionsAsOnPostgresTests {
 
     private record Failure(String message) implements Answer {}
 
-    /** A query's rows, or those of the table after a write. Each value has its class. */
+    /** A query's rows, or those of the table after a write. */
     private record Rows(List<String> rows) implements Answer {}
+
+    private interface Reader {
+        Reader WITH_CLASSES = (result, column) -> shown(result.getObject(column));
+
+        String read(ResultSet result, int column) throws SQLException;
+    }
 
     @BeforeAll
     static void startPostgres() throws Exception {
@@ -67,7 +69,6 @@ class ExpressionsAsOnPostgresTests {
         }
     }
 
-    /** None of these statements is refused, so none that the last release got right is refused or different. */
     @Test
     void generatedStatementsGiveTheSameValuesAndClasses() throws SQLException {
         SoftAssertions softly = new SoftAssertions();
@@ -75,17 +76,17 @@ class ExpressionsAsOnPostgresTests {
                 Connection postgres = DriverManager.getConnection(server.newDatabase());
                 Connection lightraft = node.connect(OPTION)) {
             for (long seed : Seeds.upTo(20)) {
-                NestedStatements statements = new NestedStatements(new Random(new Random(seed).nextLong()));
+                NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ false);
                 createTables(statements, postgres, lightraft);
                 for (int i = 0; i < STATEMENTS; i++) {
                     Generated statement = statements.next();
-                    Answer expected = answer(postgres, statement, true);
+                    Answer expected = answer(postgres, statement, Reader.WITH_CLASSES);
                     if (expected instanceof Failure failure) { // it has types of a smaller range
                         softly.assertThat(failure.message())
                                 .as("-Dseeds=%d: %s", seed, statement)
                                 .containsAnyOf("out of range", "overflow");
                     } else {
-                        softly.assertThat(answer(lightraft, statement, true))
+                        softly.assertThat(answer(lightraft, statement, Reader.WITH_CLASSES))
                                 .as("-Dseeds=%d: %s", seed, statement)
                                 .isEqualTo(expected);
                     }
@@ -95,44 +96,79 @@ class ExpressionsAsOnPostgresTests {
         softly.assertAll();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"?types=declared", OPTION})
+    void whatTheLastReleaseGotRightIsStillRight(String properties) throws Exception {
+        SoftAssertions softly = new SoftAssertions();
+        int right = 0;
+        try (OneNode node = OneNode.shared();
+                LastRelease release = new LastRelease();
+                Connection postgres = DriverManager.getConnection(server.newDatabase());
+                Connection creator = release.connect(node.url + OPTION);
+                Connection before = release.connect(node.url + properties);
+                Connection now = node.connect(properties)) {
+            now.setAutoCommit(false);
+            for (long seed : Seeds.upTo(8)) {
+                NestedStatements statements = new NestedStatements(seed, /* hasFurtherForms= */ true);
+                createTables(statements, postgres, creator);
+                for (int i = 0; i < STATEMENTS; i++) {
+                    Generated statement = statements.next();
+                    Reader reader = asFirstTyped();
+                    if (answer(postgres, statement, reader) instanceof Rows expected
+                            && answer(before, statement, reader).equals(expected)) {
+                        right++;
+                        softly.assertThat(answer(now, statement, reader))
+                                .as("-Dseeds=%d: %s", seed, statement)
+                                .isEqualTo(expected);
+                    }
+                }
+            }
+        }
+        softly.assertAll();
+        System.out.printf("With %s, the last release got %d statements right%n", properties, right);
+    }
+
+    /** Reads each column with the getter for the type that it has in the first database. */
+    private static Reader asFirstTyped() {
+        Map<Integer, Integer> types = new HashMap<>();
+        return (result, column) -> {
+            types.putIfAbsent(column, result.getMetaData().getColumnType(column));
+            Object value = switch (types.get(column)) {
+                case Types.BIT -> result.getBoolean(column);
+                case Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DOUBLE -> result.getBigDecimal(column);
+                case Types.TIMESTAMP -> result.getObject(column, LocalDateTime.class);
+                default -> result.getString(column);
+            };
+            return shown(result.wasNull() ? null : value);
+        };
+    }
+
     /** The file has statements that worked there, many in SQLite's or H2's SQL, for which PostgreSQL is no measure. */
     @ParameterizedTest
     @ValueSource(strings = {"?types=declared", OPTION})
     void whatTheLastReleaseRanGivesTheSameValues(String properties) throws Exception {
         SoftAssertions softly = new SoftAssertions();
         try (OneNode node = OneNode.shared();
-                URLClassLoader release = lastRelease();
-                Connection before = ((Driver) release.loadClass("io.lightraft.jdbc.Driver")
-                                .getConstructor()
-                                .newInstance())
-                        .connect(node.url + properties, new Properties());
+                LastRelease release = new LastRelease();
+                Connection before = release.connect(node.url + properties);
                 Connection now = node.connect(properties);
                 Connection creator = node.connect(OPTION)) {
-            createTables(new NestedStatements(new Random(1)), creator);
-            before.setAutoCommit(false);
+            createTables(new NestedStatements(1, /* hasFurtherForms= */ false), creator);
             now.setAutoCommit(false);
             int accepted = 0;
             List<String> lines = Files.readAllLines(Path.of("src/it/test/resources/postgres/released.sql"));
             for (String sql : lines) {
                 Generated statement = new Generated(sql, sql.contains("?") ? List.of("2026-3-2") : List.of());
-                if (answer(before, statement, false) instanceof Rows expected) {
+                if (answer(before, statement, ResultSet::getString) instanceof Rows expected) {
                     accepted++;
-                    softly.assertThat(answer(now, statement, false)).as(sql).isEqualTo(expected);
+                    softly.assertThat(answer(now, statement, ResultSet::getString))
+                            .as(sql)
+                            .isEqualTo(expected);
                 }
             }
             assertThat(accepted).isGreaterThan(lines.size() / 2);
         }
         softly.assertAll();
-    }
-
-    private static URLClassLoader lastRelease() throws IOException {
-        try (Stream<Path> files = Files.list(Oracles.folder("previous-release", "target"))) {
-            Path jar = files.filter(
-                            file -> file.getFileName().toString().matches("lightraft-jdbc-[\\d.]+(-SNAPSHOT)?\\.jar"))
-                    .findFirst()
-                    .orElseThrow();
-            return new URLClassLoader(new URL[] {jar.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
-        }
     }
 
     private static void createTables(NestedStatements statements, Connection... connections) throws SQLException {
@@ -150,7 +186,7 @@ class ExpressionsAsOnPostgresTests {
     }
 
     /** Runs a statement, and undoes it. */
-    private static Answer answer(Connection connection, Generated statement, boolean hasClasses) throws SQLException {
+    private static Answer answer(Connection connection, Generated statement, Reader reader) throws SQLException {
         try (PreparedStatement prepared = connection.prepareStatement(statement.sql());
                 Statement all = connection.createStatement()) {
             for (int i = 0; i < statement.values().size(); i++) {
@@ -161,7 +197,7 @@ class ExpressionsAsOnPostgresTests {
             while (result.next()) {
                 List<String> row = new ArrayList<>();
                 for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-                    row.add(hasClasses ? shown(result.getObject(i)) : String.valueOf(result.getString(i)));
+                    row.add(reader.read(result, i));
                 }
                 rows.add(row.toString());
             }

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,31 +46,59 @@ class HistoriesAsOnPostgresTests {
     private int possibleSteps;
     private int refusedSteps;
 
-    @Test
-    void bothKeepTheSameRowsAndRules(@TempDir Path directory) throws Exception {
-        SourceServer server = SourceServer.postgres(directory);
-        try (Connection postgres = DriverManager.getConnection(server.newDatabase())) {
-            postgres.setAutoCommit(false);
-            for (long seed : Seeds.upTo(20)) {
-                try (OneNode node = OneNode.shared();
-                        Connection lightraft = node.connect(OPTION)) {
-                    lightraft.setAutoCommit(false);
-                    new Run(seed, postgres, lightraft).play();
-                }
-            }
-        } finally {
+    @TempDir
+    static Path directory;
+
+    private static SourceServer server;
+
+    @BeforeAll
+    static void startPostgres() throws Exception {
+        server = SourceServer.postgres(directory);
+    }
+
+    @AfterAll
+    static void stopPostgres() throws Exception {
+        if (server != null) {
             server.stop();
         }
+    }
+
+    @Test
+    void bothKeepTheSameRowsAndRules() throws Exception {
+        for (long seed : Seeds.upTo(20)) {
+            try (OneNode node = OneNode.shared();
+                    Connection postgres = DriverManager.getConnection(server.newDatabase());
+                    Connection lightraft = node.connect(OPTION)) {
+                new Run(seed, postgres, lightraft, Optional.empty()).play();
+            }
+        }
         System.out.printf("Lightraft refused %d of the %d steps that PostgreSQL took%n", refusedSteps, possibleSteps);
+    }
+
+    /** The last release creates the tables, and tries each step that is now refused. It must not get one right. */
+    @Test
+    void aHistoryOfTheLastReleaseGoesOn() throws Exception {
+        try (LastRelease release = new LastRelease()) {
+            for (long seed : Seeds.upTo(10)) {
+                try (OneNode node = OneNode.shared();
+                        Connection postgres = DriverManager.getConnection(server.newDatabase());
+                        Connection lightraft = node.connect(OPTION);
+                        Connection before = release.connect(node.url + OPTION)) {
+                    new Run(seed, postgres, lightraft, Optional.of(before)).play();
+                }
+            }
+        }
     }
 
     private final class Run {
         private final Connection postgres;
         private final Connection lightraft;
+        private final Optional<Connection> lastRelease;
         private final History history;
         private final StringBuilder log;
 
-        Run(long seed, Connection postgres, Connection lightraft) {
+        Run(long seed, Connection postgres, Connection lightraft, Optional<Connection> lastRelease) {
+            this.lastRelease = lastRelease;
             this.postgres = postgres;
             this.lightraft = lightraft;
             history = new History(seed, postgres);
@@ -76,11 +106,11 @@ class HistoriesAsOnPostgresTests {
         }
 
         void play() throws Exception {
-            assertThat(failureOf(postgres, "DROP SCHEMA public CASCADE; CREATE SCHEMA public"))
-                    .isEmpty();
-            postgres.commit();
-            for (String sql : History.START) {
-                step(sql);
+            postgres.setAutoCommit(false);
+            lightraft.setAutoCommit(false);
+            for (Connection creator : List.of(postgres, lastRelease.orElse(lightraft))) {
+                assertThat(failureOf(creator, String.join("; ", History.START))).isEmpty();
+                creator.commit();
             }
             for (int i = 0; i < STEPS; i++) {
                 step(history.definition());
@@ -112,10 +142,24 @@ class HistoriesAsOnPostgresTests {
             if (expected.isEmpty() && actual.isPresent()) {
                 refusedSteps++;
                 assertThat(actual.get().getMessage()).as("%s", log).containsPattern(DELIBERATE);
+                if (lastRelease.isPresent()) {
+                    assertIsNotRight(lastRelease.get(), sql);
+                }
                 postgres.rollback();
             }
             postgres.commit();
             assertThat(contents(lightraft)).as("%s", log).isEqualTo(contents(postgres));
+        }
+
+        /** Call it while PostgreSQL has taken the step, and not committed it. */
+        private void assertIsNotRight(Connection before, String sql) throws SQLException {
+            if (failureOf(before, sql).isEmpty()) {
+                List<String> probes = history.probes();
+                assertThat(probe(before, probes))
+                        .as("%s%nThe last release did that", log)
+                        .isNotEqualTo(probe(postgres, probes));
+            }
+            before.rollback();
         }
 
         /** Returns the probes that fail, and then the rows with the others. Nothing is kept. */
@@ -166,7 +210,7 @@ class HistoriesAsOnPostgresTests {
             while (result.next()) {
                 List<String> row = new ArrayList<>();
                 for (int i = 1; i <= names.size(); i++) {
-                    String value = String.valueOf(result.getString(i));
+                    String value = String.valueOf(result.getString(i)).replaceFirst("(:00)\\.000$", "$1");
                     row.add(
                             value.matches("[\\d.]+")
                                     ? new BigDecimal(value).stripTrailingZeros().toPlainString()

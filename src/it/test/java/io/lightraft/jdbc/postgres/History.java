@@ -28,7 +28,7 @@ final class History {
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
     private static final List<String> WORDS = List.of("red", "blue", "green", "pink");
     private static final List<String> TYPES =
-            List.of("int", "bigint", "varchar(9)", "text", "numeric(8, 2)", "date", "mood");
+            List.of("int", "bigint", "varchar(9)", "text", "numeric(8, 2)", "date", "timestamp", "mood");
 
     private record Column(String name, String type) {
 
@@ -96,7 +96,7 @@ final class History {
         return switch (type.replaceFirst("[\\d(].*", "")) {
             case "int", "bigint" -> String.valueOf(random.nextInt(6));
             case "numeric" -> any("0.10", "1.25", "2.50", "3");
-            case "date" -> any("'2024-01-31'", "'2024-02-29'");
+            case "date", "timestamp" -> any("'2024-01-31'", "'2024-02-29'");
             case "mood" -> "'" + label() + "'";
             default -> "'" + any(WORDS) + "'";
         };
@@ -104,12 +104,22 @@ final class History {
 
     private String condition(String prefix, Column column) throws SQLException {
         String name = prefix + column.name;
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(6)) {
             case 0 -> name + " = " + value(column.type);
             case 1 -> name + " IN (" + value(column.type) + ", " + value(column.type) + ")";
             case 2 -> "CASE " + name + " WHEN " + value(column.type) + " THEN 1 ELSE 2 END = 2";
             case 3 -> column.isInteger() ? name + " / 2 <> 2" : name + " IS NOT NULL";
+            case 4 -> computed(name, column) + " <> " + value(column.type);
             default -> value(column.type) + " <> " + name;
+        };
+    }
+
+    /** The driver translates these for the column's type, which may change later. */
+    private String computed(String name, Column column) {
+        return switch (column.type) {
+            case "numeric" -> any(name + " + 1.15", "abs(" + name + ")", name + " * 2 - 2.4");
+            case "date", "timestamp" -> name + " + interval '29 days'";
+            default -> column.isInteger() ? "abs(" + name + " - 3)" : name;
         };
     }
 
@@ -198,8 +208,13 @@ final class History {
                     "text",
                     "text USING " + (other.isText() ? other.name : "upper(" + column.name + ")"));
         }
-        String type =
-                column.type.equals("numeric") ? any("numeric(9, 1)", "bigint USING " + column.name + " * 2") : "text";
+        String type = switch (column.type) {
+            case "numeric" ->
+                any("numeric(9, 1)", "numeric(12, 2)", "numeric(12, 3)", "bigint USING " + column.name + " * 2");
+            case "date" -> any("text", "timestamp");
+            case "timestamp" -> "date";
+            default -> "text";
+        };
         // Lightraft converts a default once. PostgreSQL keeps it in its old type, as the manual says.
         return type + ", ALTER " + column.name + " DROP DEFAULT";
     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Generates queries and writes in PostgreSQL's SQL, with nested expressions and correlated subqueries. It uses only two
- * aliases, so that they hide each other. It avoids the differences that the manual lists.
+ * aliases, so that they hide each other. Its usual forms avoid the differences that the manual lists.
  */
 final class NestedStatements {
 
@@ -40,6 +40,21 @@ final class NestedStatements {
                     + ";({T} IN (SELECT at + interval '1 day' FROM b))"
                     + ";({B} AND {B});({B} OR NOT {B});({I} = {I} IS NULL);({D} IS DISTINCT FROM {T});({B} = 't')"));
 
+    /** Like {@link #FORMS}. These may meet a difference that the manual lists, or be refused. */
+    private static final List<List<String>> FURTHER_FORMS = List.of(
+            forms("({I} / {I});({I} & 3);(- {I});mod({I}, 3);extract(year FROM {D})::int;char_length({S});('2' + {I})"
+                    + ";coalesce({I}, '0');(SELECT count(*) FROM b WHERE {B})::int;ceil({M})::int"
+                    + ";('{\"n\": 2}'::jsonb ->> 'n')::int"),
+            forms("({M} * {M});abs({M});(- {M});round({M}, 1);round({M}, -1);trunc({M});(sign({M}) / 2)"
+                    + ";(SELECT sum(n::bigint) / 4 FROM b);coalesce({M}, '0.5')"),
+            forms("date({T});('2026-03-05'::date - {I});coalesce({D}, '2026-3-9')"),
+            forms("({T} + '1 day');({T} - interval '90' minute);CAST({D} AS timestamp)"),
+            forms("lower({S});trim({S});replace({S}, 'n', 'm');({S})::varchar(2);concat_ws('-', {S}, {D}, {B})"
+                    + ";regexp_replace({S}, 'n', 'x');substring({S}, 1, 2);({S} || {T})"),
+            forms("({I} > '1');({M} = '0.30');({M} IN (0.3, {M}));({M} BETWEEN {M} AND 3);({S} = {S});({B} IS TRUE)"
+                    + ";(({I}, {D}) > ({I}, {D}));({I} NOT IN (SELECT n FROM b));({I} = ANY (ARRAY[1, 2]))"
+                    + ";({S} LIKE '%n' ESCAPE '!');({M} < {I});coalesce({B}, 'f')"));
+
     private static final List<String> FOR_ANY_TYPE =
             forms("coalesce({X}, {X});coalesce({X});CASE WHEN {B} THEN {X} ELSE {X} END;nullif({X}, {X})");
 
@@ -52,12 +67,14 @@ final class NestedStatements {
             forms("true;false"));
 
     private final Random random;
+    private final boolean hasFurtherForms;
 
     /** The aliases that the expression which is being written can see. */
     private final List<String> visible = new ArrayList<>();
 
-    NestedStatements(Random random) {
-        this.random = random;
+    NestedStatements(long seed, boolean hasFurtherForms) {
+        random = new Random(new Random(seed).nextLong());
+        this.hasFurtherForms = hasFurtherForms;
     }
 
     private static List<String> forms(String all) {
@@ -111,7 +128,8 @@ final class NestedStatements {
         } else if (choice == 0) {
             return subquery(type, depth - 1);
         }
-        return fill(oneOf(choice < 3 ? FOR_ANY_TYPE : FORMS.get(type)), type, depth);
+        List<String> own = (hasFurtherForms && choice > 5 ? FURTHER_FORMS : FORMS).get(type);
+        return fill(oneOf(choice < 3 ? FOR_ANY_TYPE : own), type, depth);
     }
 
     private String fill(String form, int type, int depth) {
