@@ -17,6 +17,8 @@ import java.util.regex.Pattern;
 /** Converts values between types as PostgreSQL does. SQLite would make a number of any text, and cut off fractions. */
 final class Casts {
 
+    static final String MIDNIGHT = " 00:00:00.000";
+
     private static final Pattern TRUE = Pattern.compile("(?i)\\s*(t|true|y|yes|on|1)\\s*");
     private static final Pattern FALSE = Pattern.compile("(?i)\\s*(f|false|n|no|off|0)\\s*");
     private static final Pattern HEX_BYTES = Pattern.compile("\\\\x(\\p{XDigit}{2})*");
@@ -44,7 +46,7 @@ final class Casts {
             case BOOLEAN, BYTES, ARRAY -> value.text().isPresent();
             case INTEGER -> from.is(Kind.DECIMAL, Kind.FLOAT);
             case DATE, TIME, TIMESTAMP -> from.isTemporal();
-            case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.TIME, Kind.TIMESTAMP);
+            case TEXT -> from.is(Kind.BOOLEAN, Kind.DECIMAL, Kind.FLOAT, Kind.TIME, Kind.TIMESTAMP);
             default -> false;
         };
         if (differs && to.is(Kind.INTEGER)) {
@@ -83,7 +85,7 @@ final class Casts {
         } else if (from.is(Kind.TIMESTAMP) && to.isTemporal()) {
             return "substr(" + value.operand() + (to.is(Kind.DATE) ? ", 1, 10)" : ", 12)");
         } else if (from.is(Kind.DATE) && to.is(Kind.TIMESTAMP)) {
-            return "(" + value.operand() + " || ' 00:00:00.000')";
+            return "(" + value.operand() + " || " + quoted(MIDNIGHT) + ")";
         }
         throw unsupported(value, to);
     }
@@ -193,6 +195,14 @@ final class Casts {
 
     private static String isNot(String text, String pattern) {
         return "CAST(" + text + " AS TEXT) NOT REGEXP '^(" + pattern + ")\\z'";
+    }
+
+    static boolean isNumber(String text) {
+        return text.matches(NUMBER_TEXT);
+    }
+
+    static boolean isTruth(String text) {
+        return TRUE.matcher(text).matches() || FALSE.matcher(text).matches();
     }
 
     /** Whether a text spells a date, time or timestamp. */

@@ -66,13 +66,15 @@ final class Clauses {
         }
     }
 
-    /** Returns "" unless the item has no alias, and is a call, EXISTS, or has a cast with {@code ::}. */
+    /** Returns "" unless the item has no alias, and is a call, EXISTS, a cast with {@code ::}, or a subquery of one. */
     private static String label(Item item) {
         Expression value = item.value();
         if (item.alias().isPresent()) {
             return "";
         } else if (value instanceof Unary unary && unary.operator().equals("EXISTS")) {
             return "exists";
+        } else if (value instanceof Subquery rows && rows.query().arms().get(0) instanceof Select select) {
+            return label(select.items().get(0));
         }
         boolean isNamed = value instanceof Call
                 || (value instanceof Cast cast && !cast.isStandard() && cast.value() instanceof Reference);

@@ -8,7 +8,6 @@ import io.lightraft.jdbc.text.ParsedSql;
 import io.lightraft.jdbc.text.TableColumn;
 import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.DeclaredType;
-import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -61,15 +60,15 @@ public final class Compatibility {
     /** In a CREATE UNIQUE INDEX, this comment lets ALTER TABLE … DROP CONSTRAINT drop the index. */
     public static final String UNIQUE_CONSTRAINT = "/* unique constraint */";
 
-    /** See {@link DataStatement#integerParameters}. */
-    private record Rewritten(ParsedSql sql, Set<Integer> integerParameters) {}
+    /** See {@link DataStatement#typedParameters}. */
+    private record Rewritten(ParsedSql sql, Set<Integer> typedParameters) {}
 
     /** What a {@link Rewritten} depends on, besides the schema. */
     private record Rewriting(String sql, DataStatement.Settings settings) implements TableKeys.Derivation<Rewritten> {
 
         @Override
         public Rewritten from(TableColumn.Catalog catalog) throws SQLException {
-            Set<Integer> integerParameters = new HashSet<>();
+            Set<Integer> typedParameters = new HashSet<>();
             try {
                 String rewritten = Catalogs.around(Setval.selfContained(sql), query -> {
                     Optional<SyntaxTree> tree = Expressions.parse(query, /* isDefinition= */ false);
@@ -78,10 +77,10 @@ public final class Compatibility {
                     }
                     DataStatement statement = new DataStatement(tree.get(), catalog, settings);
                     String translated = statement.rewrite();
-                    integerParameters.addAll(statement.integerParameters);
+                    typedParameters.addAll(statement.typedParameters);
                     return translated;
                 });
-                return new Rewritten(ParsedSql.of(rewritten), Set.copyOf(integerParameters));
+                return new Rewritten(ParsedSql.of(rewritten), Set.copyOf(typedParameters));
             } catch (Refusal refusal) {
                 throw refusal.within(sql);
             }
@@ -102,9 +101,9 @@ public final class Compatibility {
         this.likeRespectsCase = likeRespectsCase;
     }
 
-    private Rewriting rewriting(String sql, Map<Integer, DataType> fractions) {
+    private Rewriting rewriting(String sql, Map<Integer, DataType> parameterTypes) {
         ZoneOffset offset = dateTimes.zone().getRules().getOffset(Instant.now());
-        return new Rewriting(sql, new DataStatement.Settings(dateTimes, offset, likeRespectsCase, fractions));
+        return new Rewriting(sql, new DataStatement.Settings(dateTimes, offset, likeRespectsCase, parameterTypes));
     }
 
     /** Whether a statement may need more than {@link #rewrite}. Unlike {@link #handling}, this doesn't parse it. */
@@ -150,14 +149,11 @@ public final class Compatibility {
             return sql;
         }
         Rewritten usual = cache.derive(rewriting(sql.text(), Map.of()), query);
-        Map<Integer, DataType> fractions = new HashMap<>();
-        for (int number : usual.integerParameters) {
-            Object value = values.apply(number);
-            if (value instanceof BigDecimal || value instanceof Double || value instanceof Float) {
-                fractions.put(number, value instanceof BigDecimal ? DataType.NUMERIC : DataType.DOUBLE);
-            }
+        Map<Integer, DataType> parameterTypes = new HashMap<>();
+        for (int number : usual.typedParameters) {
+            DataType.ofValue(values.apply(number)).ifPresent(type -> parameterTypes.put(number, type));
         }
-        return fractions.isEmpty() ? usual.sql : cache.derive(rewriting(sql.text(), fractions), query).sql;
+        return parameterTypes.isEmpty() ? usual.sql : cache.derive(rewriting(sql.text(), parameterTypes), query).sql;
     }
 
     /** Runs the calls of sequences in a statement that has been rewritten, and puts their results in their places. */

@@ -42,10 +42,10 @@ final class DataStatement implements Expressions.Context {
     /**
      * What the result depends on, besides the text and the schema.
      *
-     * @param fractions the types of the parameters that have been given decimals or floats, by their numbers
+     * @param parameterTypes those of the {@link #typedParameters} that have been given fractions or dates, by their numbers
      */
     record Settings(
-            DateTimes dateTimes, ZoneOffset offset, boolean likeRespectsCase, Map<Integer, DataType> fractions) {}
+            DateTimes dateTimes, ZoneOffset offset, boolean likeRespectsCase, Map<Integer, DataType> parameterTypes) {}
 
     private final SyntaxTree tree;
     private final TableColumn.Catalog catalog;
@@ -59,11 +59,11 @@ final class DataStatement implements Expressions.Context {
     private final Expressions expressions;
     private final Rewriter out;
 
-    /** The numbers of the parameters within values that become integers. The SQL depends on the types of only these. */
-    final Set<Integer> integerParameters = new HashSet<>();
+    /** The parameters that are added, or are within values that become integers. The SQL depends on the types of only these. */
+    final Set<Integer> typedParameters = new HashSet<>();
 
-    /** The calls of sequences that have been rewritten. */
-    private final List<Call> sequenceCalls = new ArrayList<>();
+    /** The calls that have been rewritten, with the names of their sequences. */
+    private final IdentityHashMap<Call, String> sequenceCalls = new IdentityHashMap<>();
 
     DataStatement(SyntaxTree tree, TableColumn.Catalog catalog, Settings settings) throws SQLException {
         this.tree = tree;
@@ -72,7 +72,7 @@ final class DataStatement implements Expressions.Context {
         writes = new Writes(tree.root(), catalog);
         names = catalog.names(tree);
         columns = new CatalogTypes(catalog);
-        types = new Types(names, columns, Dialect.POSTGRESQL, settings.fractions);
+        types = new Types(names, columns, Dialect.POSTGRESQL, settings.parameterTypes);
         casts = new Casts(settings.dateTimes);
         indexed = new IndexedExpressions(catalog);
         expressions = new Expressions(tree, names, types, this, casts);
@@ -99,12 +99,24 @@ final class DataStatement implements Expressions.Context {
                 }
             }
         }
+        Set<Span> datesAmongTimestamps = datesAmongTimestamps();
         Clauses clauses = new Clauses(out);
         for (Syntax node : tree.root().insideOut(any -> true)) {
             expressions.rewrite(node);
             clauses.respell(node);
             if (node instanceof Cast cast && DataType.of(cast.type()).is(Kind.INTEGER)) {
                 noteIntegerParameters(cast);
+            } else if (node instanceof Binary sum
+                    && "+-".contains(sum.operator())
+                    && types.of(sum).is(Kind.UNKNOWN)) {
+                for (Expression term : List.of(sum.left(), sum.right())) {
+                    if (term.bare() instanceof Parameter parameter) {
+                        typedParameters.add(parameter.number());
+                    }
+                }
+            } else if (node instanceof Item item
+                    && datesAmongTimestamps.contains(item.value().span())) {
+                widen(item);
             }
             TableColumn column = storedValues.get(node);
             List<TableColumn> row = storedQueries.get(node);
@@ -120,6 +132,31 @@ final class DataStatement implements Expressions.Context {
             out.wrap(update.assignments().get(update.assignments().size() - 1), "", " FROM (SELECT 1)");
         }
         return out.sql();
+    }
+
+    /** Returns the dates that an arm of a UNION selects where another has a timestamp. */
+    private Set<Span> datesAmongTimestamps() throws SQLException {
+        Set<Span> dates = new HashSet<>();
+        for (Query query : tree.root().all(Query.class)) {
+            for (Names.Column column : query.arms().size() > 1 ? names.columns(query) : List.<Names.Column>of()) {
+                for (Names.Origin origin :
+                        types.typed(column).type().is(Kind.TIMESTAMP) ? column.origins() : List.<Names.Origin>of()) {
+                    if (origin instanceof Names.Selected selected
+                            && query.span().contains(selected.value().span())
+                            && types.of(selected.value()).is(Kind.DATE)) {
+                        dates.add(selected.value().span());
+                    }
+                }
+            }
+        }
+        return dates;
+    }
+
+    private void widen(Item date) throws SQLException {
+        out.replace(date.value(), casts.convert(expressions.value(date.value()), DataType.TIMESTAMP));
+        if (date.alias().isEmpty() && date.value() instanceof Expression.Reference column) {
+            out.wrap(date, "", " AS " + tree.source(column.name().span()));
+        }
     }
 
     /** Refuses {@code audit.t} if the one table with that name was created in another schema. */
@@ -179,7 +216,7 @@ final class DataStatement implements Expressions.Context {
                     && tree.root().children().stream()
                             .anyMatch(child -> child instanceof NamedQuery || child instanceof From);
             (hasNames ? tree.parameters() : value.all(Parameter.class))
-                    .forEach(parameter -> integerParameters.add(parameter.number()));
+                    .forEach(parameter -> typedParameters.add(parameter.number()));
         }
     }
 
@@ -194,7 +231,7 @@ final class DataStatement implements Expressions.Context {
         requireKnownDate(value, type);
         if (type.is(Kind.INTEGER) && mayHaveFraction(value)) {
             out.replace(value, casts.assign(new Value(out.fragment(value), DataType.NUMERIC), type));
-        } else if (!(value instanceof Parameter) || !settings.fractions.isEmpty()) {
+        } else if (!(value instanceof Parameter) || !settings.parameterTypes.isEmpty()) {
             out.replace(value, casts.assign(expressions.value(value), type));
         }
     }
@@ -279,7 +316,7 @@ final class DataStatement implements Expressions.Context {
 
     @Override
     public String sequenceCall(Call call, String sequence) throws SQLException {
-        sequenceCalls.add(call);
+        sequenceCalls.put(call, sequence);
         List<String> values = new ArrayList<>();
         for (Expression value : call.arguments().subList(1, call.arguments().size())) {
             values.add(out.sql(value));

@@ -3,13 +3,17 @@ package io.lightraft.jdbc.postgres;
 import static io.lightraft.jdbc.text.SqlNames.quote;
 
 import io.lightraft.jdbc.keys.RebuildScript;
+import io.lightraft.jdbc.value.DateTimes;
 import io.lightraft.jdbc.value.Decimals;
 import io.lightraft.jdbc.value.DeclaredType;
+import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A type of PostgreSQL or H2, as a column has it in Lightraft. These are the names and limits that an import gives.
@@ -49,6 +53,9 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
     static final DataType INTERVAL = plain(Kind.INTERVAL, "INTERVAL");
     static final DataType INTEGER = integer("INTEGER", Integer.SIZE);
     static final DataType BIGINT = integer("BIGINT", Long.SIZE);
+    /** A sum of {@code bigint}. PostgreSQL makes it a decimal, so a division keeps its fraction. */
+    static final DataType LONG_SUM = plain(Kind.INTEGER, "BIGINT");
+
     static final DataType NUMERIC = plain(Kind.DECIMAL, "NUMERIC");
     static final DataType DOUBLE = plain(Kind.FLOAT, "DOUBLE");
     static final DataType UUID = plain(Kind.UUID, "UUID");
@@ -101,6 +108,18 @@ record DataType(Kind kind, String declared, String collation, Optional<Limit> li
             case "TIMESTAMP", "TIMESTAMPTZ", "DATETIME" -> TIMESTAMP;
             default -> UNKNOWN;
         };
+    }
+
+    /** Returns the type of a parameter's value, if it is one that SQLite would compute with differently. */
+    static Optional<DataType> ofValue(@Nullable Object value) {
+        if (value instanceof BigDecimal) {
+            return Optional.of(NUMERIC);
+        } else if (value instanceof Double || value instanceof Float) {
+            return Optional.of(DOUBLE);
+        } else if (value instanceof LocalDate || value instanceof java.sql.Date) {
+            return Optional.of(DATE);
+        }
+        return DateTimes.isDateOrTime(value) ? Optional.of(TIMESTAMP) : Optional.empty();
     }
 
     /** A column of JSON is declared as text, and only the CHECK in its table's definition tells them apart. */

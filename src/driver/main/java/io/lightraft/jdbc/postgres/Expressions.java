@@ -143,18 +143,19 @@ final class Expressions {
         } else if (node instanceof Like like) {
             like(like);
         } else if (node instanceof Between range) {
-            compare(List.of(range.value(), range.low(), range.high()), "BETWEEN");
+            compare(range, List.of(range.value(), range.low(), range.high()), "BETWEEN");
         } else if (node instanceof In in && in.set() instanceof Subquery rows) {
             lookUp(in.value(), rows);
         } else if (node instanceof In in) {
             List<Expression> sides = new ArrayList<>(List.of(in.value()));
             sides.addAll(in.set() instanceof Row list ? list.items() : List.of());
-            compare(sides, "IN");
+            compare(in, sides, "IN");
         } else if (node instanceof Unary unary && unary.operator().endsWith("NULL")) {
             group(unary.operand(), unary.operator());
         } else if (node instanceof Case choice) {
             if (choice.operand().isPresent()) {
                 compare(
+                        choice,
                         Stream.concat(choice.operand().stream(), choice.whens().stream())
                                 .toList(),
                         "CASE");
@@ -222,7 +223,7 @@ final class Expressions {
                 && any.function().equals("ANY")) {
             anyOfArray(operation, any);
         } else if (operation.isComparison()) {
-            compare(List.of(operation.left(), operation.right()), operator);
+            compare(operation, List.of(operation.left(), operation.right()), operator);
         } else if (operator.equals("||")) {
             concatenate(operation);
         } else if (operator.equals("AT TIME ZONE")) {
@@ -282,13 +283,15 @@ final class Expressions {
     }
 
     /** Gives literals the type of what they are compared with, and removes the errors of floating point. */
-    private void compare(List<Expression> sides, String operator) throws SQLException {
+    private void compare(Expression whole, List<Expression> sides, String operator) throws SQLException {
         // In a statement, types=declared compares columns with each other and with parameters.
         boolean isSettled = !isDefinition && sides.stream().allMatch(Expressions::isSimple);
         if (!isSettled || sides.stream().anyMatch(side -> side.isLiteral(Literal.Kind.TEXT))) {
             DataType type = types.oneOf(sides).type();
-            if (type.is(Kind.BOOLEAN) || (isDefinition && !type.isNumber())) {
+            if (type.is(Kind.BOOLEAN, Kind.ARRAY) || (isDefinition && !type.isNumber())) {
                 convertConstantsAndDates(sides, type);
+            } else if (type.isNumber() && (isDefinition || !context.mayBeIndexed(whole))) {
+                unquoteNumbers(sides);
             } else if (type.isTemporal() && !isSettled) {
                 compareTimes(sides, type, /* returnsFirst= */ operator.equals("NULLIF"));
             }
@@ -303,6 +306,17 @@ final class Expressions {
 
     private static boolean isSimple(Expression value) {
         return value instanceof Reference || value instanceof Parameter || value instanceof Literal;
+    }
+
+    /** SQLite reads a text as a number only beside a column. Elsewhere it is above every number. */
+    private void unquoteNumbers(List<Expression> values) throws SQLException {
+        for (Expression value : values) {
+            if (value.bare() instanceof Literal text
+                    && text.kind() == Literal.Kind.TEXT
+                    && Casts.isNumber(text.value())) {
+                out.replace(value, "(" + text.value() + ")");
+            }
+        }
     }
 
     private void convertConstantsAndDates(List<Expression> sides, DataType type) throws SQLException {
@@ -370,8 +384,26 @@ final class Expressions {
                 && places > 0
                 && computes(inner, new HashSet<>())
                 && !context.mayBeIndexed(value)) {
-            out.wrap(value, "round(", ", " + places + ")");
+            out.wrap(value, "round(", (isDefinition ? ", +" : ", ") + places + ")"); // see adjustedBy
         }
+    }
+
+    /**
+     * Returns the operand of what a definition has only because of that operand's type: the midnight behind a date, or
+     * the rounding of {@link #makeExact}, which a plus sign tells from the program's own.
+     */
+    static Optional<Expression> adjustedBy(Expression value) {
+        if (value instanceof Binary joined
+                && joined.right() instanceof Literal time
+                && time.value().equals(Casts.MIDNIGHT)) {
+            return Optional.of(joined.left());
+        }
+        return value instanceof Call call
+                        && call.function().equals("ROUND")
+                        && call.arguments().get(call.arguments().size() - 1) instanceof Literal places
+                        && places.value().startsWith("+")
+                ? Optional.of(call.arguments().get(0))
+                : Optional.empty();
     }
 
     /** Whether a value has arithmetic in it, or in the subqueries' columns that it names. */
@@ -416,8 +448,8 @@ final class Expressions {
         } else if (isNoNumber(left) || isNoNumber(right)) {
             throw refusal(
                     operation, "Only numbers can be computed with. For JSON, use a function such as json_remove.");
-        } else if (type.is(Kind.DECIMAL) && operator.equals("/") && isDefinition) {
-            out.replace(operation.operatorSpan(), "* 1.0 /"); // SQLite stores 5.00 as an integer
+        } else if (type.is(Kind.DECIMAL) && operator.equals("/") && (isDefinition || types.hasLongSum(operation))) {
+            out.replace(operation.operatorSpan(), "* 1.0 /"); // SQLite holds 5.00 as an integer
         } else if (type.is(Kind.DECIMAL) && operator.equals("%") && !context.mayBeIndexed(operation)) {
             remainder(operation);
         }
@@ -458,11 +490,16 @@ final class Expressions {
         return Times.compute(value(left), operator, value(right));
     }
 
-    /** Gives the dates among some choices the type of the timestamps. */
+    /** Gives the texts among some choices the type of the others, and the dates that of the timestamps. */
     private void unify(List<Expression> choices) throws SQLException {
-        if (choices.size() > 1 && types.oneOf(choices).type().is(Kind.TIMESTAMP)) {
-            for (Expression choice : choices) {
-                out.replace(choice, casts.assign(value(choice), DataType.TIMESTAMP));
+        DataType type = choices.size() > 1 ? types.oneOf(choices).type() : DataType.UNKNOWN;
+        if (type.isNumber()) {
+            unquoteNumbers(choices);
+        }
+        for (Expression choice : choices) {
+            boolean isTruth = type.is(Kind.BOOLEAN) && choice instanceof Literal text && Casts.isTruth(text.value());
+            if (isTruth || type.is(Kind.TIMESTAMP)) {
+                out.replace(choice, casts.assign(value(choice), type));
             }
         }
     }
@@ -483,10 +520,22 @@ final class Expressions {
         DataType target = cast.type().equalsIgnoreCase("regclass") ? DataType.TEXT : context.typeNamed(cast.type());
         if (target.isTemporal() && value.text().filter("now"::equalsIgnoreCase).isPresent()) {
             out.replace(cast, Times.now(target, context.offset(tree.source(cast))));
+        } else if (cast.value().bare() instanceof Reference
+                && DataType.of(cast.type()).is(Kind.TEXT)
+                && casts.cast(value, target).equals(value.sql())) {
+            out.replace(cast, "(" + value.operand() + ")"); // see isCastToText
         } else {
             String converted = casts.cast(value, target);
             out.replace(cast, cast.value().isAtomic() || !converted.equals(value.sql()) ? converted : value.operand());
         }
+    }
+
+    /** A CAST would keep SQLite from using an index, so two pairs of parentheses tell an enum from its text. */
+    static boolean isCastToText(Expression translated) {
+        return translated.bare() instanceof Cast
+                || (translated instanceof Row outer
+                        && outer.items().size() == 1
+                        && outer.items().get(0) instanceof Row);
     }
 
     /** Timestamps are stored without a zone, so only UTC can be known, and only while they are stored in UTC. */
@@ -550,13 +599,21 @@ final class Expressions {
             out.replace(call.nameSpan(), function.toLowerCase(Locale.ROOT));
         }
         if (function.equals("NULLIF") && call.arguments().size() == 2) {
-            compare(call.arguments(), function);
+            compare(call, call.arguments(), function);
         }
         unify(call.choices());
         if (function.equals("COALESCE") && call.arguments().size() == 1) {
             out.replace(call, value(argument(call, 0)).operand());
         } else if (function.equals("FLOOR") || function.equals("CEIL") || function.equals("CEILING")) {
             makeExact(argument(call, 0));
+        } else if (function.equals("SUBSTRING")
+                && argument(call, 1) instanceof Literal text
+                && text.kind() == Literal.Kind.TEXT
+                && !Casts.isNumber(text.value())) {
+            throw refusal(call, "Write regexp_substr(text, pattern).");
+        } else if (function.equals("ROUND") && Types.placesAskedFor(call).orElse(0) < 0) {
+            String unit = "1e" + -Types.placesAskedFor(call).getAsInt(); // SQLite takes negative places for 0
+            out.replace(call, "(round(" + value(argument(call, 0)).operand() + " / " + unit + ") * " + unit + ")");
         } else if (function.equals("ROUND") && types.of(argument(call, 0)).is(Kind.DECIMAL)) {
             // SQLite sees 2.675 as 2.67499…
             int places = types.typed(argument(call, 0)).places().orElse(0);

@@ -6,6 +6,7 @@ import io.lightraft.jdbc.keys.RebuildScript;
 import io.lightraft.jdbc.postgres.DataType.Kind;
 import io.lightraft.jdbc.postgres.Dependents.Dependent;
 import io.lightraft.jdbc.syntax.Expression;
+import io.lightraft.jdbc.syntax.Names;
 import io.lightraft.jdbc.syntax.Rewriter;
 import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.Syntax.Create;
@@ -15,9 +16,10 @@ import io.lightraft.jdbc.text.CreateTable.Column;
 import io.lightraft.jdbc.text.CreateTable.Constraint;
 import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
-import java.sql.SQLSyntaxErrorException;
+import java.util.Optional;
 
 /** What the actions of an ALTER TABLE have asked for. SQLite's own ALTERs do it if they can do all of it, or else one rebuild. */
 final class PendingChange {
@@ -130,7 +132,8 @@ final class PendingChange {
             return;
         }
         for (Dependent view : tables.dependents.of(name, column, Create.Kind.VIEW)) {
-            if (from.kind() != to.kind() || computes(view.tree().root(), column)) {
+            if (from.kind() != to.kind()
+                    || view.tree().root().all(Expression.class).stream().anyMatch(part -> computes(part, column))) {
                 throw refusal(column, view.description());
             }
         }
@@ -147,20 +150,27 @@ final class PendingChange {
         }
     }
 
-    /** The functions that stand for the arithmetic of decimals and times can't be told from the program's own. */
     private String translated(SyntaxTree tree, Syntax expression, String column, DataType from) throws SQLException {
         if (expression instanceof Expression.Reference || !Dependents.uses(expression, column)) {
             return tree.source(expression);
-        } else if ((from.is(Kind.DECIMAL) || from.isTemporal()) && computes(expression, column)) {
-            throw refusal(column, tree.source(expression));
         }
-        return tables.expression(tree.source(expression), edit.table).sql();
+        Rewriter written = new Rewriter(tree, new Names(tree, table -> List.of()));
+        for (Expression part : expression.all(Expression.class)) {
+            Optional<Expression> operand = Expressions.adjustedBy(part);
+            if (operand.isPresent()) {
+                written.replace(part, written.sql(operand.get()));
+            } else if ((from.is(Kind.DECIMAL) || from.isTemporal()) && computes(part, column)) {
+                throw refusal(column, tree.source(expression));
+            }
+        }
+        return tables.expression(written.sql(expression), edit.table).sql();
     }
 
-    private static boolean computes(Syntax node, String column) {
-        return node.all(Expression.class).stream()
-                .anyMatch(part -> (part instanceof Expression.Call || part instanceof Expression.Cast)
-                        && Dependents.uses(part, column));
+    /** The functions that stand for the arithmetic of decimals and dates can't be told from the program's own. */
+    private static boolean computes(Expression value, String column) {
+        return value instanceof Expression.Call call
+                && call.function().matches("ROUND|FORMAT|MOD|DATE|JULIANDAY")
+                && Dependents.uses(call, column);
     }
 
     private static Refusal refusal(String column, String dependent) {

@@ -2,10 +2,10 @@ package io.lightraft.jdbc.postgres;
 
 import static io.lightraft.jdbc.keys.RebuildScript.literal;
 
+import io.lightraft.jdbc.syntax.Dialect;
 import io.lightraft.jdbc.syntax.Expression;
 import io.lightraft.jdbc.syntax.Expression.Binary;
 import io.lightraft.jdbc.syntax.Expression.Case;
-import io.lightraft.jdbc.syntax.Expression.Cast;
 import io.lightraft.jdbc.syntax.Expression.In;
 import io.lightraft.jdbc.syntax.Expression.Literal;
 import io.lightraft.jdbc.syntax.Expression.Reference;
@@ -19,9 +19,11 @@ import io.lightraft.jdbc.syntax.Syntax;
 import io.lightraft.jdbc.syntax.SyntaxTree;
 import io.lightraft.jdbc.text.CreateTable;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Renames an enum's label in definitions. There it is a mere text, so it counts as the label if it is compared with a
@@ -69,24 +71,38 @@ record RenamedLabel(Schema schema, String type, String oldLabel, String newLabel
 
     /** Empty if that is not certain. */
     private Optional<Boolean> isOfType(Expression value, Names names) throws SQLException {
-        if (value.bare() instanceof Cast) {
+        if (Expressions.isCastToText(value)) {
             return Optional.of(false);
         }
         List<Origin> origins = value.bare() instanceof Reference reference
                 ? names.resolve(reference).map(Names.Column::origins).orElse(List.of())
                 : List.of();
-        if (origins.size() != 1) {
-            return Optional.empty();
-        } else if (origins.get(0) instanceof Stored stored) {
-            return isOfType(stored);
-        }
-        return isOfType(((Selected) origins.get(0)).value(), names);
+        return isOfType(origins, names);
     }
 
-    /** Empty for the column of a view. */
+    private Optional<Boolean> isOfType(List<Origin> origins, Names names) throws SQLException {
+        Set<Optional<Boolean>> answers = new HashSet<>();
+        for (Origin origin : origins) {
+            answers.add(
+                    origin instanceof Stored stored ? isOfType(stored) : isOfType(((Selected) origin).value(), names));
+        }
+        return answers.size() == 1 ? answers.iterator().next() : Optional.empty();
+    }
+
     private Optional<Boolean> isOfType(Stored column) throws SQLException {
-        Optional<CreateTable> table = schema.findTable(column.table().name().text());
-        return table.flatMap(found -> found.findColumn(column.column())).map(found -> Enums.hasType(found, type));
+        String owner = column.table().name().text();
+        Optional<CreateTable> table = schema.findTable(owner);
+        if (table.isPresent()) {
+            return table.get().findColumn(column.column()).map(found -> Enums.hasType(found, type));
+        }
+        Optional<SyntaxTree> view =
+                SyntaxTree.parse(schema.definition("view", owner).orElse(""), Dialect.SQLITE);
+        if (view.isEmpty()) {
+            return Optional.empty();
+        }
+        Names names = new Names(view.get(), schema::columns);
+        List<Names.Column> row = names.columns(view.get().root());
+        return column.index() < row.size() ? isOfType(row.get(column.index()).origins(), names) : Optional.empty();
     }
 
     /** A trigger may also store the label. */

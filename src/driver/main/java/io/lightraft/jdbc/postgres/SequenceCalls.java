@@ -21,6 +21,7 @@ import io.lightraft.jdbc.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,10 +75,23 @@ final class SequenceCalls {
                 .toList();
     }
 
-    /** Refuses a {@code nextval} that needs a value for each of an unknown number of rows. */
-    static void requireDrawable(SyntaxTree tree, List<Call> calls) throws SQLException {
-        for (Call call : calls) {
-            if (call.function().equals("NEXTVAL") && isForEachRow(tree.root(), call) && !isCounted(tree.root(), call)) {
+    /**
+     * Refuses a {@code nextval} that needs a value for each of an unknown number of rows, or has its {@code currval} do so.
+     *
+     * @param calls with the names of their sequences
+     */
+    static void requireDrawable(SyntaxTree tree, IdentityHashMap<Call, String> calls) throws SQLException {
+        for (Map.Entry<Call, String> drawing : calls.entrySet()) {
+            Call call = drawing.getKey();
+            if (!call.function().equals("NEXTVAL") || !isForEachRow(tree.root(), call)) {
+                continue;
+            }
+            if (calls.entrySet().stream()
+                    .anyMatch(other -> other.getKey().function().equals("CURRVAL")
+                            && SqlNames.same(other.getValue(), drawing.getValue()))) {
+                throw new Refusal(
+                        "currval for each row", "Insert the rows first, and then copy the value with an UPDATE.");
+            } else if (!isCounted(tree.root(), call)) {
                 throw new Refusal(
                         tree.source(call) + " for each row",
                         "Only an INSERT … SELECT can select it, with any DISTINCT, LIMIT or UNION in a subquery. Otherwise"

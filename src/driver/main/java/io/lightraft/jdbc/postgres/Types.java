@@ -143,6 +143,8 @@ final class Types {
             return DataType.DOUBLE;
         } else if (one.is(Kind.DECIMAL) || other.is(Kind.DECIMAL)) {
             return DataType.NUMERIC;
+        } else if (one.equals(DataType.LONG_SUM) || other.equals(DataType.LONG_SUM)) {
+            return DataType.LONG_SUM;
         }
         return isLong(one) || isLong(other) ? DataType.BIGINT : DataType.INTEGER;
     }
@@ -244,7 +246,9 @@ final class Types {
             return Typed.of(DataType.INTERVAL);
         }
         DataType type = common(asOperand(operation.left(), right.type), asOperand(operation.right(), left.type));
-        if (!type.is(Kind.DECIMAL) || operator.equals("/") || left.places.isEmpty() || right.places.isEmpty()) {
+        if (operator.equals("/") && type.equals(DataType.LONG_SUM)) {
+            return Typed.of(DataType.NUMERIC);
+        } else if (!type.is(Kind.DECIMAL) || operator.equals("/") || left.places.isEmpty() || right.places.isEmpty()) {
             return Typed.of(type);
         }
         int one = left.places.getAsInt();
@@ -283,15 +287,25 @@ final class Types {
             return oneOf(call.choices());
         }
         return switch (call.function()) {
-            case "ABS" -> oneOf(arguments);
-            case "SUM" ->
-                oneOf(arguments).type.is(Kind.INTEGER) ? Typed.of(DataType.BIGINT) : ifNumber(oneOf(arguments));
+            case "ABS", "SIGN" -> oneOf(arguments);
+            case "SUM" -> ofSum(oneOf(arguments));
             case "AVG" -> Typed.of(common(oneOf(arguments).type, DataType.NUMERIC));
             case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> arguments.isEmpty() ? UNKNOWN : ofRounded(call);
             default ->
                 Typed.of(ofClock(call.function())
                         .orElse(dialect == Dialect.SQLITE ? ofTranslated(call) : ofFunction(call)));
         };
+    }
+
+    private static Typed ofSum(Typed term) {
+        if (!term.type.is(Kind.INTEGER)) {
+            return ifNumber(term);
+        }
+        return Typed.of(isLong(term.type) ? DataType.LONG_SUM : DataType.BIGINT);
+    }
+
+    boolean hasLongSum(Binary operation) throws SQLException {
+        return common(of(operation.left()), of(operation.right())).equals(DataType.LONG_SUM);
     }
 
     private static Typed ifNumber(Typed typed) {
@@ -304,16 +318,16 @@ final class Types {
             return ifNumber(Typed.of(type));
         }
         OptionalInt places = placesAskedFor(call);
-        return Typed.of(places.isPresent() ? DataType.ofScale(places.getAsInt()) : DataType.NUMERIC);
+        return Typed.of(places.isPresent() ? DataType.ofScale(Math.max(0, places.getAsInt())) : DataType.NUMERIC);
     }
 
     /** Returns the 2 of {@code round(x, 2)}, and 0 for {@code round(x)}. */
     static OptionalInt placesAskedFor(Call call) {
-        if (call.arguments().size() == 1) {
+        if (call.arguments().size() < 2) {
             return OptionalInt.of(0);
         }
         return call.arguments().get(1) instanceof Literal number
-                        && number.value().matches("\\d{1,2}")
+                        && number.value().matches("-?\\d{1,2}")
                 ? OptionalInt.of(Integer.parseInt(number.value()))
                 : OptionalInt.empty();
     }

@@ -169,7 +169,7 @@ final class ValueSources {
             case "TIME", "CURRENT_TIME" -> computed("TIME");
             case "DATETIME" -> computed("DATETIME");
             case "CURRENT_TIMESTAMP" -> computed("TIMESTAMP");
-            case "SUM", "AVG", "ABS", "ROUND", "CEIL", "CEILING", "FLOOR", "TRUNC" ->
+            case "SUM", "AVG", "ABS", "SIGN", "ROUND", "CEIL", "CEILING", "FLOOR", "TRUNC" ->
                 decimalIf(!arguments.isEmpty() && isDecimal(arguments.get(0)));
             default -> COMPUTED;
         };

@@ -138,12 +138,24 @@ class PostgresOptionTests {
                 "SELECT doc || '{}' FROM t",
                 "SELECT tags[1] FROM t",
                 "SELECT due * 2 FROM t",
+                "SELECT substring(id::text, '[0-9]') FROM t",
+                "INSERT INTO t(id) SELECT nextval('s') + currval('s') FROM t",
                 "INSERT INTO t(id) SELECT nextval('s') FROM t LIMIT 2",
                 "INSERT INTO t(id) VALUES (1), (2) ON CONFLICT DO UPDATE SET id = nextval('s')")) {
             assertThatThrownBy(() -> db.execute(sql)).as(sql).hasCauseInstanceOf(SQLFeatureNotSupportedException.class);
         }
         assertThatThrownBy(() -> db.execute("SELECT " + "abs(".repeat(2_000) + "1" + ")".repeat(2_000)))
                 .hasMessageContaining("nested too deeply");
+    }
+
+    @Test
+    void aDateParameterIsComputedWithAsADate() {
+        LocalDate day = LocalDate.of(2026, 3, 1);
+
+        assertThat(db.queryForList("SELECT ? + 1 AS next, ? - ? AS days", day, day, day.minusMonths(1))
+                        .get(0)
+                        .values())
+                .containsExactly("2026-03-02", 28);
     }
 
     @Test
