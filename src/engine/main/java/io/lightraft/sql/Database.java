@@ -103,7 +103,7 @@ public final class Database implements SqlEngine {
                 unfinished);
         feed = new FeedReads(
                 replicator, readers, commands, new Claims(replicator::leadership, cluster.claims(), System::nanoTime));
-        Statistics statistics = new Statistics(this, reads, readers, commands);
+        Statistics statistics = new Statistics(this, reads, writes, readers, commands);
         IndexBuilds builds = new IndexBuilds(commands, reads, readers);
         upkeep = new Upkeep(replicator, readers, commands, builds, statistics);
         router = new StatementRouter(reads, writes, transactions, feed, statistics, builds);
@@ -172,9 +172,10 @@ public final class Database implements SqlEngine {
             AnswerCounter answers = new AnswerCounter(sink);
             session.beginStep();
             ParsedStatement checked = checks.checked(call, statement);
+            router.before(call, only);
             StatementMeter.measure(
                     requests.statementStats(), session, only, answers, () -> router.run(call, checked, answers));
-            router.optimizeIfAsked(call, only);
+            router.after(call, only, answers);
             return answers.outcome();
         });
     }

@@ -1,8 +1,10 @@
 package io.lightraft.sql;
 
+import io.lightraft.sql.command.Sha256;
+import io.lightraft.sql.text.AsciiCase;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,56 +19,20 @@ record IndexStatistics(@Nullable String index, String stat, List<Sample> samples
 
     private static final Pattern NUMBERS = Pattern.compile("\\d{1,18}(?: \\d{1,18})*+");
 
-    /** SQLite samples a key in each ninth of an index, so less than this share of the entries follows the last sample. */
-    private static final int UNSAMPLED_SHARE = 8;
-
     /** Each text has a number for each prefix of the key: the entries that are equal, those before, and their distinct keys. */
-    record Sample(String equal, String before, String distinctBefore, String keyInHex) {
+    record Sample(String equal, String before, String distinctBefore, String keyInHex) {}
 
-        /** Reads the columns neq, nlt, ndlt and hex(sample). */
-        static Sample of(List<@Nullable Object> row) {
-            return new Sample(
-                    String.valueOf(row.get(0)),
-                    String.valueOf(row.get(1)),
-                    String.valueOf(row.get(2)),
-                    String.valueOf(row.get(3)));
-        }
-
-        private long position() {
-            return Arrays.stream(numbers(before)).max().orElse(0);
-        }
-    }
-
-    /** Whether ANALYZE would have sampled nothing for this row. */
-    boolean needsNoSamples() {
-        long[] numbers = numbers(stat);
-        return index == null || (numbers.length > 0 && numbers[0] == 0);
-    }
-
-    /** Whether the ANALYZE that took the samples can have written this row. Otherwise somebody has edited it. */
-    boolean followsFromSamples() {
-        long[] numbers = numbers(stat);
-        Sample last =
-                samples.stream().max(Comparator.comparingLong(Sample::position)).orElse(null);
-        if (last == null || numbers.length < 2) {
-            return false;
-        }
-        long[] equal = numbers(last.equal);
-        long[] before = numbers(last.before);
-        long[] distinctBefore = numbers(last.distinctBefore);
-        int terms = numbers.length - 1;
-        if (equal.length < terms || before.length < terms || distinctBefore.length < terms) {
-            return false;
-        }
-        long entries = numbers[0];
-        return IntStream.range(0, terms).allMatch(term -> {
-            long after = entries - before[term] - equal[term];
-            long fewestKeys = distinctBefore[term] + 1;
-            return after >= 0
-                    && after <= entries / UNSAMPLED_SHARE + 1
-                    && numbers[term + 1] >= entries / (fewestKeys + after)
-                    && numbers[term + 1] <= (entries + fewestKeys - 1) / fewestKeys;
-        });
+    /** Identifies the row and its samples. Databases keep it, so it must stay the same in later releases. */
+    String fingerprint(String table) {
+        StringJoiner text = new StringJoiner("\n");
+        text.add(AsciiCase.lower(table))
+                .add(index == null ? "" : "index " + index)
+                .add(stat);
+        samples.forEach(sample -> text.add(sample.equal)
+                .add(sample.before)
+                .add(sample.distinctBefore)
+                .add(sample.keyInHex));
+        return Sha256.hex(text.toString());
     }
 
     /** Whether each of its numbers is within a factor of another row's. */

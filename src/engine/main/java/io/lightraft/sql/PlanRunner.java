@@ -93,6 +93,7 @@ final class PlanRunner {
         int begin = answers.next();
         Step step = planner.next(begin, situation(call));
         int end = begin + step.statements().size();
+        router.before(call, step.statements());
         try {
             StatementMeter.measure(stats, session, step.statements(), answers, () -> runStep(call, step, answers));
         } catch (ReplicaException.OutcomeUnknown | OutOfMemoryError e) {
@@ -105,7 +106,7 @@ final class PlanRunner {
             answers.failUpTo(end, SqlErrors.OUTCOME_UNKNOWN, message);
         }
         if (!plan.isQuery()) {
-            router.optimizeIfAsked(call, step.statements());
+            router.after(call, step.statements(), answers);
         }
         return plan.isSingleStep() ? answers.next() >= end : mayContinue(session, wasOpen, plan, answers);
     }

@@ -40,6 +40,8 @@ public final class Session {
     /** Whether PRAGMA optimize has yet to take effect. */
     private boolean optimizePending;
 
+    private StatisticsChange statisticsChange = StatisticsChange.Simple.NONE;
+
     private boolean foreignKeysByDefault;
     private boolean readOnly;
     private Isolation isolation = Isolation.SERIALIZABLE;
@@ -215,7 +217,16 @@ public final class Session {
     void beginStep() {
         if (!isInTransaction()) {
             createdRelations = null;
+            statisticsChange = StatisticsChange.Simple.NONE;
         }
+    }
+
+    StatisticsChange statisticsChange() {
+        return statisticsChange;
+    }
+
+    void setStatisticsChange(StatisticsChange change) {
+        statisticsChange = change;
     }
 
     /** Returns the sizes of the views and tables that the session has just created; null if there are none. */

@@ -170,9 +170,18 @@ final class StatementRouter {
         }
     }
 
-    /** Carries out a PRAGMA optimize among statements that have run. In a transaction it waits for the end. */
-    void optimizeIfAsked(RequestContext call, List<ParsedStatement> statements) throws IOException {
+    /** Call it before statements run, and {@link #after} when they have. */
+    void before(RequestContext call, List<ParsedStatement> statements) throws IOException {
+        statistics.before(call, statements);
+    }
+
+    /** Completes an ANALYZE or a PRAGMA optimize among statements that have run. In a transaction it waits for the end. */
+    void after(RequestContext call, List<ParsedStatement> statements, AnswerCounter answers) throws IOException {
         Session session = call.session();
+        TransactionControl last = statements.get(statements.size() - 1).control();
+        if (!answers.lastFailed() && last.kind() != TransactionControl.Kind.ROLLBACK) {
+            statistics.after(call);
+        }
         for (ParsedStatement statement : statements) {
             if (statement.optimizes()) {
                 session.requestOptimize();

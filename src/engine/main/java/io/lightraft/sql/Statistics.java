@@ -1,13 +1,9 @@
 package io.lightraft.sql;
 
-import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
-import io.lightraft.sql.IndexStatistics.Sample;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.api.SqlFailure;
-import io.lightraft.sql.api.WriteOptions;
-import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
@@ -19,13 +15,10 @@ import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.SqlHead;
 import io.lightraft.sql.text.Token;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -69,21 +62,6 @@ final class Statistics {
               count(s.idx) FILTER (WHERE i.partial IS NOT 1)
             FROM sqlite_stat1 s LEFT JOIN pragma_index_list(s.tbl) i ON i.name = s.idx GROUP BY s.tbl""";
 
-    /** No table can have this name. */
-    private static final String MARK = "sqlite_saved_rowid";
-
-    /**
-     * A request without a session inherits last_insert_rowid() from the write before it, so storing statistics must keep
-     * that. A marked row holds it meanwhile. This then writes the row with that rowid again, or adds another marked one.
-     */
-    private static final String RESTORE_ROWID = """
-            REPLACE INTO sqlite_stat1(rowid, tbl, idx, stat)
-            SELECT saved.stat, ifnull(same.tbl, saved.tbl), same.idx, same.stat
-            FROM sqlite_stat1 saved LEFT JOIN sqlite_stat1 same ON same.rowid = saved.stat WHERE saved.tbl = ?""";
-
-    /** Changes no table's statistics. It creates SQLite's tables for them, and makes all connections read those again. */
-    private static final Command RELOAD = new Command.SetStatistics("_lightraft_state", List.of());
-
     /** @param indexes the number of those that cover all rows */
     private record TableSize(long rows, long indexes) {
 
@@ -103,15 +81,17 @@ final class Statistics {
     private final Reads reads;
     private final ReaderPool readers;
     private final ClusterCommands commands;
+    private final StatisticsStore store;
 
     /** The rows without samples that each table had when it was last measured in the background. */
     private final Map<String, List<IndexStatistics>> examined = new ConcurrentHashMap<>();
 
-    Statistics(SqlEngine engine, Reads reads, ReaderPool readers, ClusterCommands commands) {
+    Statistics(SqlEngine engine, Reads reads, Writes writes, ReaderPool readers, ClusterCommands commands) {
         this.engine = engine;
         this.reads = reads;
         this.readers = readers;
         this.commands = commands;
+        store = new StatisticsStore(reads, writes, readers, commands);
     }
 
     /** Analyzes the tables whose statistics are missing or outdated. A failure is only logged: it loses nothing. */
@@ -141,11 +121,12 @@ final class Statistics {
             return;
         }
         List<String> outdated = outdated(session, LOCAL, sizes);
+        StoredStatistics stored = store.read(LOCAL);
         for (String name : sizes.keySet()) {
             SchemaObject table = readers.analyzer().schema().catalog().find(name);
             try {
                 if (table != null && table.isStoredTable()) {
-                    updateInBackground(session, table, outdated.contains(name));
+                    updateInBackground(table, stored, outdated.contains(name));
                 }
             } catch (SqlFailure e) { // the other tables may do better
                 log.warn("Can't update the statistics of the table {}: {}", name, e.getMessage());
@@ -153,71 +134,71 @@ final class Statistics {
         }
     }
 
-    private void updateInBackground(Session session, SchemaObject table, boolean isOutdated) throws IOException {
-        List<IndexStatistics> stored = stored(session, table);
-        List<IndexStatistics> ofKeys =
-                stored.stream().filter(row -> !row.needsNoSamples()).toList();
-        boolean isMeasured = ofKeys.stream().allMatch(IndexStatistics::followsFromSamples);
-        boolean lacksSamples =
-                !isMeasured && ofKeys.stream().allMatch(row -> row.samples().isEmpty());
-        boolean isDue = isMeasured ? isOutdated : lacksSamples && !stored.equals(examined.get(table.name()));
-        // Nothing tells whether ANALYZE or an operator has written a row for the table itself.
-        if (!isDue || stored.stream().anyMatch(row -> row.index() == null)) {
+    private void updateInBackground(SchemaObject table, StoredStatistics stored, boolean isOutdated)
+            throws IOException {
+        String name = table.name();
+        List<IndexStatistics> rows = stored.of(name);
+        boolean isEdited = stored.isEdited(name);
+        boolean lacksSamples = rows.stream().anyMatch(row -> row.index() != null)
+                && rows.stream().allMatch(row -> row.samples().isEmpty());
+        boolean isDue = isEdited ? lacksSamples && !rows.equals(examined.get(name)) : isOutdated;
+        if (!isDue) {
             return;
         }
-        List<IndexStatistics> measured = new TableMeasurer(readers, reads.call(session, LOCAL)).measure(table);
-        Optional<List<IndexStatistics>> updated = isMeasured ? Optional.of(measured) : withSamples(ofKeys, measured);
-        if (updated.isPresent() && stored.equals(stored(session, table))) {
-            store(LOCAL, Map.of(table.name(), updated.get()));
+        List<IndexStatistics> measured = new TableMeasurer(readers, reads.call(new Session(), LOCAL)).measure(table);
+        if (!rows.equals(store.read(LOCAL).of(name))) {
+            return; // somebody has written them meanwhile
         }
-        examined.put(table.name(), stored);
+        if (isEdited) {
+            addSamples(name, rows, measured);
+            examined.put(name, rows);
+        } else {
+            store.replace(LOCAL, Map.of(name, measured));
+        }
     }
 
     /**
-     * Rows without samples come from a dump, from an earlier release, or from an operator, so they stay as they are. They
-     * get samples unless they are too far off to be merely old, as averages alone can give worse plans than no statistics.
+     * Averages alone can give worse plans than no statistics, and a dump or an earlier release leaves no more. But samples
+     * would overrule averages that are far off on purpose.
      */
-    private static Optional<List<IndexStatistics>> withSamples(
-            List<IndexStatistics> stored, List<IndexStatistics> measured) {
-        List<IndexStatistics> all = new ArrayList<>();
-        for (IndexStatistics fresh : measured) {
-            IndexStatistics kept =
-                    stored.stream().filter(fresh::isOfSameIndexAs).findAny().orElse(fresh);
-            if (!kept.resembles(fresh, FACTOR)) {
-                return Optional.empty();
-            }
-            all.add(new IndexStatistics(kept.index(), kept.stat(), fresh.samples()));
+    private void addSamples(String table, List<IndexStatistics> stored, List<IndexStatistics> measured)
+            throws IOException {
+        List<IndexStatistics> sampled = measured.stream()
+                .filter(fresh -> stored.stream().anyMatch(fresh::isOfSameIndexAs))
+                .toList();
+        boolean areOnlyOld = sampled.stream()
+                .allMatch(fresh ->
+                        stored.stream().filter(fresh::isOfSameIndexAs).allMatch(row -> row.resembles(fresh, FACTOR)));
+        if (areOnlyOld && !sampled.isEmpty()) {
+            store.addSamples(LOCAL, table, sampled);
         }
-        stored.stream()
-                .filter(row -> measured.stream().noneMatch(row::isOfSameIndexAs))
-                .forEach(all::add);
-        return Optional.of(all);
     }
 
-    private List<IndexStatistics> stored(Session session, SchemaObject table) throws IOException {
-        SchemaCatalog catalog = readers.analyzer().schema().catalog();
-        if (catalog.find("sqlite_stat1") == null) {
-            return List.of();
+    /** Notes what statements that are about to run do to the statistics. */
+    void before(RequestContext call, List<ParsedStatement> statements) throws IOException {
+        Session session = call.session();
+        for (ParsedStatement statement : statements) {
+            if (statement.editsStatistics()) {
+                session.setStatisticsChange(StatisticsChange.Simple.EDITED);
+            } else if (statement.analyzes()
+                    && session.statisticsChange() == StatisticsChange.Simple.NONE
+                    && commands.rules().allowsUpkeepBesideWrites()) {
+                session.setStatisticsChange(
+                        new StatisticsChange.Analyzed(store.read(call.options()).edits()));
+            }
         }
-        String ofTable = " WHERE tbl = ? COLLATE NOCASE ORDER BY rowid";
-        List<List<@Nullable Object>> samples = catalog.find("sqlite_stat4") == null
-                ? List.of()
-                : query(
-                        session,
-                        LOCAL,
-                        "SELECT neq, nlt, ndlt, hex(sample), idx FROM sqlite_stat4" + ofTable,
-                        table.name());
-        List<IndexStatistics> all = new ArrayList<>();
-        for (List<@Nullable Object> row :
-                query(session, LOCAL, "SELECT idx, stat FROM sqlite_stat1" + ofTable, table.name())) {
-            String index = Objects.toString(row.get(0), null);
-            List<Sample> own = samples.stream()
-                    .filter(sample -> String.valueOf(sample.get(4)).equalsIgnoreCase(index))
-                    .map(Sample::of)
-                    .toList();
-            all.add(new IndexStatistics(index, String.valueOf(row.get(1)), own));
+    }
+
+    /** Takes charge of the rows of an ANALYZE once it is committed. A failure only leaves them to the operator. */
+    void after(RequestContext call) throws IOException {
+        Session session = call.session();
+        if (session.statisticsChange() instanceof StatisticsChange.Analyzed analyzed && !session.isInTransaction()) {
+            try {
+                store.adopt(call.options(), analyzed.earlierEdits());
+            } catch (SqlFailure | ReplicaException e) {
+                log.warn("The statistics of an ANALYZE won't be updated until the next one: {}", e.getMessage());
+            }
         }
-        return all;
     }
 
     /** Runs a client's ANALYZE without delaying writes. Returns empty if it is left to SQLite, as an ordinary write. */
@@ -237,7 +218,8 @@ final class Statistics {
             for (SchemaObject table : tables) {
                 measured.put(table.name(), new TableMeasurer(readers, call).measure(table));
             }
-            store(call.options(), measured);
+            store.replace(call.options(), measured);
+            session.setStatisticsChange(StatisticsChange.Simple.NONE); // what else has changed meanwhile is an edit
             return Optional.of(new StatementResult.Changed(0, session.lastInsertRowid()));
         } catch (SqlFailure e) {
             // SQLite's own needs no copy of the keys, and no sample in a statement.
@@ -265,54 +247,6 @@ final class Statistics {
                 .filter(object -> object.isStoredTable() && !object.isInternal())
                 .filter(table -> namesAll || (named != null && named.table().equals(table.name())))
                 .toList();
-    }
-
-    /** Replaces the statistics of tables, each with an ordinary write. */
-    private void store(ReadOptions options, Map<String, List<IndexStatistics>> byTable) throws IOException {
-        commands.propose(RELOAD, Deadline.in(options.timeout()));
-        for (Map.Entry<String, List<IndexStatistics>> table : byTable.entrySet()) {
-            Session session = new Session();
-            Collector results = new Collector(session);
-            List<Statement> writes = replacing(table.getKey(), table.getValue());
-            engine.execute(session, writes, new WriteOptions(/* atomic= */ true, options.timeout()), results);
-            StatementResult.Failed failure = HeavyWrites.lastFailure(results.results());
-            if (failure != null) {
-                throw new SqlFailure(failure.code(), failure.message());
-            }
-        }
-        commands.propose(RELOAD, Deadline.in(options.timeout()));
-    }
-
-    /** Leaves out what was dropped since it was measured. */
-    private List<Statement> replacing(String table, List<IndexStatistics> rows) {
-        SchemaCatalog catalog = readers.analyzer().schema().catalog();
-        List<Statement> writes = new ArrayList<>();
-        writes.add(statement("INSERT INTO sqlite_stat1 VALUES(?, NULL, last_insert_rowid())", MARK));
-        writes.add(statement("DELETE FROM sqlite_stat1 WHERE tbl = ? COLLATE NOCASE", table));
-        writes.add(statement("DELETE FROM sqlite_stat4 WHERE tbl = ? COLLATE NOCASE", table));
-        for (IndexStatistics row : rows) {
-            if (catalog.find(Objects.requireNonNullElse(row.index(), table)) == null) {
-                continue;
-            }
-            writes.add(statement("INSERT INTO sqlite_stat1 VALUES(?, ?, ?)", table, row.index(), row.stat()));
-            for (Sample sample : row.samples()) {
-                writes.add(statement(
-                        "INSERT INTO sqlite_stat4 VALUES(?, ?, ?, ?, ?, unhex(?))",
-                        table,
-                        row.index(),
-                        sample.equal(),
-                        sample.before(),
-                        sample.distinctBefore(),
-                        sample.keyInHex()));
-            }
-        }
-        writes.add(statement(RESTORE_ROWID, MARK));
-        writes.add(statement("DELETE FROM sqlite_stat1 WHERE tbl = ?", MARK));
-        return writes;
-    }
-
-    private static Statement statement(String sql, @Nullable Object... values) {
-        return new Statement(sql, Arrays.asList(values), Map.of());
     }
 
     /** Returns the size of each table that has indexes. */

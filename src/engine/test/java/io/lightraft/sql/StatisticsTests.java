@@ -204,6 +204,12 @@ class StatisticsTests {
                 "ANALYZE sqlite_schema; INSERT INTO sqlite_stat1 VALUES('task', 'of_state', '4000 2000')",
                 "ANALYZE task; UPDATE sqlite_stat1 SET stat = '9000000 2500'",
                 "ANALYZE task; UPDATE sqlite_stat1 SET stat = '5000 2499'",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = '5001 2501'; ANALYZE sqlite_schema",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = '5001 2501'; ANALYZE \"a t\"",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = '5001 2501'; BEGIN; ANALYZE; ROLLBACK",
+                "ANALYZE task; BEGIN; UPDATE sqlite_stat1 SET stat = '5001 2501'; ANALYZE sqlite_schema; COMMIT",
+                "BEGIN; ANALYZE task; UPDATE sqlite_stat1 SET stat = '5001 2501'; COMMIT",
+                "ANALYZE task; DELETE FROM sqlite_stat4 WHERE neq LIKE '4 %'",
                 "ANALYZE task; UPDATE sqlite_stat1 SET stat = stat || ' unordered'"
             })
     @Tag("thorough")
@@ -220,15 +226,73 @@ class StatisticsTests {
         assertThat(run(own)).isEqualTo(edited);
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ANALYZE task",
+                "ANALYZE; ANALYZE",
+                "PRAGMA optimize",
+                "BEGIN; ANALYZE; ANALYZE task; COMMIT",
+                "SAVEPOINT s; ANALYZE; RELEASE s",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = '5001 2501'; ANALYZE task",
+                "ANALYZE task; UPDATE sqlite_stat1 SET stat = '5001 2501'; DELETE FROM sqlite_stat1",
+                "CREATE INDEX gone ON task(body); ANALYZE; DROP INDEX gone",
+                "DROP INDEX of_state; ANALYZE; CREATE INDEX of_state ON task(state)"
+            })
     @Tag("thorough")
-    void theLeaderUpdatesWhatAnalyzeHasWrittenOnceItIsOutdated() throws IOException {
+    void theLeaderUpdatesWhatAnalyzeHasWrittenOnceItIsOutdated(String analyze) throws IOException {
         createTasks();
-        run("ANALYZE task; DELETE FROM task WHERE id > 20");
+        for (String statement : analyze.split(";", -1)) {
+            assertThat(run(statement)).doesNotContain("failed");
+        }
+        run("DELETE FROM task WHERE id > 20");
 
         node.database.upkeep().updateStatistics();
 
-        assertThat(run(OF_TASKS)).contains("of_state: 20 10");
+        assertThat(run(OF_TASKS)).contains("[of_state: 20 10]");
+    }
+
+    @Test
+    @Tag("thorough")
+    void theLeaderUpdatesItsOwnRowsUntilTheyAreEdited() throws IOException {
+        createTasks();
+        run("DROP INDEX of_state; CREATE INDEX some ON task(state) WHERE state > 0");
+        String size = "SELECT stat FROM sqlite_stat1 WHERE tbl = 'task' AND idx IS NULL";
+        node.database.upkeep().updateStatistics();
+        assertThat(run(size)).contains("[5000]");
+
+        run("DELETE FROM task WHERE id > 200");
+        node.database.upkeep().updateStatistics();
+        assertThat(run(size)).contains("[200]");
+
+        run("UPDATE sqlite_stat1 SET stat = '201' WHERE tbl = 'task' AND idx IS NULL; DELETE FROM task WHERE id > 5");
+        node.database.upkeep().updateStatistics();
+        assertThat(run(size)).contains("[201]");
+    }
+
+    @Test
+    void onlyTheCurrentRowsHaveReceiptsAndNoClientSeesThem() throws IOException {
+        run("ANALYZE \"a t\"; " + FILL.formatted(1) + "; ANALYZE \"a t\"");
+
+        StoredStatistics stored = node.readers.read(
+                RequestContext.ofNode(Duration.ofSeconds(30), Duration.ofSeconds(30)),
+                reader -> StoredStatistics.read(reader.connection));
+
+        assertThat(stored.edits()).isEmpty();
+        assertThat(stored.receipts()).hasSameSizeAs(stored.of("a t"));
+        assertThat(run("SELECT group_concat(DISTINCT tbl) FROM sqlite_stat4")).contains("[a t]");
+    }
+
+    @Test
+    @Tag("thorough")
+    void theLeadersWritesAreNotListedAmongTheStatementsOfClients() throws IOException {
+        createTasks();
+
+        node.database.upkeep().updateStatistics();
+
+        assertThat(node.requests.statementStats().totals())
+                .isNotEmpty()
+                .noneMatch(shape -> shape.sql().contains("sqlite_stat"));
     }
 
     @ParameterizedTest

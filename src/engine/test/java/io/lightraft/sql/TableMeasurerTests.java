@@ -92,12 +92,6 @@ class TableMeasurerTests {
                 .containsExactlyInAnyOrderElementsOf(rows);
         for (IndexStatistics row : measured) {
             IndexStatistics ofSqlite = new IndexStatistics(row.index(), row.stat(), samplesOfSqlite(row.index()));
-            assertThat(row.needsNoSamples() || row.followsFromSamples())
-                    .as("%s in %s", row, setup)
-                    .isTrue();
-            assertThat(row.needsNoSamples() || ofSqlite.followsFromSamples())
-                    .as("%s in %s", ofSqlite, setup)
-                    .isTrue();
             assertThat(frequent(row))
                     .as("the frequent values of %s in %s", row.index(), setup)
                     .isEqualTo(frequent(ofSqlite));
@@ -126,7 +120,8 @@ class TableMeasurerTests {
     private List<IndexStatistics.Sample> samplesOfSqlite(@Nullable String index) {
         try (SqlSession sql = new SqlSession(node.database, ReadOptions.DEFAULT)) {
             return sql.rows("SELECT neq, nlt, ndlt, hex(sample) FROM sqlite_stat4 WHERE idx = ?", index).stream()
-                    .map(IndexStatistics.Sample::of)
+                    .map(row -> new IndexStatistics.Sample(
+                            (String) row.get(0), (String) row.get(1), (String) row.get(2), (String) row.get(3)))
                     .toList();
         }
     }

@@ -156,6 +156,10 @@ public record ParsedStatement(Statement statement, SqlText text) {
         return kind() == Kind.WRITE && text.head().verb().equals("ANALYZE");
     }
 
+    public boolean editsStatistics() {
+        return kind() == Kind.WRITE && text.head().countsRows() && text.head().isStatisticsTable();
+    }
+
     public boolean dropsTable() {
         return text.head().verb().equals("DROP") && text.head().word().equals("TABLE");
     }

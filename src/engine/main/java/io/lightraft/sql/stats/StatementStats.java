@@ -69,7 +69,9 @@ public final class StatementStats {
 
     /** Charges a statement with a run that no client asked for, such as a replay. */
     public void addRun(SqlText text, long nanos) {
-        countersOf(text).runningNanos.add(nanos);
+        if (!text.head().isStatisticsTable()) { // those are mostly the node's own writes
+            countersOf(text).runningNanos.add(nanos);
+        }
     }
 
     /** Returns the totals since the node started, in no order. */

@@ -181,6 +181,9 @@ public final class DatabaseCopies {
             for (SchemaObject table : SchemaReader.of(connection).ownTables()) {
                 jdbc.execute("DROP TABLE " + Token.quoted(table.name()));
             }
+            if (SchemaReader.of(connection).contains("sqlite_stat4")) { // it has the receipts of statistics
+                jdbc.execute("DELETE FROM sqlite_stat4 WHERE tbl GLOB '_lightraft_*'");
+            }
         } catch (SQLException | DataAccessException e) {
             throw new IOException("can't prepare " + copy + ": " + NodeFault.reason(e), e);
         }
