@@ -71,8 +71,25 @@ final class QuotedNames {
             if (token.isName() && (!hasDoubleQuotes(token) || isNewColumn || cannotBeValue(tokens, i))) {
                 names.add(AsciiCase.lower(token.text()));
             }
+            if (before.isOther(')') && token.isWord("AS") && beginsQuery(tokens, i + 1)) {
+                for (int column = i - 2; column > 0 && !tokens.get(column).isOther('('); column--) {
+                    names.add(AsciiCase.lower(tokens.get(column).text())); // as in WITH q("c") AS (…)
+                }
+            }
         }
         return names;
+    }
+
+    /** Whether a definition follows an AS, and not an alias or a type. */
+    private static boolean beginsQuery(List<Token> tokens, int at) {
+        if (at + 1 >= tokens.size()) {
+            return false;
+        }
+        Token first = tokens.get(at);
+        return first.isOther('(')
+                || first.isWord("NOT")
+                || first.isWord("SELECT")
+                || (first.isWord("MATERIALIZED") && tokens.get(at + 1).isOther('('));
     }
 
     private static boolean cannotBeValue(List<Token> tokens, int at) {

@@ -1,12 +1,9 @@
 package io.lightraft.sql.text;
 
 import io.lightraft.sql.text.Token.Kind;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +25,10 @@ public record StatementShape(String sql, boolean whole) {
     /** Keywords that end an ORDER BY or GROUP BY, so that numbers are constants again. */
     private static final List<String> AFTER_BY =
             List.of("LIMIT", "HAVING", "UNION", "EXCEPT", "INTERSECT", "RETURNING");
+
+    /** Further keywords that may follow a term of theirs. */
+    private static final List<String> AFTER_TERM =
+            List.of("ASC", "DESC", "COLLATE", "NULLS", "ORDER", "WINDOW", "ON", "FOR");
 
     /**
      * Returns the shape of a statement.
@@ -53,29 +54,11 @@ public record StatementShape(String sql, boolean whole) {
         /** The depth of a clause that is not open. */
         private static final int OUTSIDE = -1;
 
-        /** The values after IN, or the rows after VALUES. */
-        private static final class OpenList {
-            final boolean hasRows;
-            /** The depth of its commas. */
-            final int depth;
-
-            final Set<String> elements = new HashSet<>();
-            /** Where the current element begins in the shape, with the comma before it. */
-            int elementStart;
-
-            OpenList(boolean hasRows, int depth, int elementStart) {
-                this.hasRows = hasRows;
-                this.depth = depth;
-                this.elementStart = elementStart;
-            }
-        }
-
         private final String text;
         private final SqlLexer lexer;
         private final QuotedNames names;
         private final StringBuilder shape = new StringBuilder();
-        /** The innermost one first. */
-        private final Deque<OpenList> lists = new ArrayDeque<>();
+        private final Repetitions repetitions = new Repetitions(shape);
 
         private @Nullable Token before;
         private int depth;
@@ -94,8 +77,9 @@ public record StatementShape(String sql, boolean whole) {
         String shape() {
             for (Token token = lexer.next(); token != null; token = lexer.next()) {
                 Token end = isNumber(token) ? skipExponent(token) : token;
-                endElementAt(token);
+                repetitions.before(token);
                 append(token, end);
+                repetitions.after(before, token);
                 trackClauses(token);
                 afterDistinctFrom = token.isWord("FROM") && before != null && before.isWord("DISTINCT");
                 before = end;
@@ -103,9 +87,7 @@ public record StatementShape(String sql, boolean whole) {
                     break;
                 }
             }
-            if (!lists.isEmpty()) {
-                dropIfRepeated(lists.element());
-            }
+            repetitions.finish();
             return shape.toString();
         }
 
@@ -160,9 +142,6 @@ public record StatementShape(String sql, boolean whole) {
         private void trackClauses(Token token) {
             if (token.isOther('(')) {
                 depth++;
-                if (before != null && before.isWord("IN")) {
-                    lists.push(new OpenList(/* hasRows= */ false, depth, shape.length()));
-                }
             } else if (token.isOther(')')) {
                 depth--;
                 if (byDepth > depth) {
@@ -170,35 +149,9 @@ public record StatementShape(String sql, boolean whole) {
                 }
             } else if (token.isWord("BY")) {
                 byDepth = depth;
-            } else if (token.isWord("VALUES")) {
-                lists.push(new OpenList(/* hasRows= */ true, depth, shape.length()));
             } else if (byDepth != OUTSIDE && AFTER_BY.stream().anyMatch(token::isWord)) {
                 byDepth = OUTSIDE;
             }
-        }
-
-        /** Follows the innermost list, before the token is appended. */
-        private void endElementAt(Token token) {
-            OpenList list = lists.peek();
-            if (list == null || list.depth != depth) {
-                return;
-            }
-            if (token.isOther(',')) {
-                dropIfRepeated(list);
-            } else if (token.isOther(')') || (list.hasRows && !token.isOther('('))) {
-                dropIfRepeated(lists.pop());
-            } else if (token.isWord("SELECT") || token.isWord("WITH") || token.isWord("VALUES")) {
-                lists.pop(); // IN has a subquery
-            }
-        }
-
-        /** Shortens {@code IN (?, ?, ?)} to one value, and {@code VALUES (?, ?), (?, ?)} to one row. */
-        private void dropIfRepeated(OpenList list) {
-            String element = shape.substring(list.elementStart).replace(" ", "");
-            if (!list.elements.add(element.startsWith(",") ? element.substring(1) : element)) {
-                shape.setLength(list.elementStart);
-            }
-            list.elementStart = shape.length();
         }
 
         private boolean isConstant(Token token) {
@@ -206,14 +159,14 @@ public record StatementShape(String sql, boolean whole) {
                 case STRING -> afterDistinctFrom || !QuotedNames.precedesAnyName(before);
                 case QUOTED -> !names.isName(token);
                 case PARAMETER -> true; // a longer list renumbers all that follow it
-                case WORD -> beginsListedValue() && CONSTANT_WORDS.stream().anyMatch(token::isWord);
-                case OTHER -> (isNumber(token) && !isColumnNumber()) || isBlob(token);
+                case WORD -> CONSTANT_WORDS.stream().anyMatch(token::isWord) && beginsListedValue();
+                case OTHER -> (isNumber(token) && !isColumnNumber(token)) || isBlob(token);
                 case SEMICOLON -> false;
             };
         }
 
         private boolean beginsListedValue() {
-            return !lists.isEmpty() && before != null && (before.isOther('(') || before.isOther(','));
+            return repetitions.isInList() && before != null && (before.isOther('(') || before.isOther(','));
         }
 
         private boolean isNumber(Token token) {
@@ -227,12 +180,20 @@ public record StatementShape(String sql, boolean whole) {
                     && text.charAt(token.start() + 1) == '\'';
         }
 
-        private boolean isColumnNumber() {
+        /** Whether a number is a whole term of ORDER BY or GROUP BY, unlike that of {@code ORDER BY 7 - a}. */
+        private boolean isColumnNumber(Token number) {
             Token last = before;
-            if (last == null || byDepth != depth) {
+            if (last == null || byDepth != depth || !(last.isWord("BY") || last.isOther(','))) {
                 return false;
             }
-            return last.isWord("BY") || last.isOther(',');
+            Token next = new SqlLexer(text.substring(number.end())).next();
+            boolean endsTerm = next == null
+                    || next.kind() == Kind.SEMICOLON
+                    || next.isOther(',')
+                    || next.isOther(')')
+                    || Stream.concat(AFTER_TERM.stream(), AFTER_BY.stream()).anyMatch(next::isWord);
+            return endsTerm
+                    && text.substring(number.start(), number.end()).chars().allMatch(Character::isDigit);
         }
     }
 }

@@ -51,6 +51,17 @@ class StatementShapeTests {
                 "CREATE TABLE \"v\"(\"c\" DEFAULT \"x\", \"d\", UNIQUE(\"d\")) "
                         + "~ CREATE TABLE \"v\"(\"c\" DEFAULT ?, \"d\", UNIQUE(\"d\"))",
                 "SELECT a -1, b = -1 FROM t WHERE a IN (SELECT 1, 1) ~ SELECT a -?, b = ? FROM t WHERE a IN (SELECT ?, ?)",
+                "SELECT a FROM t GROUP BY 7 * a, 1 ORDER BY 8 - a, 9 IN (a), 1.5, 1 COLLATE NOCASE, 1; "
+                        + "~ SELECT a FROM t GROUP BY ? * a, 1 ORDER BY ? - a, ? IN (a), ?, 1 COLLATE NOCASE, 1;",
+                "WITH q(\"c\", \"d\") AS (SELECT 1, 2) SELECT \"c\", lower(\"x\") AS y FROM q "
+                        + "~ WITH q(\"c\", \"d\") AS (SELECT ?, ?) SELECT \"c\", lower(?) AS y FROM q",
+                "WITH q(\"c\") AS NOT MATERIALIZED (SELECT 1) SELECT 2 ~ WITH q(\"c\") AS NOT MATERIALIZED (SELECT ?) SELECT ?",
+                "SELECT substr(a, 1, 2), concat(a, '-', b, '-') ~ SELECT substr(a, ?, ?), concat(a, ?, b, ?)",
+                "SELECT max(1, 2, 3), coalesce(a, 1, 2), max(a) ~ SELECT max(?, ?), coalesce(a, ?), max(a)",
+                "SELECT json_object('x', a, 'y', b, 'z', 1) ~ SELECT json_object(?, a, ?, b, ?, ?)",
+                "SELECT a = 1 OR a = 2 + b, b + a = 1 OR a = 2 ~ SELECT a = ? OR a = ? + b, b + a = ? OR a = ?",
+                "SELECT a = 1 OR a = 2 AND b ~ SELECT a = ? OR a = ? AND b",
+                "SELECT a BETWEEN 1 AND 2 AND b BETWEEN 3 AND 4 ~ SELECT a BETWEEN ? AND ? AND b BETWEEN ? AND ?",
                 "SELECT 'left open ~ SELECT ?",
                 "SELECT [1], `2`, true, NULL ~ SELECT [1], `2`, true, NULL"
             })
@@ -71,7 +82,16 @@ class StatementShapeTests {
             "INSERT INTO t VALUES [(%, %)]",
             "INSERT INTO t VALUES [(%, %)];",
             "INSERT INTO t(a, b) VALUES[(%,%)] ON CONFLICT DO UPDATE SET a = 1 RETURNING a, a",
-            "WITH c(a) AS (VALUES [(%)]) SELECT a, a FROM c");
+            "WITH c(a) AS (VALUES [(%)]) SELECT a, a FROM c",
+            "SELECT value FROM json_each(json_array([%]))",
+            "UPDATE t SET a = json_object([%, %]), b = concat([%])");
+
+    /** The part in brackets is repeated, with the operator that follows it. */
+    private static final List<String> CHAINS = List.of(
+            "SELECT a FROM t WHERE [a = %]OR",
+            "SELECT a FROM t WHERE [a = % AND b > %]OR ORDER BY a",
+            "SELECT a FROM t WHERE b AND ([(a = % AND b IN (%, %))]OR) LIMIT 5;",
+            "SELECT [a LIKE % OR b LIKE %]OR, b FROM t JOIN u ON [u.a <> %]AND LEFT JOIN v");
 
     static long[] seeds() {
         return Seeds.upTo(500);
@@ -92,6 +112,24 @@ class StatementShapeTests {
 
             String ofOne = template.replaceAll("[\\[\\]]", "").replace("#", "?").replaceAll("\\??\\d", "?");
             assertThat(shapeOf(sql).sql()).as("seed %d: %s", seed, sql).isEqualTo(ofOne);
+        }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void chainsOfAnyLengthHaveOneShape(long seed) {
+        Random random = new Random(seed);
+        Pattern repeated = Pattern.compile("\\[(.*?)](OR|AND)");
+        for (String chain : CHAINS) {
+            String template = chain.replace(
+                    "%", ELEMENTS.get(random.nextInt(ELEMENTS.size())).replace("#", "7"));
+            String sql = repeated.matcher(template)
+                    .replaceAll(part -> String.join(
+                            " " + part.group(2) + " ", Collections.nCopies(1 + random.nextInt(30), part.group(1))));
+
+            assertThat(shapeOf(sql))
+                    .as("seed %d: %s", seed, sql)
+                    .isEqualTo(shapeOf(repeated.matcher(template).replaceAll("$1")));
         }
     }
 
