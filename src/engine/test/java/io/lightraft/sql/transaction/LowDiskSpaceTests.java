@@ -31,11 +31,21 @@ class LowDiskSpaceTests {
             WITHOUT_ENTRY | UPDATE t SET v = 1 WHERE id = 9
             WITHOUT_ENTRY | INSERT INTO t VALUES(1, 1) ON CONFLICT DO NOTHING
             WITHOUT_ENTRY | CREATE TABLE IF NOT EXISTS t(id)
+            WITHOUT_ENTRY | SAVEPOINT s; INSERT INTO t VALUES(2, 2); ROLLBACK TO s
+            WITHOUT_ENTRY | SAVEPOINT s; DROP TABLE t; SAVEPOINT s; RELEASE s; ROLLBACK TO S; RELEASE s
+            WITHOUT_ENTRY | CREATE TEMP TABLE x AS SELECT * FROM t; CREATE INDEX i ON x(v); UPDATE X SET v = 2; DROP TABLE x
+            WITHOUT_ENTRY | CREATE TEMP TABLE t(a); INSERT INTO temp.t VALUES(1)
+            LOGGED        | CREATE TEMP TABLE x AS SELECT id FROM t; DELETE FROM t WHERE id IN x
             LOGGED        | DELETE FROM t WHERE id = 1
             LOGGED        | UPDATE t SET v = v; DROP TABLE large
             LOGGED        | UPDATE large SET v = NULL
             REFUSED       | INSERT INTO t VALUES(2, 2)
             REFUSED       | UPDATE t SET v = 2
+            REFUSED       | SAVEPOINT s; UPDATE t SET v = 2; SAVEPOINT s; ROLLBACK TO s
+            REFUSED       | SAVEPOINT s; ROLLBACK TO s; UPDATE t SET v = 2; RELEASE s
+            REFUSED       | CREATE TEMP TABLE t(a); INSERT INTO main.t VALUES(2, 2)
+            REFUSED       | CREATE TEMP TABLE x(a); CREATE TABLE x(a)
+            REFUSED       | CREATE TEMP TABLE x(a); CREATE TRIGGER r AFTER INSERT ON x BEGIN UPDATE t SET v = 2;END; INSERT INTO x VALUES(1)
             REFUSED       | INSERT INTO keyed VALUES(1)
             REFUSED       | INSERT INTO shown VALUES(2, 2)
             REFUSED       | PRAGMA user_version = 5
@@ -58,7 +68,7 @@ class LowDiskSpaceTests {
 
                 String answer = new Client(leader.follower)
                         .run(begin)
-                        .run(statements.split(";"))
+                        .run(statements.split("; "))
                         .commit();
 
                 assertThat(leader.log.entries().size() - before).as(begin).isEqualTo(outcome == Outcome.LOGGED ? 1 : 0);

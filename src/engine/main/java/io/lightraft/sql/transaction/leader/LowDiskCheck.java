@@ -2,7 +2,9 @@ package io.lightraft.sql.transaction.leader;
 
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Deletions;
+import io.lightraft.sql.apply.LastingStatements;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -34,7 +36,9 @@ record LowDiskCheck(LeaderTransaction transaction, LeaderServices leader, Writer
         if (!leader.replicator().isLowOnDisk()) {
             return Commit.AS_USUAL;
         }
-        Command.Write statements = transaction.record().loggedStatements();
+        SchemaCatalog catalog = transaction.onCommittedState(committed -> SchemaCatalog.read(committed.sqlite()));
+        Command.Write statements = LastingStatements.of(
+                transaction.record().loggedStatements().statements(), name -> catalog.find(name) != null);
         if (Deletions.onlyReads(statements)) {
             return Commit.WITHOUT_ENTRY;
         } else if (Deletions.addsNothing(statements)) {
