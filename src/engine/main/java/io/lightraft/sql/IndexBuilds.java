@@ -92,6 +92,10 @@ final class IndexBuilds {
         }
         Session session = call.session();
         String sql = SchemaText.withoutConcurrently(statement.text().sql()).orElseThrow();
+        String name = Objects.requireNonNullElse(SqlHead.of(sql).table(), "");
+        if (name.isEmpty()) {
+            return Optional.empty(); // the first step would take it for its own scratch index
+        }
         Duration patience = call.options().timeout();
         Deadline end = endOfBuild(call);
         AtomicBoolean cancelled = new AtomicBoolean();
@@ -108,6 +112,11 @@ final class IndexBuilds {
                 return Optional.of(new StatementResult.Changed(0, session.lastInsertRowid()));
             }
             return failure.get().equals(MISREAD) ? Optional.empty() : Optional.of(failure.get());
+        } catch (ReplicaException.DiskFull e) {
+            if (analyzer.schema().catalog().find(name) == null) {
+                throw e;
+            }
+            return Optional.empty(); // with IF NOT EXISTS it has nothing to do, which needs no entry
         } finally {
             session.setCanceller(null);
         }

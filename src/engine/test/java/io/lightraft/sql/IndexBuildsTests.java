@@ -121,6 +121,25 @@ class IndexBuildsTests {
     }
 
     @Test
+    void anIndexMayHaveAnEmptyName() {
+        assertThat(run(session, "CREATE INDEX CONCURRENTLY \"\" ON t(a)")).startsWith("changed");
+
+        assertThat(rows(INDEXES)).containsExactly("CREATE INDEX \"\" ON t(a)");
+    }
+
+    @Test
+    void anIndexThatExistsNeedsNoStepOnAFullDisk() {
+        String build = "CREATE INDEX CONCURRENTLY IF NOT EXISTS i ON t(a)";
+        node.failNextProposal(new ReplicaException.DiskFull("disk full"));
+        assertThatThrownBy(() -> run(session, build)).isInstanceOf(ReplicaException.DiskFull.class);
+        run(session, build);
+
+        node.failNextProposal(new ReplicaException.DiskFull("disk full"));
+
+        assertThat(run(session, build)).startsWith("changed");
+    }
+
+    @Test
     void aDuplicateLeavesNothingBehind() {
         midway(() -> run(new Session(), "INSERT INTO t(a) VALUES(1)"));
 
