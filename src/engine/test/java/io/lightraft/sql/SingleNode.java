@@ -80,6 +80,9 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
     /** Runs before each proposal is accepted. */
     public Runnable onProposal = () -> {};
 
+    /** Runs while a read waits for the node to catch up. */
+    public volatile Runnable onReadIndex = () -> {};
+
     /** The time that the last proposal asked for, beyond its timeout. */
     Duration lastApplyTime = Duration.ZERO;
 
@@ -186,6 +189,7 @@ public final class SingleNode implements Replicator<List<StatementResult>>, Auto
             return CompletableFuture.failedFuture(new ReplicaException.NoLeader("no quorum: 1 of 2 voters reachable"));
         }
         readIndexes++;
+        onReadIndex.run();
         catchUp();
         return CompletableFuture.completedFuture(machine.appliedIndex());
     }

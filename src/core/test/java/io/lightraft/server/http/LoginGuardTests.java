@@ -1,9 +1,11 @@
 package io.lightraft.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lightraft.TestOutput;
 import io.lightraft.common.NodeId;
+import io.lightraft.jdbc.Driver;
 import io.lightraft.node.api.Leadership;
 import io.lightraft.server.BodyReader;
 import io.lightraft.server.ClientWatch;
@@ -19,11 +21,15 @@ import io.lightraft.server.access.Users.Limits;
 import io.lightraft.server.hrana.HranaApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -139,6 +145,41 @@ class LoginGuardTests extends HttpApiTestBase {
 
         assertThat(reply.status()).isEqualTo(status);
         assertThat(reply.body()).contains("the login is no longer valid").doesNotContain("secret");
+    }
+
+    @Test
+    void sendsNoBackupToAUserWhoIsRemovedWhileTheRequestWaits() throws IOException {
+        users.save("ann", UserRole.ADMIN, PASSWORD, TIMEOUT);
+        removeWhileAReadWaits("ann");
+
+        RawHttp.Reply reply =
+                new RawHttp(listener.port()).send("GET /db/backup?fmt=sql HTTP/1.1", basic("ann", PASSWORD), "");
+
+        assertThat(reply.status()).isEqualTo(401);
+        assertThat(reply.body()).contains("the login is no longer valid");
+    }
+
+    @Test
+    void sendsNoFrameWithRowsToAUserWhoIsRemovedWhileTheQueryWaits() throws Exception {
+        execute("[\"CREATE TABLE note(text)\"]");
+        users.save("ann", UserRole.READ, PASSWORD, TIMEOUT);
+        Properties login = new Properties();
+        login.putAll(Map.of("user", "ann", "password", PASSWORD));
+        try (Connection connection = new Driver().connect("jdbc:lightraft://127.0.0.1:" + listener.port(), login);
+                Statement query = connection.createStatement()) {
+            query.execute("SELECT 1"); // opens the stream
+            removeWhileAReadWaits("ann");
+
+            assertThatThrownBy(() -> query.executeQuery("SELECT text FROM note"))
+                    .hasMessageContaining("the login is no longer valid");
+        }
+    }
+
+    private static void removeWhileAReadWaits(String user) {
+        node.onReadIndex = () -> {
+            node.onReadIndex = () -> {};
+            users.remove(user, TIMEOUT);
+        };
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.lightraft.server.access.Users;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionLoginTests extends ListenerTestSupport {
 
@@ -84,6 +86,26 @@ class SessionLoginTests extends ListenerTestSupport {
         assertEnds(".login " + token, removeToken);
         assertEnds(".login ann battery staple", changePassword);
         assertEnds(".login ann changed since", removeUser);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT text FROM note", "PRAGMA changes='after=oldest'", ".schema"})
+    void showsNothingToAUserWhoIsRemovedWhileTheStatementWaits(String statement) throws IOException {
+        users.save("ann", UserRole.READ, "battery staple", TIMEOUT);
+        try (NcClient client = dial()) {
+            assertThat(client.ask(".login ann battery staple")).isEmpty();
+            node.commitElsewhere("CREATE TABLE note(text CHECK(text = 'secret'))");
+            node.commitElsewhere("PRAGMA watch='note'");
+            node.commitElsewhere("INSERT INTO note VALUES('secret')");
+            node.onReadIndex = () -> {
+                node.onReadIndex = () -> {};
+                users.remove("ann", TIMEOUT);
+            };
+
+            assertThat(client.ask(statement))
+                    .contains("the login is no longer valid")
+                    .doesNotContain("secret");
+        }
     }
 
     private void assertEnds(String login, Runnable change) throws IOException {
