@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.Seeds;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.connection.SqliteConnections;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -18,15 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whatever its terms and its condition, CREATE INDEX CONCURRENTLY gives the sound index that SQLite builds. */
-class IndexTermsTests {
+class IndexTermsTests extends SingleNodeTestBase {
 
     private static final List<String> TABLES = List.of(
             "t(a, b)",
@@ -67,21 +61,6 @@ class IndexTermsTests {
             "(%s) COLLATE NOCASE = (%s)",
             "(%s) IN (1, %s)",
             "json_array(%s, %s)");
-
-    @TempDir
-    Path directory;
-
-    private SingleNode node;
-
-    @BeforeEach
-    void open() {
-        node = new SingleNode(directory, 2, Log.ROOMY);
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
-    }
 
     static long[] seeds() {
         return Seeds.upTo(60);
@@ -171,15 +150,5 @@ class IndexTermsTests {
             return pick(random, LEAVES);
         }
         return pick(random, FORMS).formatted(expression(random, depth - 1), expression(random, depth - 1));
-    }
-
-    private List<String> run(String sql) throws IOException {
-        RecordingSink sink = new RecordingSink();
-        node.database.run(new Session(), Statement.of(sql), ReadOptions.DEFAULT, sink);
-        return sink.lines;
-    }
-
-    private static String pick(Random random, List<String> choices) {
-        return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -5,26 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.lightraft.Seeds;
 import io.lightraft.sql.api.ReadLevel;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.apply.Log;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.text.SqlText;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A read that doesn't wait for pending DDL gets the answer that it would get afterwards, whichever tables its plan omits. */
-class PendingDefinitionsTests {
+class PendingDefinitionsTests extends SingleNodeTestBase {
 
     private static final List<String> SCHEMA = List.of(
             "CREATE TABLE shop(id INTEGER PRIMARY KEY, name)",
@@ -71,21 +66,6 @@ class PendingDefinitionsTests {
             "CREATE UNIQUE INDEX one_text ON spare(text)",
             "INSERT OR REPLACE INTO owner VALUES(1, 'Leo')",
             "ANALYZE");
-
-    @TempDir
-    Path directory;
-
-    private SingleNode node;
-
-    @BeforeEach
-    void open() {
-        node = new SingleNode(directory, 2, Log.ROOMY);
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
-    }
 
     static long[] seeds() {
         return Seeds.upTo(60);
@@ -153,15 +133,5 @@ class PendingDefinitionsTests {
                         List.of(SqlText.parse(query)),
                         work -> node.readers.read(
                                 RequestContext.ofNode(timeout, timeout), reader -> work.apply(reader.connection)));
-    }
-
-    private List<String> run(String sql) throws IOException {
-        RecordingSink sink = new RecordingSink();
-        node.database.run(new Session(), Statement.of(sql), ReadOptions.DEFAULT, sink);
-        return sink.lines;
-    }
-
-    private static String pick(Random random, List<String> choices) {
-        return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -4,10 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
 import io.lightraft.sql.api.ReadOptions;
-import io.lightraft.sql.apply.Log;
-import io.lightraft.sql.command.Statement;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +12,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a reader measures gives the rows and the plans of SQLite's own ANALYZE, also on skewed data. */
-class TableMeasurerTests {
+class TableMeasurerTests extends SingleNodeTestBase {
 
     private static final List<String> VALUES = List.of(
             "i",
@@ -35,21 +29,6 @@ class TableMeasurerTests {
             "i * 7919 % 1009 / 2.0");
 
     private static final List<String> TERMS = List.of("a", "b", "c", "a DESC", "b COLLATE NOCASE", "c || ''");
-
-    @TempDir
-    Path directory;
-
-    private SingleNode node;
-
-    @BeforeEach
-    void open() {
-        node = new SingleNode(directory, 2, Log.ROOMY);
-    }
-
-    @AfterEach
-    void close() {
-        node.close();
-    }
 
     static long[] seeds() {
         return Seeds.upTo(60);
@@ -124,15 +103,5 @@ class TableMeasurerTests {
                             (String) row.get(0), (String) row.get(1), (String) row.get(2), (String) row.get(3)))
                     .toList();
         }
-    }
-
-    private List<String> run(String sql) throws IOException {
-        RecordingSink sink = new RecordingSink();
-        node.database.run(new Session(), Statement.of(sql), ReadOptions.DEFAULT, sink);
-        return sink.lines;
-    }
-
-    private static String pick(Random random, List<String> choices) {
-        return choices.get(random.nextInt(choices.size()));
     }
 }

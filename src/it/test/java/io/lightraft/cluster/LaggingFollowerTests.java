@@ -34,6 +34,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,158 +44,149 @@ import tools.jackson.databind.JsonNode;
 
 /** A follower that has the log but applies none of it, as during a vacuum or a large write. */
 @Tag("thorough")
+@SuppressWarnings("try")
 class LaggingFollowerTests {
 
-    @Test
-    void theQueriesOfAReadCommittedTransactionRunOnTheLeader() throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
-            cluster.http(leader).run("CREATE TABLE t(name)");
-            cluster.awaitSameIndex();
+    private LocalCluster cluster;
+    private int leader;
+    private int follower;
+    private int third;
 
-            try (NcClient client = cluster.nc(follower);
-                    Connection other = DriverManager.getConnection("jdbc:sqlite:" + cluster.files.database(follower));
-                    Statement lock = other.createStatement()) {
-                client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
-                client.ask("SAVEPOINT s;");
-                lock.execute("BEGIN IMMEDIATE");
-                cluster.http(leader).run("INSERT INTO t VALUES('newest')");
+    @BeforeEach
+    void takeCluster() {
+        cluster = LocalCluster.shared();
+        findRoles();
+    }
 
-                assertThat(client.ask("SELECT name FROM t;")).contains("newest");
-                client.ask("PRAGMA case_sensitive_like = on;");
-                assertThat(client.ask(
-                                "SELECT count(*) + 100 FROM t WHERE name LIKE 'NEW%'; SELECT count(*) + 200 FROM t"))
-                        .containsSubsequence("| 100", "| 201");
-                assertThat(client.ask("RELEASE s;")).doesNotContainIgnoringCase("error");
-                assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
+    private void findRoles() {
+        leader = cluster.awaitLeader();
+        follower = (leader + 1) % ClusterFiles.NODES;
+        third = (leader + 2) % ClusterFiles.NODES;
+    }
 
-                // After some seconds the follower refuses to wait for entries.
-                LocalCluster.soon().until(() -> client.ask("PRAGMA page_count;").contains("still catching up"));
-                assertThat(client.ask("SELECT name FROM t;")).contains("newest");
-                client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
-                assertThat(client.ask("SELECT name FROM t;")).contains("newest");
-            }
-            cluster.awaitSameIndex(); // for the next test that gets this cluster
+    @AfterEach
+    void returnCluster() {
+        try (LocalCluster returned = cluster) {
+            returned.awaitSameIndex(); // for the next test that gets it
         }
     }
 
     @Test
-    @SuppressWarnings("try")
+    void theQueriesOfAReadCommittedTransactionRunOnTheLeader() throws Exception {
+        runEverywhere("CREATE TABLE t(name)");
+
+        try (NcClient client = cluster.nc(follower);
+                Connection other = DriverManager.getConnection("jdbc:sqlite:" + cluster.files.database(follower));
+                Statement lock = other.createStatement()) {
+            client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+            client.ask("SAVEPOINT s;");
+            lock.execute("BEGIN IMMEDIATE");
+            cluster.http(leader).run("INSERT INTO t VALUES('newest')");
+
+            assertThat(client.ask("SELECT name FROM t;")).contains("newest");
+            client.ask("PRAGMA case_sensitive_like = on;");
+            assertThat(client.ask("SELECT count(*) + 100 FROM t WHERE name LIKE 'NEW%'; SELECT count(*) + 200 FROM t"))
+                    .containsSubsequence("| 100", "| 201");
+            assertThat(client.ask("RELEASE s;")).doesNotContainIgnoringCase("error");
+            assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
+
+            // After some seconds the follower refuses to wait for entries.
+            LocalCluster.soon().until(() -> client.ask("PRAGMA page_count;").contains("still catching up"));
+            assertThat(client.ask("SELECT name FROM t;")).contains("newest");
+            client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+            assertThat(client.ask("SELECT name FROM t;")).contains("newest");
+        }
+    }
+
+    @Test
     void onTheLeaderItWaitsOnlyForWritesToItsOwnTables() throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
-            int third = (leader + 2) % ClusterFiles.NODES;
-            cluster.http(leader).run("CREATE TABLE t(name)", "CREATE TABLE migrated(name)");
-            cluster.awaitSameIndex();
+        runEverywhere("CREATE TABLE t(name)", "CREATE TABLE migrated(name)");
 
-            try (NcClient client = cluster.nc(follower);
-                    Connection behind = stopApplying(cluster, follower);
-                    Connection alsoBehind = stopApplying(cluster, third)) {
-                cluster.http(leader).run("INSERT INTO t VALUES('newest')");
-                for (int node : new int[] {follower, third}) { // so that neither can take over
-                    LocalCluster.soon()
-                            .until(() -> cluster.http(node)
-                                    .get("/actuator/raft")
-                                    .text()
-                                    .contains("holds a lock"));
-                }
-                try (Connection busy = stopApplying(cluster, leader)) {
-                    assertThat(cluster.http(leader)
-                                    .execute("1s", "INSERT INTO migrated VALUES('committed')")
-                                    .text())
-                            .contains("outcome unknown");
+        try (NcClient client = cluster.nc(follower);
+                Connection behind = stopApplying(follower);
+                Connection alsoBehind = stopApplying(third)) {
+            cluster.http(leader).run("INSERT INTO t VALUES('newest')");
+            awaitStuckFollowers();
+            try (Connection busy = stopApplying(leader)) {
+                assertThat(cluster.http(leader)
+                                .execute("1s", "INSERT INTO migrated VALUES('committed')")
+                                .text())
+                        .contains("outcome unknown");
 
-                    client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
-                    assertThat(client.ask("SELECT name FROM t;")).contains("newest");
-                    assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
+                client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+                assertThat(client.ask("SELECT name FROM t;")).contains("newest");
+                assertThat(client.ask("COMMIT;")).doesNotContainIgnoringCase("error");
 
-                    client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
-                    assertThat(client.ask("SELECT count(*) + 100 FROM t;")).contains("101");
-                    client.type("SELECT name FROM migrated;");
-                }
-                assertThat(client.answer()).contains("committed");
+                client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+                assertThat(client.ask("SELECT count(*) + 100 FROM t;")).contains("101");
+                client.type("SELECT name FROM migrated;");
             }
-            cluster.awaitSameIndex();
+            assertThat(client.answer()).contains("committed");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"BEGIN", "BEGIN ISOLATION LEVEL READ COMMITTED"})
-    @SuppressWarnings("try")
     void aCommitWaitsForItOnlyIfTheSessionNeedsItsFileNext(String begin) throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
-            cluster.http(leader).run("CREATE TABLE t(name)");
-            cluster.awaitSameIndex();
+        runEverywhere("CREATE TABLE t(name)");
 
-            try (SqlSession fresh = patientSession(cluster, follower, ReadLevel.LINEARIZABLE);
-                    SqlSession stale = patientSession(cluster, follower, ReadLevel.NONE)) {
-                CompletableFuture<?> waiting;
-                CompletableFuture<?> migrating;
-                try (Connection behind = stopApplying(cluster, follower)) {
-                    stale.run(begin);
-                    stale.run("INSERT INTO t VALUES('first')");
-                    waiting = CompletableFuture.runAsync(() -> stale.run("COMMIT"));
-                    LocalCluster.soon()
-                            .until(() -> !cluster.http(leader)
-                                    .rows("SELECT * FROM t")
-                                    .isEmpty());
+        try (SqlSession fresh = patientSession(follower, ReadLevel.LINEARIZABLE);
+                SqlSession stale = patientSession(follower, ReadLevel.NONE)) {
+            CompletableFuture<?> waiting;
+            CompletableFuture<?> migrating;
+            try (Connection behind = stopApplying(follower)) {
+                stale.run(begin);
+                stale.run("INSERT INTO t VALUES('first')");
+                waiting = CompletableFuture.runAsync(() -> stale.run("COMMIT"));
+                LocalCluster.soon()
+                        .until(() ->
+                                !cluster.http(leader).rows("SELECT * FROM t").isEmpty());
 
-                    fresh.run(begin);
-                    fresh.run("INSERT INTO t VALUES('second')");
-                    fresh.run("COMMIT");
+                fresh.run(begin);
+                fresh.run("INSERT INTO t VALUES('second')");
+                fresh.run("COMMIT");
 
-                    assertThat(fresh.rows("SELECT * FROM t")).hasSize(2);
+                assertThat(fresh.rows("SELECT * FROM t")).hasSize(2);
 
-                    fresh.run(begin);
-                    fresh.run("CREATE TABLE added(name)");
-                    migrating = CompletableFuture.runAsync(() -> fresh.run("COMMIT"));
-                    LocalCluster.soon()
-                            .until(() -> cluster.http(leader)
-                                            .rows("SELECT * FROM sqlite_schema WHERE name = 'added'")
-                                            .size()
-                                    == 1);
-                    assertThatThrownBy(() ->
-                                    CompletableFuture.anyOf(waiting, migrating).get(1, TimeUnit.SECONDS))
-                            .isInstanceOf(TimeoutException.class);
-                }
-                migrating.get();
-                waiting.get();
-                assertThat(stale.rows("SELECT * FROM t WHERE name = 'first'")).hasSize(1);
+                fresh.run(begin);
+                fresh.run("CREATE TABLE added(name)");
+                migrating = CompletableFuture.runAsync(() -> fresh.run("COMMIT"));
+                LocalCluster.soon()
+                        .until(() -> cluster.http(leader)
+                                        .rows("SELECT * FROM sqlite_schema WHERE name = 'added'")
+                                        .size()
+                                == 1);
+                assertThatThrownBy(() ->
+                                CompletableFuture.anyOf(waiting, migrating).get(1, TimeUnit.SECONDS))
+                        .isInstanceOf(TimeoutException.class);
             }
-            cluster.awaitSameIndex();
+            migrating.get();
+            waiting.get();
+            assertThat(stale.rows("SELECT * FROM t WHERE name = 'first'")).hasSize(1);
         }
     }
 
-    private static SqlSession patientSession(LocalCluster cluster, int node, ReadLevel level) {
+    private SqlSession patientSession(int node, ReadLevel level) {
         return new SqlSession(cluster.engine(node), new ReadOptions(level, null, Duration.ofMinutes(1)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"BEGIN", "BEGIN READONLY"})
     void aSnapshotDoesNotWaitForAWriteThatNoNodeHasApplied(String begin) throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            cluster.http(cluster.awaitLeader()).run("CREATE TABLE t(name)", "CREATE TABLE migrated(name)");
+        cluster.http(leader).run("CREATE TABLE t(name)", "CREATE TABLE migrated(name)");
 
-            // It may take several attempts, as a node that is stopped in this way soon isn't ready any more.
-            LocalCluster.soon().until(() -> readsWhileNoNodeApplies(cluster, begin));
-
-            cluster.awaitSameIndex();
-        }
+        // It may take several attempts, as a node that is stopped in this way soon isn't ready any more.
+        LocalCluster.soon().until(() -> readsWhileNoNodeApplies(begin));
     }
 
-    @SuppressWarnings("try")
-    private static boolean readsWhileNoNodeApplies(LocalCluster cluster, String begin) throws Exception {
+    private boolean readsWhileNoNodeApplies(String begin) throws Exception {
         cluster.awaitSameIndex();
-        int leader = cluster.awaitLeader();
+        findRoles();
         ReadOptions brief = new ReadOptions(ReadLevel.LINEARIZABLE, null, Duration.ofSeconds(2));
-        try (SqlSession session = new SqlSession(cluster.engine((leader + 1) % ClusterFiles.NODES), brief);
-                Connection first = stopApplying(cluster, 0);
-                Connection second = stopApplying(cluster, 1);
-                Connection third = stopApplying(cluster, 2)) {
+        try (SqlSession session = new SqlSession(cluster.engine(follower), brief);
+                Connection first = stopApplying(0);
+                Connection second = stopApplying(1);
+                Connection last = stopApplying(2)) {
             cluster.http(leader).execute("300ms", "INSERT INTO migrated VALUES(1)");
             JsonNode raft = cluster.http(leader).raft();
             session.run(begin);
@@ -206,30 +199,23 @@ class LaggingFollowerTests {
     }
 
     @Test
-    @SuppressWarnings("try")
     void itsBackupLacksNoAcknowledgedWriteAndItIsNotInSync() throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            HttpSql follower = cluster.http((leader + 1) % ClusterFiles.NODES);
-            cluster.http(leader).run("CREATE TABLE t(name)");
-            cluster.awaitSameIndex();
+        HttpSql lagging = cluster.http(follower);
+        runEverywhere("CREATE TABLE t(name)");
 
-            try (Connection behind = stopApplying(cluster, (leader + 1) % ClusterFiles.NODES)) {
-                cluster.http(leader).run("INSERT INTO t VALUES('acknowledged')");
+        try (Connection behind = stopApplying(follower)) {
+            cluster.http(leader).run("INSERT INTO t VALUES('acknowledged')");
 
-                assertThat(follower.get("/readyz?sync&timeout=200ms").status()).isEqualTo(503);
-                assertThat(follower.get("/db/backup?fmt=sql&timeout=200ms").status())
-                        .isEqualTo(503);
-                assertThat(follower.get("/db/backup?fmt=sql&noleader").text()).contains("CREATE TABLE t");
-            }
-
-            cluster.awaitSameIndex();
-            assertThat(follower.get("/db/backup?fmt=sql").text()).contains("acknowledged");
+            assertThat(lagging.get("/readyz?sync&timeout=200ms").status()).isEqualTo(503);
+            assertThat(lagging.get("/db/backup?fmt=sql&timeout=200ms").status()).isEqualTo(503);
+            assertThat(lagging.get("/db/backup?fmt=sql&noleader").text()).contains("CREATE TABLE t");
         }
+
+        cluster.awaitSameIndex();
+        assertThat(lagging.get("/db/backup?fmt=sql").text()).contains("acknowledged");
     }
 
     @Test
-    @SuppressWarnings("try")
     void aQueryOutsideOfTransactionsGetsTheSameAnswerAsOnTheLeader() throws Exception {
         List<String> queries = List.of(
                 "SELECT * FROM t",
@@ -242,53 +228,41 @@ class LaggingFollowerTests {
                 "SELECT length(zeroblob(2000000000)) FROM t",
                 "SELECT sql FROM sqlite_schema WHERE name = 't'",
                 "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 3000) SELECT i, printf('%.4000c', name) FROM t, n");
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
+        runEverywhere("CREATE TABLE t(name TEXT, v)", "CREATE VIEW recent AS SELECT name FROM t WHERE v NOTNULL");
+
+        try (Connection behind = stopApplying(follower)) {
             cluster.http(leader)
-                    .run("CREATE TABLE t(name TEXT, v)", "CREATE VIEW recent AS SELECT name FROM t WHERE v NOTNULL");
-            cluster.awaitSameIndex();
+                    .run(
+                            "INSERT INTO t VALUES('newest', 1.5), ('newer', x'00ff'), ('old', NULL)",
+                            "ALTER TABLE t ADD COLUMN added DEFAULT 7");
 
-            try (Connection behind = stopApplying(cluster, follower)) {
-                cluster.http(leader)
-                        .run(
-                                "INSERT INTO t VALUES('newest', 1.5), ('newer', x'00ff'), ('old', NULL)",
-                                "ALTER TABLE t ADD COLUMN added DEFAULT 7");
-
-                for (String query : queries) {
-                    String path = "/db/query?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
-                    assertThat(cluster.http(follower).get(path).json())
-                            .as(query)
-                            .isEqualTo(cluster.http(leader).get(path).json());
-                }
-                LocalCluster.soon()
-                        .until(() -> cluster.http(leader)
-                                .get("/admin/transactions")
-                                .json()
-                                .get("open")
-                                .isEmpty());
+            for (String query : queries) {
+                String path = "/db/query?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
+                assertThat(cluster.http(follower).get(path).json())
+                        .as(query)
+                        .isEqualTo(cluster.http(leader).get(path).json());
             }
-            cluster.awaitSameIndex();
+            LocalCluster.soon()
+                    .until(() -> cluster.http(leader)
+                            .get("/admin/transactions")
+                            .json()
+                            .get("open")
+                            .isEmpty());
         }
     }
 
     @Test
-    @SuppressWarnings("try")
     void generatedQueriesGetTheSameAnswersAsOnTheLeaderAndFromPlainSqlite() throws Exception {
         long seed = Seeds.fresh();
         Random random = new Random(seed);
-        try (LocalCluster cluster = LocalCluster.shared();
-                Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:")) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
+        try (Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:")) {
             String create = "CREATE TABLE t(id INTEGER PRIMARY KEY, a, b TEXT, c REAL)";
-            cluster.http(leader).run(create);
+            runEverywhere(create);
             answer(plain, create, List.of());
-            cluster.awaitSameIndex();
 
-            try (Connection onLeader = connect(cluster, leader);
-                    Connection onFollower = connect(cluster, follower);
-                    Connection behind = stopApplying(cluster, follower)) {
+            try (Connection onLeader = connect(leader);
+                    Connection onFollower = connect(follower);
+                    Connection behind = stopApplying(follower)) {
                 for (int row = 0; row < 20; row++) {
                     List<Object> values = values(random, 3);
                     answer(plain, "INSERT INTO t(a, b, c) VALUES(?, ?, ?)", values);
@@ -305,11 +279,10 @@ class LaggingFollowerTests {
                             .isEqualTo(answer(plain, query, values));
                 }
             }
-            cluster.awaitSameIndex();
         }
     }
 
-    private static Connection connect(LocalCluster cluster, int node) throws SQLException {
+    private Connection connect(int node) throws SQLException {
         return new Driver().connect("jdbc:lightraft://127.0.0.1:" + cluster.files.http(node) + "/", new Properties());
     }
 
@@ -353,110 +326,77 @@ class LaggingFollowerTests {
     /** The follower has checked the login and the query's size against what it had. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @SuppressWarnings("try")
     void itLeavesNoQueryToALeaderWithOtherLoginsOrViews(boolean changesLogin) throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
-            Registrar registry = ((Database) cluster.engine(leader)).commands()::register;
-            registry.register(
-                    "token/revoked", "{\"user\":\"ann\",\"hash\":\"\",\"expiresAtMillis\":0}", LocalCluster.TIMEOUT);
-            cluster.http(leader).run("CREATE TABLE t(name)");
-            cluster.awaitSameIndex();
+        Registrar registry = registerToken();
+        runEverywhere("CREATE TABLE t(name)");
 
-            try (NcClient client = cluster.nc(follower);
-                    Connection behind = stopApplying(cluster, follower)) {
-                if (changesLogin) {
-                    registry.register("token/revoked", null, LocalCluster.TIMEOUT);
-                } else {
-                    cluster.http(leader).run("CREATE VIEW v AS SELECT * FROM t");
-                }
-                cluster.http(leader).run("INSERT INTO t VALUES('secret')");
-
-                assertThat(client.ask("SELECT name FROM t;")).contains("still catching up");
-                client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
-                assertThat(client.ask("SELECT name FROM t;")).contains("still catching up");
-            } finally {
+        try (NcClient client = cluster.nc(follower);
+                Connection behind = stopApplying(follower)) {
+            if (changesLogin) {
                 registry.register("token/revoked", null, LocalCluster.TIMEOUT);
+            } else {
+                cluster.http(leader).run("CREATE VIEW v AS SELECT * FROM t");
             }
-            cluster.awaitSameIndex();
+            cluster.http(leader).run("INSERT INTO t VALUES('secret')");
+
+            assertThat(client.ask("SELECT name FROM t;")).contains("still catching up");
+            client.ask("BEGIN ISOLATION LEVEL READ COMMITTED;");
+            assertThat(client.ask("SELECT name FROM t;")).contains("still catching up");
+        } finally {
+            registry.register("token/revoked", null, LocalCluster.TIMEOUT);
         }
     }
 
     @Test
-    @SuppressWarnings("try")
     void theLeaderAnswersNoQueryThatHasWaitedThereForAChangeOfLogins() throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
-            int third = (leader + 2) % ClusterFiles.NODES;
-            Registrar registry = ((Database) cluster.engine(leader)).commands()::register;
-            registry.register(
-                    "token/revoked", "{\"user\":\"ann\",\"hash\":\"\",\"expiresAtMillis\":0}", LocalCluster.TIMEOUT);
-            cluster.http(leader).run("CREATE TABLE t(name)");
-            cluster.awaitSameIndex();
+        Registrar registry = registerToken();
+        runEverywhere("CREATE TABLE t(name)");
 
-            try (NcClient client = cluster.nc(follower);
-                    Connection behind = stopApplying(cluster, follower);
-                    Connection alsoBehind = stopApplying(cluster, third)) {
-                cluster.http(leader).run("INSERT INTO t VALUES('earlier')");
-                for (int node : new int[] {follower, third}) { // so that neither can take over
-                    LocalCluster.soon()
-                            .until(() -> cluster.http(node)
-                                    .get("/actuator/raft")
-                                    .text()
-                                    .contains("holds a lock"));
-                }
-                try (Connection busy = stopApplying(cluster, leader)) {
-                    assertThatThrownBy(() -> registry.register("token/revoked", null, Duration.ofSeconds(1)))
-                            .isInstanceOf(ReplicaException.OutcomeUnknown.class);
-                    assertThat(cluster.http(leader)
-                                    .execute("1s", "INSERT INTO t VALUES('secret')")
-                                    .text())
-                            .contains("outcome unknown");
+        try (NcClient client = cluster.nc(follower);
+                Connection behind = stopApplying(follower);
+                Connection alsoBehind = stopApplying(third)) {
+            cluster.http(leader).run("INSERT INTO t VALUES('earlier')");
+            awaitStuckFollowers();
+            try (Connection busy = stopApplying(leader)) {
+                assertThatThrownBy(() -> registry.register("token/revoked", null, Duration.ofSeconds(1)))
+                        .isInstanceOf(ReplicaException.OutcomeUnknown.class);
+                assertThat(cluster.http(leader)
+                                .execute("1s", "INSERT INTO t VALUES('secret')")
+                                .text())
+                        .contains("outcome unknown");
 
-                    client.type("SELECT name FROM t;");
-                    LocalCluster.soon()
-                            .until(() -> cluster.http(leader)
-                                    .get("/admin/transactions")
-                                    .text()
-                                    .contains("\"id\""));
-                }
-                assertThat(client.answer()).contains("still catching up");
+                client.type("SELECT name FROM t;");
+                LocalCluster.soon()
+                        .until(() -> cluster.http(leader)
+                                .get("/admin/transactions")
+                                .text()
+                                .contains("\"id\""));
             }
-            cluster.awaitSameIndex();
+            assertThat(client.answer()).contains("still catching up");
         }
     }
 
     @Test
-    @SuppressWarnings("try")
     void theDriverConnectsToItOnlyIfItFindsNoOtherNode() throws Exception {
-        try (LocalCluster cluster = LocalCluster.shared()) {
-            int leader = cluster.awaitLeader();
-            int follower = (leader + 1) % ClusterFiles.NODES;
-            int third = (leader + 2) % ClusterFiles.NODES;
-            String lagging = "jdbc:lightraft://127.0.0.1:" + cluster.files.http(follower);
-            String both = lagging + ",127.0.0.1:" + cluster.files.http(third);
-            cluster.http(leader).run("CREATE TABLE t(name)");
-            cluster.awaitSameIndex();
+        String lagging = "jdbc:lightraft://127.0.0.1:" + cluster.files.http(follower);
+        String both = lagging + ",127.0.0.1:" + cluster.files.http(third);
+        runEverywhere("CREATE TABLE t(name)");
 
-            try (Connection behind = stopApplying(cluster, follower)) {
-                cluster.http(leader).run("INSERT INTO t VALUES('newest')");
-                LocalCluster.soon().until(() -> saysItLags(cluster, follower) && !saysItLags(cluster, third));
-                cluster.http(third).rows("SELECT * FROM t");
+        try (Connection behind = stopApplying(follower)) {
+            cluster.http(leader).run("INSERT INTO t VALUES('newest')");
+            LocalCluster.soon().until(() -> saysItLags(follower) && !saysItLags(third));
+            cluster.http(third).rows("SELECT * FROM t");
 
-                assertThat(List.of(countOnOwnNode(both), countOnOwnNode(both))).containsOnly(1);
-                try {
-                    assertThat(countOnOwnNode(lagging)).isZero();
-                } catch (SQLTransientConnectionException e) { // it is ready for only three seconds more
-                    assertThat(e.getMessage()).contains("is not ready");
-                }
+            assertThat(List.of(countOnOwnNode(both), countOnOwnNode(both))).containsOnly(1);
+            try {
+                assertThat(countOnOwnNode(lagging)).isZero();
+            } catch (SQLTransientConnectionException e) { // it is ready for only three seconds more
+                assertThat(e.getMessage()).contains("is not ready");
             }
-            cluster.awaitSameIndex();
         }
     }
 
-    private static boolean saysItLags(LocalCluster cluster, int node) throws IOException {
+    private boolean saysItLags(int node) throws IOException {
         URLConnection ready = URI.create("http://127.0.0.1:" + cluster.files.http(node) + "/readyz")
                 .toURL()
                 .openConnection();
@@ -471,8 +411,28 @@ class LaggingFollowerTests {
         }
     }
 
+    private void runEverywhere(String... statements) throws IOException {
+        cluster.http(leader).run(statements);
+        cluster.awaitSameIndex();
+    }
+
+    private Registrar registerToken() {
+        Registrar registry = ((Database) cluster.engine(leader)).commands()::register;
+        registry.register(
+                "token/revoked", "{\"user\":\"ann\",\"hash\":\"\",\"expiresAtMillis\":0}", LocalCluster.TIMEOUT);
+        return registry;
+    }
+
+    /** Waits until both report that they can't apply, so that neither can take over. */
+    private void awaitStuckFollowers() {
+        for (int node : new int[] {follower, third}) {
+            LocalCluster.soon()
+                    .until(() -> cluster.http(node).get("/actuator/raft").text().contains("holds a lock"));
+        }
+    }
+
     /** The node applies nothing until the connection is closed. */
-    private static Connection stopApplying(LocalCluster cluster, int node) throws SQLException {
+    private Connection stopApplying(int node) throws SQLException {
         Connection other = DriverManager.getConnection("jdbc:sqlite:" + cluster.files.database(node));
         try (Statement lock = other.createStatement()) {
             lock.execute("BEGIN IMMEDIATE");
