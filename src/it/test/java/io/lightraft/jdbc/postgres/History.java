@@ -117,7 +117,7 @@ final class History {
     /** The driver translates these for the column's type, which may change later. */
     private String computed(String name, Column column) {
         return switch (column.type) {
-            case "numeric" -> any(name + " + 1.15", "abs(" + name + ")", name + " * 2 - 2.4");
+            case "numeric" -> any(name + " + 1.15", "abs(" + name + ")", name + " * 2"); // exact also in an index
             case "date", "timestamp" -> name + " + interval '29 days'";
             default -> column.isInteger() ? "abs(" + name + " - 3)" : name;
         };
