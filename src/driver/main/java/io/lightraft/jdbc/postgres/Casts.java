@@ -164,6 +164,9 @@ final class Casts {
                 .let(text -> "CASE WHEN " + isInvalid(text, to)
                         + " THEN json_extract('{}', 'Cannot cast ' || " + text + " || ' to " + to.declared()
                         + ". Correct that value') ELSE " + read(text, to) + " END");
+        if (to.is(Kind.INTEGER) && value.type().is(Kind.TEXT)) {
+            return "CAST(" + checked.sql() + " AS INTEGER)"; // only a value of unknown type may be a fraction
+        }
         return to.is(Kind.INTEGER) || to.size().hasScale()
                 ? toNumber(new Value(checked, DataType.NUMERIC), to)
                 : checked.sql();
