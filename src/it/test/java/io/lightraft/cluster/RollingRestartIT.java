@@ -3,16 +3,24 @@ package io.lightraft.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.lightraft.app.StopSchedule;
+import io.lightraft.sql.transaction.TransactionDrain;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -44,6 +52,8 @@ class RollingRestartIT {
     private record Client(AtomicLong rows, CompletableFuture<Void> end) {}
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final List<NcClient> idle = new CopyOnWriteArrayList<>();
     private final List<Client> clients = new ArrayList<>();
     private final LongAccumulator longestNanos = new LongAccumulator(Math::max, 0);
     private ProcessCluster cluster;
@@ -65,10 +75,14 @@ class RollingRestartIT {
     }
 
     @AfterEach
-    void destroy() throws InterruptedException {
+    void destroy() throws InterruptedException, IOException {
         isOver = true;
         threads.shutdownNow();
+        timer.shutdownNow();
         cluster.destroy();
+        for (NcClient client : idle) {
+            client.close();
+        }
     }
 
     @Test
@@ -99,6 +113,38 @@ class RollingRestartIT {
         long requests = clients.stream().mapToLong(client -> client.rows.get()).sum();
         assertThat(cluster.http(0).rows("SELECT count(*) + (SELECT n / 2 FROM counter WHERE id = 2) FROM work"))
                 .containsExactly(Long.toString(requests));
+    }
+
+    /** Some transaction has always just begun, and none ends, so each phase of the drain takes all its time. */
+    @Test
+    @Tag("timing")
+    void aLeaderHandsOverBeforeItExitsEvenAfterTheLongestDrain() throws Exception {
+        int leader = cluster.leader();
+        int[] others = cluster.others(leader);
+        Runnable beginTransaction = () -> {
+            try {
+                NcClient client = cluster.nc(others[0]);
+                idle.add(client);
+                client.type("BEGIN ISOLATION LEVEL READ COMMITTED;\n" + INSERT + ";");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        };
+        Future<?> arrivals = timer.scheduleWithFixedDelay(beginTransaction, 0, 100, TimeUnit.MILLISECONDS);
+        await().atMost(LocalCluster.TIMEOUT)
+                .until(() ->
+                        cluster.http(leader).get("/admin/transactions").text().contains("\"id\""));
+
+        Duration stop = cluster.terminate(leader);
+
+        assertThat(arrivals.cancel(false))
+                .as("transactions were still arriving")
+                .isTrue();
+        assertThat(List.of(
+                        cluster.http(others[0]).raft(), cluster.http(others[1]).raft()))
+                .anyMatch(raft -> raft.path("role").asString().equals("LEADER"));
+        assertThat(cluster.node(leader).output()).doesNotContain("did not finish");
+        assertThat(stop).isBetween(TransactionDrain.LIMIT.minusSeconds(1), StopSchedule.LIMIT);
     }
 
     private interface Event {
