@@ -126,7 +126,9 @@ public final class CommandWrites {
     }
 
     private void addRecorded(RecordedStatement recorded) {
-        if (recorded.overlay().isPresent()) { // the schema doesn't have its triggers
+        if (recorded.rows().isPresent()) {
+            written = written.union(TableSet.of(recorded.rows().get().tables()));
+        } else if (recorded.overlay().isPresent()) { // the schema doesn't have its triggers
             addEverything();
         } else {
             addStatement(recorded.statement().sql());

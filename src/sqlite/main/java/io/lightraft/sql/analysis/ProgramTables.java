@@ -18,6 +18,8 @@ import java.util.Set;
 final class ProgramTables {
 
     /** The columns of EXPLAIN. */
+    private static final int ADDRESS = 1;
+
     private static final int OPCODE = 2;
 
     private static final int P1 = 3;
@@ -38,6 +40,9 @@ final class ProgramTables {
     private final Set<String> tableFunctions;
     private final Set<String> read = new HashSet<>();
     private final Set<String> written = new HashSet<>();
+    private final WriteAccess.Builder access = new WriteAccess.Builder();
+    private boolean usesVirtualTables;
+    private boolean writesVirtualTables;
     private boolean readsAll;
     private boolean writesAll;
 
@@ -89,24 +94,62 @@ final class ProgramTables {
         return writesAll ? TableSet.ALL : TableSet.of(written);
     }
 
+    WriteAccess access(boolean inserts) {
+        return readsAll || writesAll ? WriteAccess.UNKNOWN : access.build(inserts);
+    }
+
+    Set<String> knownReads() {
+        return read;
+    }
+
+    Set<String> knownWrites() {
+        return written;
+    }
+
+    boolean usesVirtualTables() {
+        return usesVirtualTables;
+    }
+
+    boolean writesVirtualTables() {
+        return writesVirtualTables;
+    }
+
     private void addInstruction(ResultSet instruction) throws SQLException {
-        switch (instruction.getString(OPCODE)) {
-            case "OpenRead", "ReopenIdx" -> addRead(instruction.getInt(P3), instruction.getInt(P2));
-            case "OpenWrite" -> addWrite(instruction.getInt(P3), instruction.getInt(P2));
-            case "Clear" -> addWrite(instruction.getInt(P2), instruction.getInt(P1));
-            case "VOpen" -> readsAll |= !tableFunctions.contains(instruction.getString(P4));
-            case "VUpdate" -> writesAll = true;
+        String opcode = instruction.getString(OPCODE);
+        int p1 = instruction.getInt(P1);
+        access.add(instruction.getInt(ADDRESS), opcode, p1);
+        switch (opcode) {
+            case "OpenRead", "ReopenIdx" ->
+                addRead(instruction.getInt(P3), instruction.getInt(P2))
+                        .ifPresent(table -> access.opened(p1, table, /* writes= */ false));
+            case "OpenWrite" ->
+                addWrite(instruction.getInt(P3), instruction.getInt(P2))
+                        .ifPresent(table -> access.opened(p1, table, /* writes= */ true));
+            case "Clear" -> addWrite(instruction.getInt(P2), p1).ifPresent(access::cleared);
+            case "VOpen" -> {
+                usesVirtualTables = true;
+                readsAll |= !tableFunctions.contains(instruction.getString(P4));
+            }
+            case "VUpdate" -> {
+                usesVirtualTables = true;
+                writesVirtualTables = true;
+                writesAll = true;
+            }
             case "Function", "PureFunc" -> readsAll |= READ_ANYTHING.contains(instruction.getString(P4));
             default -> {}
         }
     }
 
-    private void addRead(int database, int rootPage) {
-        trackedTable(database, rootPage).ifPresentOrElse(read::add, () -> readsAll = true);
+    private Optional<String> addRead(int database, int rootPage) {
+        Optional<String> table = trackedTable(database, rootPage);
+        table.ifPresentOrElse(read::add, () -> readsAll = true);
+        return table;
     }
 
-    private void addWrite(int database, int rootPage) {
-        trackedTable(database, rootPage).ifPresentOrElse(written::add, () -> writesAll = true);
+    private Optional<String> addWrite(int database, int rootPage) {
+        Optional<String> table = trackedTable(database, rootPage);
+        table.ifPresentOrElse(written::add, () -> writesAll = true);
+        return table;
     }
 
     /** Returns the table that a b-tree belongs to, if it is one that only statements change. */

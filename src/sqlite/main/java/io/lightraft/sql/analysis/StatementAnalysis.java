@@ -12,7 +12,11 @@ import io.lightraft.sql.text.SqlText;
  * @param reads the tables that its result depends on; for a write, that includes those that it writes
  * @param writes the tables that it may change, besides Lightraft's own. A query of those reads {@link TableSet#ALL}
  */
-public record StatementAnalysis(TableSet reads, TableSet writes, QueryCost cost) {
+public record StatementAnalysis(TableSet reads, TableSet writes, QueryCost cost, WriteAccess access) {
+
+    private StatementAnalysis(TableSet reads, TableSet writes, QueryCost cost) {
+        this(reads, writes, cost, WriteAccess.UNKNOWN);
+    }
 
     private static final TableSet SCHEMA_TABLE = TableSet.of("sqlite_schema");
     private static final TableSet CONSUMERS = TableSet.of(SqlText.RESERVED_PREFIX + "_consumers");

@@ -172,7 +172,13 @@ public final class StatementAnalyzer implements FileUser, AutoCloseable {
             return generation
                     .statements
                     .computeIfAbsent(settings, unused -> new TextCache<>())
-                    .put(text.sql(), new StatementAnalysis(tables.reads(), writes, schema.cost(text.sql())));
+                    .put(
+                            text.sql(),
+                            new StatementAnalysis(
+                                    tables.reads(),
+                                    writes,
+                                    schema.cost(text.sql()),
+                                    tables.access(text.head().inserts())));
         } catch (SQLException e) {
             failed(e);
             return null;

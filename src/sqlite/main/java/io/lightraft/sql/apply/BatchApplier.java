@@ -240,9 +240,8 @@ final class BatchApplier {
         boolean isShortTransaction =
                 command instanceof Command.Transaction && !work.heads().isEmpty();
         if (command instanceof Command.Write || isShortTransaction) {
-            return database.hasDeferredKeys()
-                    || settings(work).has(Setting.DEFER_FOREIGN_KEYS)
-                    || work.affectsLaterEntries();
+            boolean defersKeys = database.hasDeferredKeys() && !(isShortTransaction && work.hasOnlyRows());
+            return defersKeys || settings(work).has(Setting.DEFER_FOREIGN_KEYS) || work.affectsLaterEntries();
         }
         return command != null && !(command instanceof Command.Part);
     }

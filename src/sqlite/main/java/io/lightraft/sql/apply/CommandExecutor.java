@@ -5,6 +5,7 @@ import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.Command.Mode;
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.RecordedStatement.Moment;
+import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings.Setting;
@@ -18,6 +19,8 @@ import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.Rowids;
+import io.lightraft.sql.rows.PrivateSchema;
+import io.lightraft.sql.rows.RowApplier;
 import io.lightraft.sql.table.AppliedState;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.FeedPragma;
@@ -68,6 +71,8 @@ public final class CommandExecutor implements AutoCloseable {
     private final RowidPins pins;
     private final ReachLimits reach;
     private final SchemaOverlays overlays;
+    private final PrivateSchema privateSchema;
+    private final RowApplier rows;
     private boolean changedSchema;
     private boolean ranSetting;
     /** Whether the command has switched foreign keys off, which SQLite itself ignores within a transaction. */
@@ -94,11 +99,12 @@ public final class CommandExecutor implements AutoCloseable {
         pins = new RowidPins(writer, runner.currentSchema(), counts, feed);
         reach = new ReachLimits(writer, counts, feed);
         overlays = new SchemaOverlays(writer, counts, feed);
+        privateSchema = new PrivateSchema(writer, runner.currentSchema(), statements -> counts.hide(statements::close));
+        rows = new RowApplier(writer, privateSchema, feed);
     }
 
-    /** Whether statements may have {@link RecordedStatement#pins} in a table. */
-    public boolean canPinRowidsIn(String table) throws SQLException {
-        return rules.allowsPinnedRowids() && !feed.watches(table);
+    public PrivateSchema privateSchema() {
+        return privateSchema;
     }
 
     ChangeRecorder feed() {
@@ -177,6 +183,7 @@ public final class CommandExecutor implements AutoCloseable {
         for (int i = 0; i < command.statements().size(); i++) {
             Statement statement = command.statements().get(i);
             CachedStatement text = writer.cache().get(statement.sql());
+            prepareSchema(text);
             if (!atomic && i > 0 && feed.hasPending()) { // each statement is a transaction of its own
                 counts.saveChanges();
                 feed.endTransaction();
@@ -225,6 +232,7 @@ public final class CommandExecutor implements AutoCloseable {
         changedSchema = false;
         ranSetting = false;
         keysOff = false;
+        rows.close();
     }
 
     /** Makes statements throw SQLITE_INTERRUPT once a condition holds. */
@@ -232,19 +240,21 @@ public final class CommandExecutor implements AutoCloseable {
         runner.stopWhen(condition);
     }
 
+    /** Like {@link #stopWhen}, for a condition that is asked before each row of {@link #apply}. */
+    public void stopRowsWhen(BooleanSupplier condition) {
+        rows.stopWhen(condition);
+    }
+
     /** Runs a read-only statement, after {@link #start}. */
     public StatementResult read(RecordedStatement recorded) throws TransactionLost, SQLException {
+        prepareSchema(writer.cache().get(recorded.statement().sql()));
         return checkedRead(runner.read(recorded));
     }
 
     /** Begins a query whose rows are too many for {@link #read}. */
     public PagedQuery openQuery(RecordedStatement recorded) throws SQLException {
-        return runner.open(recorded, /* writes= */ false);
-    }
-
-    /** Begins a write that has succeeded before, for the rows that it returns. Nothing checks it, so it must be undone. */
-    public PagedQuery openWrite(RecordedStatement recorded) throws SQLException {
-        return runner.open(recorded, /* writes= */ true);
+        prepareSchema(writer.cache().get(recorded.statement().sql()));
+        return runner.open(recorded);
     }
 
     static StatementResult checkedRead(StatementResult result) throws TransactionLost {
@@ -257,7 +267,16 @@ public final class CommandExecutor implements AutoCloseable {
 
     /** Runs a statement that is being recorded, after {@link #start}. */
     public StatementResult step(RecordedStatement recorded) throws TransactionLost, SQLException {
-        StatementResult result = run(recorded, Shortcuts.COUNTS);
+        return checkedStep(run(recorded, Shortcuts.COUNTS));
+    }
+
+    /** Like {@link #step}, but with the hooks that the private schema has loaded. */
+    public StatementResult stepWithHooks(RecordedStatement recorded) throws TransactionLost, SQLException {
+        privateSchema.noteWrite();
+        return checkedStep(runStatement(recorded, Shortcuts.COUNTS));
+    }
+
+    private StatementResult checkedStep(StatementResult result) throws TransactionLost {
         if (SEQUENCE_EXHAUSTED.equals(result) && !rules.failsOnlyTheStatementOfAnExhaustedSequence()) {
             throw new TransactionLost(SEQUENCE_EXHAUSTED); // as in SQLite before 3.55, which other nodes may have
         }
@@ -317,7 +336,57 @@ public final class CommandExecutor implements AutoCloseable {
         return run(recorded, Shortcuts.NONE);
     }
 
+    /** Makes the changes of a statement that has run before, after {@link #start}. The caller must roll back if that fails. */
+    public StatementResult apply(RowChanges changes, RowApplier.Checks checks)
+            throws RowApplier.Mismatch, SQLException {
+        Counts before = counts.current();
+        rows.apply(changes, checks);
+        continueFrom(before.after(changes.answer()));
+        return changes.answer();
+    }
+
+    /** Returns all that must hold for a transaction's rows under the present settings. */
+    public RowApplier.Checks allChecks() {
+        return writer.settings().enforceForeignKeys()
+                ? RowApplier.Checks.ROWS_AND_FOREIGN_KEYS
+                : RowApplier.Checks.ROWS;
+    }
+
+    /** Whether the {@link RowChanges} since {@link #start} have left their foreign keys valid. */
+    public boolean foreignKeysHold() throws SQLException {
+        return rows.foreignKeysHold();
+    }
+
+    /** Drops the private schema if a statement could notice it. Whether a node has one must show in no result. */
+    private void prepareSchema(CachedStatement text) throws SQLException {
+        SqlHead head = text.head();
+        boolean writesRows = head.countsRows();
+        if (privateSchema.mayBeLoaded()
+                && (!StatementFacts.of(text).leavesSchemaAlone()
+                        || privateSchema.mayBeListedBy(text.sql())
+                        || (writesRows && (privateSchema.hasHooks() || privateSchema.mayBeListedByTriggers())))) {
+            privateSchema.unload();
+        }
+        if (writesRows || head.changesSchema()) {
+            privateSchema.noteWrite();
+            rows.beforeStatement();
+        }
+    }
+
     private StatementResult run(RecordedStatement recorded, Shortcuts shortcuts) throws TransactionLost, SQLException {
+        if (recorded.rows().isEmpty()) {
+            prepareSchema(writer.cache().get(recorded.statement().sql()));
+            return runStatement(recorded, shortcuts);
+        }
+        try {
+            return apply(recorded.rows().get(), allChecks());
+        } catch (RowApplier.Mismatch e) {
+            throw new TransactionLost(Replay.conflictOf(e));
+        }
+    }
+
+    private StatementResult runStatement(RecordedStatement recorded, Shortcuts shortcuts)
+            throws TransactionLost, SQLException {
         Statement statement = recorded.statement();
         CachedStatement text = writer.cache().get(statement.sql());
         if (!SAVEPOINT_VERBS.contains(text.head().verb())) {
@@ -596,7 +665,8 @@ public final class CommandExecutor implements AutoCloseable {
     /** Releases this executor's resources, but leaves the writer open. */
     @Override
     public void close() throws SQLException {
-        try (runner) {
+        try (runner;
+                rows) {
             feed.close();
         }
     }

@@ -32,7 +32,11 @@ record CommandOutcome(Kind kind, List<StatementResult> results, long lastInsertR
     }
 
     static CommandOutcome conflict(AppliedState from) {
-        return unchanged(Kind.CONFLICT, List.of(Replay.CONFLICT), from);
+        return conflict(Replay.CONFLICT, from);
+    }
+
+    static CommandOutcome conflict(StatementResult.Failed failure, AppliedState from) {
+        return unchanged(Kind.CONFLICT, List.of(failure), from);
     }
 
     private static CommandOutcome unchanged(Kind kind, List<StatementResult> results, AppliedState from) {

@@ -1,5 +1,7 @@
 package io.lightraft.sql.apply;
 
+import io.lightraft.sql.command.StatementResult;
+
 /**
  * What a statement leaves to the next one.
  *
@@ -7,4 +9,15 @@ package io.lightraft.sql.apply;
  * @param changes what {@code changes()} returns
  * @param rowsAffected what a statement reports that changes no rows itself
  */
-public record Counts(long rowid, long changes, long rowsAffected) {}
+public record Counts(long rowid, long changes, long rowsAffected) {
+
+    /** Returns the counts that follow these, after a statement with that result. */
+    public Counts after(StatementResult result) {
+        if (result instanceof StatementResult.Changed changed) {
+            return new Counts(changed.lastInsertRowid(), changed.rowsAffected(), changed.rowsAffected());
+        } else if (result instanceof StatementResult.Rows rows && rows.rowsAffected() >= 0) {
+            return new Counts(rows.lastInsertRowid(), rows.rowsAffected(), rows.rowsAffected());
+        }
+        return this;
+    }
+}

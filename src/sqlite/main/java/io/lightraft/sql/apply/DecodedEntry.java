@@ -2,6 +2,7 @@ package io.lightraft.sql.apply;
 
 import io.lightraft.node.api.state.CommittedEntry;
 import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.TimedResults;
 import io.lightraft.sql.connection.StatementCache;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** An entry, its decoded command, and what earlier attempts to apply it have found. */
 final class DecodedEntry {
+
+    /** Stands for a statement whose rows are applied. */
+    private static final SqlHead OF_ROWS = new SqlHead("ROWS", "", null, false);
 
     private final CommittedEntry entry;
     private final @Nullable Command command;
@@ -33,17 +37,17 @@ final class DecodedEntry {
         this.entry = entry;
         this.command = command;
         this.parts = parts;
-        if (command != null && hasStatementsInMemory(command)) {
+        if (command instanceof Command.Transaction transaction && transaction.isInMemory()) {
+            for (RecordedStatement recorded : transaction.statements()) {
+                add(
+                        recorded.rows().isPresent()
+                                ? OF_ROWS
+                                : cache.get(recorded.statement().sql()).head());
+            }
+        } else if (command instanceof Command.Write) {
             command.forEachStatement(statement -> add(cache.get(statement.sql()).head()));
         }
         runNanos = new long[command instanceof Command.BuildIndex ? 1 : heads.size()];
-    }
-
-    private static boolean hasStatementsInMemory(Command command) {
-        if (command instanceof Command.Transaction transaction) {
-            return transaction.isInMemory();
-        }
-        return command instanceof Command.Write;
     }
 
     private void add(SqlHead head) {
@@ -75,6 +79,11 @@ final class DecodedEntry {
     /** Whether one of {@link #heads} may change the connection, and not only rows. */
     boolean affectsLaterEntries() {
         return affectsLaterEntries;
+    }
+
+    /** Whether it has only rows, whose foreign keys are checked at its end, and not by SQLite at COMMIT. */
+    boolean hasOnlyRows() {
+        return heads.stream().allMatch(OF_ROWS::equals);
     }
 
     /** Returns the statements known to roll back the transaction, as in {@link CommandExecutor#execute}. */

@@ -223,7 +223,11 @@ final class EntryRunner {
             return runWrite(work, write, header, from);
         } else if (command instanceof Command.Transaction transaction) {
             return replay(work, transaction, from);
-        } else if (command instanceof Command.FailedWrite failed) {
+        }
+        if (!(command instanceof Command.Part || command instanceof Command.FailedWrite)) {
+            database.executor().privateSchema().unload();
+        }
+        if (command instanceof Command.FailedWrite failed) {
             return CommandOutcome.answered(failed.results(), from);
         } else if (command instanceof Command.Import rows) {
             return new ImportRunner(database, work, header).run(rows, from);

@@ -101,8 +101,7 @@ public final class EntryStatements {
 
     private static boolean isRolledBack(@Nullable Command command, List<StatementResult> results) {
         if (command instanceof Command.Transaction) {
-            return results.contains(Replay.CONFLICT)
-                    || results.stream().allMatch(StatementResult.Failed.class::isInstance);
+            return Replay.isConflict(results) || results.stream().allMatch(StatementResult.Failed.class::isInstance);
         }
         boolean keepsOtherStatements = command instanceof Command.Write write && write.mode() != Command.Mode.ATOMIC;
         return !keepsOtherStatements && results.stream().anyMatch(StatementResult.Failed.class::isInstance);
@@ -133,7 +132,7 @@ public final class EntryStatements {
     }
 
     private boolean isCurrent(Command.Transaction transaction) {
-        return transaction.base() == database.state().lastSqlIndex();
+        return transaction.fits(database.state().lastSqlIndex());
     }
 
     /**

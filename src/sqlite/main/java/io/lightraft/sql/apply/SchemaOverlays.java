@@ -5,7 +5,6 @@ import io.lightraft.sql.command.SchemaOverlay;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.Cleanup;
-import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.ChangeRecorder;
 import io.lightraft.sql.schema.SchemaEditor;
@@ -79,21 +78,14 @@ final class SchemaOverlays {
         counts.continueAfterOwnWrites(new Counts(rowid, changes, changes));
     }
 
-    /** A reload reopens them, and would miss the writes that a full-text index still has in memory. */
     private void flushVirtualTables() throws SQLException {
-        counts.runSavepointStatement("SAVEPOINT _lightraft_overlay");
-        counts.runSavepointStatement("RELEASE _lightraft_overlay");
+        counts.keepDuring(schema::flushVirtualTables);
     }
 
-    /**
-     * Only after DDL does a rollback make SQLite reopen its virtual tables. A full-text index that has only been read
-     * since the reload would otherwise remember segments that are gone.
-     */
     private void end() throws SQLException {
         try {
             schema.reload();
-            SqliteConnections.execute(writer.connection(), "CREATE TEMP VIEW _lightraft_overlay AS SELECT 1");
-            SqliteConnections.execute(writer.connection(), "DROP VIEW temp._lightraft_overlay");
+            schema.reopenVirtualTablesOnRollback();
         } catch (SQLException e) {
             writer.markForReopen();
             throw e;

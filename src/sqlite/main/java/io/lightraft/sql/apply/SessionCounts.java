@@ -180,6 +180,13 @@ final class SessionCounts {
         }
     }
 
+    /** Like {@link #keepDuring}, for statements whose changes of rows don't count as any session's. */
+    void hide(SavepointStatement statements) throws SQLException {
+        long counted = totalChanges();
+        keepDuring(statements);
+        ownChanges += totalChanges() - counted;
+    }
+
     /**
      * Updates the values after a statement has succeeded.
      *

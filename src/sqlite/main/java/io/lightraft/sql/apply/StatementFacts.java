@@ -10,6 +10,7 @@ import io.lightraft.sql.schema.AssumedSchema;
 import io.lightraft.sql.schema.CurrentSchema;
 import io.lightraft.sql.schema.TableList;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.text.SqlTexts;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,19 @@ final class StatementFacts {
 
     boolean mayListTables() {
         return mayListTables;
+    }
+
+    /** Whether it is a query, a change of rows, a savepoint or a setting. */
+    boolean leavesSchemaAlone() {
+        SqlHead head = statement.head();
+        if (head.verb().equals("PRAGMA")) {
+            return !head.isConfiguration() || SqlTexts.one(statement.sql()).setting() != null;
+        }
+        return head.countsRows()
+                ? !head.changesSchema()
+                : head.verb().equals("SELECT")
+                        || head.verb().equals("VALUES")
+                        || CommandExecutor.SAVEPOINT_VERBS.contains(head.verb());
     }
 
     /** Whether the statement has failed on this connection, and so may well fail again. */

@@ -192,14 +192,12 @@ final class StatementRunner implements AutoCloseable {
         return result;
     }
 
-    PagedQuery open(RecordedStatement recorded, boolean writes) throws SQLException {
+    PagedQuery open(RecordedStatement recorded) throws SQLException {
         counts.prepareForStatement();
         functions.use(recorded.moment().clockMillis(), recorded.moment().seed(), 0);
         Statement query = recorded.statement();
-        if (!writes) {
-            writer.execute("PRAGMA query_only = 1");
-            ofNode.reading(true);
-        }
+        writer.execute("PRAGMA query_only = 1");
+        ofNode.reading(true);
         return new PagedQuery(
                 writer,
                 ofNode,

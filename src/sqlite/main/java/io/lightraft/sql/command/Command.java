@@ -82,6 +82,13 @@ public sealed interface Command {
             Iterable<RecordedStatement> statements)
             implements Command {
 
+        /** The base of a transaction whose {@link RowChanges} name all that it depends on. It fits any state. */
+        public static final long ANY_BASE = -1;
+
+        public boolean fits(long lastSqlIndex) {
+            return base == ANY_BASE || base == lastSqlIndex;
+        }
+
         @Override
         public void forEachStatement(Consumer<Statement> action) {
             statements.forEach(recorded -> action.accept(recorded.statement()));

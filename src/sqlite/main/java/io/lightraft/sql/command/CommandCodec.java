@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,9 @@ public final class CommandCodec {
     /** The format version that added {@link #BUILD_INDEX}, {@link #SET_STATISTICS}, {@link #PREBUILD} and pins. */
     private static final int FORMAT_8 = 8;
 
+    /** The format version that added {@link RowChanges}. */
+    private static final int FORMAT_9 = 9;
+
     /** Begins a recorded statement that has {@link PinnedRowids}. Others begin with their clock, which is never this. */
     private static final long HAS_PINS = Long.MIN_VALUE;
 
@@ -89,6 +93,9 @@ public final class CommandCodec {
 
     /** Like {@link #HAS_REACH}, for a {@link SchemaOverlay}, which comes before all else. */
     private static final long HAS_OVERLAY = Long.MIN_VALUE + 2;
+
+    /** Begins a recorded statement that has {@link RowChanges}. They follow the statement as it is without them. */
+    private static final long HAS_ROWS = Long.MIN_VALUE + 3;
 
     private static final int SHA256_BYTES = 32;
 
@@ -106,22 +113,37 @@ public final class CommandCodec {
         return ValueCodec.bytes(out -> write(out, command));
     }
 
-    /** Encodes one statement of a transaction. The statements follow the head; see {@link #encodeHead}. */
+    /**
+     * Encodes one statement of a transaction, without the {@linkplain RowChanges#bytes bytes of its rows}, which the caller
+     * appends. The statements follow the head; see {@link #encodeHead}.
+     */
     public static byte[] encode(RecordedStatement recorded) {
         return ValueCodec.bytes(out -> write(out, recorded));
     }
 
-    /** Decodes what {@link #encode(RecordedStatement)} has returned. */
-    public static RecordedStatement decodeRecorded(byte[] encoded) {
-        return ValueCodec.reading(() -> readRecorded(new DataInputStream(new ByteArrayInputStream(encoded))));
+    /**
+     * Decodes what {@link #encode(RecordedStatement)} has returned.
+     *
+     * @param rowBytes given their length, reads the bytes of its rows
+     */
+    public static RecordedStatement decodeRecorded(byte[] encoded, LongFunction<InputStream> rowBytes) {
+        return ValueCodec.reading(() -> readRecorded(
+                new DataInputStream(new ByteArrayInputStream(encoded)), length -> () -> rowBytes.apply(length)));
     }
 
     /** Encodes what precedes a transaction's encoded statements, which the caller appends. */
     public static byte[] encodeHead(Command.Transaction transaction, List<byte[]> statements) {
-        boolean needsFormat8 = statements.stream()
-                .mapToLong(bytes -> ByteBuffer.wrap(bytes).getLong())
-                .anyMatch(start -> start == HAS_PINS || start == HAS_REACH || start == HAS_OVERLAY);
-        return ValueCodec.bytes(out -> writeHead(out, transaction, needsFormat8));
+        int least = transaction.base() == Command.Transaction.ANY_BASE ? FORMAT_9 : TRANSACTION_FORMAT;
+        int format = statements.stream().mapToInt(CommandCodec::formatOf).reduce(least, Math::max);
+        return ValueCodec.bytes(out -> writeHead(out, transaction, format));
+    }
+
+    private static int formatOf(byte[] statement) {
+        long start = ByteBuffer.wrap(statement).getLong();
+        if (start == HAS_ROWS) {
+            return FORMAT_9;
+        }
+        return start == HAS_PINS || start == HAS_REACH || start == HAS_OVERLAY ? FORMAT_8 : TRANSACTION_FORMAT;
     }
 
     private static void write(DataOutputStream out, Command command) throws IOException {
@@ -133,8 +155,12 @@ public final class CommandCodec {
             List<byte[]> statements = new ArrayList<>();
             transaction.statements().forEach(recorded -> statements.add(encode(recorded)));
             out.write(encodeHead(transaction, statements));
-            for (byte[] statement : statements) {
-                out.write(statement);
+            Iterator<byte[]> encoded = statements.iterator();
+            for (RecordedStatement recorded : transaction.statements()) {
+                out.write(encoded.next());
+                if (recorded.rows().isPresent()) {
+                    recorded.rows().get().bytes().get().transferTo(out);
+                }
             }
         } else if (command instanceof Command.Load load) {
             writeKind(out, FORMAT_3, LOAD);
@@ -228,9 +254,9 @@ public final class CommandCodec {
         }
     }
 
-    private static void writeHead(DataOutputStream out, Command.Transaction transaction, boolean needsFormat8)
+    private static void writeHead(DataOutputStream out, Command.Transaction transaction, int format)
             throws IOException {
-        writeKind(out, needsFormat8 ? FORMAT_8 : TRANSACTION_FORMAT, TRANSACTION);
+        writeKind(out, format, TRANSACTION);
         writeSession(out, Mode.EACH, transaction.session(), transaction.key());
         out.writeLong(transaction.base());
         out.writeLong(transaction.digest());
@@ -243,6 +269,9 @@ public final class CommandCodec {
     }
 
     private static void write(DataOutputStream out, RecordedStatement recorded) throws IOException {
+        if (recorded.rows().isPresent()) {
+            out.writeLong(HAS_ROWS);
+        }
         if (recorded.overlay().isPresent()) {
             out.writeLong(HAS_OVERLAY);
             write(out, recorded.overlay().get());
@@ -270,6 +299,9 @@ public final class CommandCodec {
         out.writeLong(recorded.moment().clockMillis());
         out.writeLong(recorded.moment().seed());
         write(out, recorded.statement());
+        if (recorded.rows().isPresent()) {
+            RowChangesCodec.writeHead(out, recorded.rows().get());
+        }
     }
 
     private static void write(DataOutputStream out, SchemaOverlay overlay) throws IOException {
@@ -490,11 +522,21 @@ public final class CommandCodec {
             in.readLong(); // digest
             return ValueCodec.readCount(in);
         });
-        return ValueCodec.iterate(count, () -> readRecorded(in));
+        RowChangesCodec.Reader rows = new RowChangesCodec.Reader(in);
+        return ValueCodec.iterate(count, () -> {
+            rows.skipUnread();
+            return readRecorded(in, rows::bytes);
+        });
     }
 
-    private static RecordedStatement readRecorded(DataInputStream in) throws IOException {
+    private static RecordedStatement readRecorded(DataInputStream in, LongFunction<Supplier<InputStream>> rowBytes)
+            throws IOException {
         long head = in.readLong();
+        if (head == HAS_ROWS) {
+            Moment moment = readMoment(in);
+            return new RecordedStatement(readStatement(in), moment, RowChangesCodec.readHead(in, rowBytes));
+        }
+
         Optional<SchemaOverlay> overlay = head == HAS_OVERLAY ? Optional.of(readOverlay(in)) : Optional.empty();
         long first = head == HAS_OVERLAY ? in.readLong() : head;
         List<ReachedRows> reach = first == HAS_REACH ? ValueCodec.readList(in, () -> readReach(in)) : List.of();

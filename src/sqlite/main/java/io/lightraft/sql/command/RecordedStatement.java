@@ -7,13 +7,15 @@ import java.util.Optional;
  * A statement of an interactive transaction, recorded with all that could differ between two runs on the same rows.
  *
  * @param reach for some tables, the only rows that it and its triggers may update or delete
+ * @param rows if present, the statement is not run, and only tells operators what has caused these changes
  */
 public record RecordedStatement(
         Statement statement,
         Moment moment,
         List<PinnedRowids> pins,
         List<ReachedRows> reach,
-        Optional<SchemaOverlay> overlay) {
+        Optional<SchemaOverlay> overlay,
+        Optional<RowChanges> rows) {
 
     /** The clock (milliseconds since 1970 UTC) and the seed of one statement. */
     public record Moment(long clockMillis, long seed) {}
@@ -43,6 +45,19 @@ public record RecordedStatement(
 
     public RecordedStatement(Statement statement, Moment moment, List<PinnedRowids> pins) {
         this(statement, moment, pins, List.of(), Optional.empty());
+    }
+
+    public RecordedStatement(
+            Statement statement,
+            Moment moment,
+            List<PinnedRowids> pins,
+            List<ReachedRows> reach,
+            Optional<SchemaOverlay> overlay) {
+        this(statement, moment, pins, reach, overlay, Optional.empty());
+    }
+
+    public RecordedStatement(Statement statement, Moment moment, RowChanges rows) {
+        this(statement, moment, List.of(), List.of(), Optional.empty(), Optional.of(rows));
     }
 
     public RecordedStatement with(List<PinnedRowids> otherPins) {

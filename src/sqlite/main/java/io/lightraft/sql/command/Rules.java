@@ -283,4 +283,9 @@ public record Rules(int version) {
     public boolean changesColumnsInPlace() {
         return areAtLeast(9);
     }
+
+    /** Whether a recorded statement may have {@link RowChanges}, and a transaction {@link Command.Transaction#ANY_BASE}. */
+    public boolean hasWriteSets() {
+        return areAtLeast(9);
+    }
 }

@@ -21,7 +21,7 @@ import org.springframework.util.FastByteArrayOutputStream;
  * as unsigned varints; other numbers are big-endian. Lightraft wrote the input itself, so damaged input is an
  * IllegalArgumentException.
  */
-final class ValueCodec {
+public final class ValueCodec {
 
     private static final byte NULL = 0;
     private static final byte INTEGER = 1;
@@ -139,23 +139,23 @@ final class ValueCodec {
     }
 
     /** @throws CharacterCodingException for half of a surrogate pair */
-    static void writeText(DataOutputStream out, String text) throws IOException {
+    public static void writeText(DataOutputStream out, String text) throws IOException {
         if (!StrictUtf8.canEncode(text)) {
             throw new MalformedInputException(1);
         }
         writeBytes(out, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    static String readText(DataInputStream in) throws IOException {
+    public static String readText(DataInputStream in) throws IOException {
         return new String(readBytes(in), StandardCharsets.UTF_8);
     }
 
-    static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
+    public static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
         writeVarint(out, bytes.length);
         out.write(bytes);
     }
 
-    static byte[] readBytes(DataInputStream in) throws IOException {
+    public static byte[] readBytes(DataInputStream in) throws IOException {
         int length = readCount(in);
         byte[] bytes = in.readNBytes(length); // allocates no more than there is
         if (bytes.length < length) {

@@ -25,6 +25,7 @@ public final class ConnectionSettings {
     private boolean sensitive;
     private boolean needsReopen;
     private boolean writableSchema;
+    private boolean foreignKeys;
     private @Nullable String refusal;
 
     public ConnectionSettings(Connection connection) {
@@ -43,6 +44,7 @@ public final class ConnectionSettings {
             return;
         }
         forget();
+        foreignKeys = wanted.has(Setting.FOREIGN_KEYS);
         for (Setting setting : Setting.values()) {
             // With query_only on its writer, a node could no longer apply entries.
             boolean fits = setting != Setting.QUERY_ONLY || connection.isReadOnly();
@@ -134,6 +136,11 @@ public final class ConnectionSettings {
      */
     public boolean isWritableSchema() {
         return writableSchema;
+    }
+
+    /** SQLite ignores a change of that setting within a transaction. */
+    public boolean enforceForeignKeys() {
+        return foreignKeys;
     }
 
     /** Whether case_sensitive_like has replaced the connection's LIKE, so that it must not serve another session. */

@@ -20,6 +20,9 @@ import org.sqlite.SQLiteUpdateListener;
  */
 public final class WriteConnection implements AutoCloseable {
 
+    /** Begins the names of the tables that only a connection has. Listeners hear nothing of their rows. */
+    public static final String ALIAS_PREFIX = "_lightraft_alias_";
+
     private final Path file;
     private final SQLiteConnection connection;
     private final JdbcTemplate jdbc;
@@ -108,6 +111,9 @@ public final class WriteConnection implements AutoCloseable {
     }
 
     private void tellUnlessHidden(SQLiteUpdateListener.Type type, String schema, String table, long rowid) {
+        if (table.startsWith(ALIAS_PREFIX)) {
+            return;
+        }
         if (hiddenAbove.isEmpty()
                 || !schema.equals("main")
                 || rowid <= hiddenAbove.getOrDefault(table, Long.MAX_VALUE)) {

@@ -14,6 +14,7 @@ import io.lightraft.sql.text.SqlHead;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,12 @@ public final class ChangeRecorder implements AutoCloseable {
      * @param logMillis the log's clock, which never goes back; changes expire by it
      */
     public record Entry(long index, long seed, long timeMillis, long logMillis) {}
+
+    /** Takes the rows of a watched table that are written without setting off its triggers. */
+    public interface Rows {
+        /** @param identity the rowid, which is null if the table has none, and the primary key */
+        void willChange(List<@Nullable Object> identity) throws SQLException;
+    }
 
     private static final Set<String> DEFINITIONS = Set.of("CREATE", "ALTER", "DROP");
 
@@ -99,6 +106,15 @@ public final class ChangeRecorder implements AutoCloseable {
         return isWatching()
                 && new StoredChanges(writer.connection())
                         .watched().stream().map(AsciiCase::lower).anyMatch(AsciiCase.lower(table)::equals);
+    }
+
+    /** Empty unless the table's changes are recorded. */
+    public Optional<Rows> rowsOf(String table) throws SQLException {
+        if (schema.isEmpty()) {
+            return Optional.empty();
+        }
+        schema.refresh();
+        return capture.rowsOf(table);
     }
 
     /**

@@ -12,19 +12,18 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 
 /** Runs the statements that each change needs. Unlike JDBC's result sets, it returns a text as it is stored. */
-final class RawStatements {
+public final class RawStatements {
 
     static final byte[] NO_BYTES = {};
 
     private final StatementCache statements;
 
-    RawStatements(StatementCache statements) {
+    public RawStatements(StatementCache statements) {
         this.statements = statements;
     }
 
     /** Runs a statement, and returns its first row, or null if it has none. */
-    @Nullable
-    List<@Nullable Object> run(String sql, @Nullable Object... parameters) throws SQLException {
+    public @Nullable List<@Nullable Object> run(String sql, @Nullable Object... parameters) throws SQLException {
         return statements.firstRow(sql, RawStatements::row, parameters);
     }
 
@@ -50,16 +49,16 @@ final class RawStatements {
     }
 
     /** The driver returns null for an empty text or blob. */
-    static byte[] orEmpty(byte @Nullable [] bytes) {
+    public static byte[] orEmpty(byte @Nullable [] bytes) {
         return Objects.requireNonNullElse(bytes, NO_BYTES);
     }
 
     /** Returns the SQL for one of the values that {@link #parameters} binds. A text is bound as bytes and a flag. */
-    static String parameter(int index) {
+    public static String parameter(int index) {
         return "CASE WHEN ?%2$s THEN CAST(?%1$s AS TEXT) ELSE ?%1$s END".formatted(2 * index + 1, 2 * index + 2);
     }
 
-    static @Nullable Object[] parameters(List<@Nullable Object> values) {
+    public static @Nullable Object[] parameters(List<@Nullable Object> values) {
         @Nullable Object[] parameters = new Object[2 * values.size()];
         for (int i = 0; i < values.size(); i++) {
             Object value = values.get(i);

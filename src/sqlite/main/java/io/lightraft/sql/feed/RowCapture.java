@@ -10,15 +10,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.sqlite.Function;
-import org.sqlite.core.Codes;
 
 /**
  * The function that the triggers call. It saves each row as it was when a transaction first touched it, and finds the
  * net changes at the end.
  */
-final class RowCapture extends Function {
+final class RowCapture extends RawFunction {
 
     /** Receives a changed row, with no bytes on the side where it is absent, and returns whether it wants more. */
     interface Handler {
@@ -95,6 +94,22 @@ final class RowCapture extends Function {
         reach = rows;
     }
 
+    /** See {@link ChangeRecorder#rowsOf}. */
+    Optional<ChangeRecorder.Rows> rowsOf(String name) {
+        if (!records) {
+            return Optional.empty();
+        }
+        return schema.watchOf(name).map(watch -> identity -> {
+            WatchedTable table = Objects.requireNonNull(watch.table);
+            schema.affect(watch).rowsTouched = true;
+            watch.needsReset |=
+                    table.resetsOnly || saved.fileBytes() > writer.limits().changeBytes();
+            if (!watch.isReset()) {
+                save(watch.id, table, identity);
+            }
+        });
+    }
+
     /** Throws what made the function fail during the last statement. That is a fault of this node, never a result. */
     void checkFault() throws SQLException {
         Throwable thrown = fault;
@@ -151,16 +166,6 @@ final class RowCapture extends Function {
                 && (event == Event.OLD_ROW || event == Event.UPDATING)
                 && reported.get(0) instanceof Long rowid
                 && reach.stream().anyMatch(rows -> rows.table().equals(table.name) && !rows.contains(rowid));
-    }
-
-    private @Nullable Object argument(int i) throws SQLException {
-        return switch (value_type(i)) {
-            case Codes.SQLITE_INTEGER -> Long.valueOf(value_long(i));
-            case Codes.SQLITE_FLOAT -> Double.valueOf(value_double(i));
-            case Codes.SQLITE_TEXT -> new RowCodec.Text(RawStatements.orEmpty(value_blob(i)));
-            case Codes.SQLITE_BLOB -> RawStatements.orEmpty(value_blob(i));
-            default -> null;
-        };
     }
 
     private void saveFor(Event event, Watch watch, WatchedTable table) throws SQLException {

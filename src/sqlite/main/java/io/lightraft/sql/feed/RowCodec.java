@@ -6,19 +6,21 @@ import io.lightraft.common.StrictUtf8;
 import io.lightraft.sql.command.Sha256;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a list of values, each as a byte for its kind and then its content. Equal values, and only those, have equal
- * encodings. The feed stores these bytes, so they are part of the file's format.
+ * encodings. The feed and the log store these bytes, so they are part of their formats.
  */
-final class RowCodec {
+public final class RowCodec {
 
     /** A text as SQLite has it, which need not be UTF-8. */
     @SuppressWarnings("ArrayRecordComponent")
-    record Text(byte[] bytes) {}
+    public record Text(byte[] bytes) {}
 
     /** Two rows of this size fit the lowest length limit that a connection can have. */
     private static final int MAX_ROW_BYTES = 350_000;
@@ -58,8 +60,15 @@ final class RowCodec {
     }
 
     /** Encodes values whole: nulls, Longs, Doubles, {@link Text}s and blobs. */
-    static byte[] encode(List<? extends @Nullable Object> values) {
+    public static byte[] encode(List<? extends @Nullable Object> values) {
         return encode(values, size(values));
+    }
+
+    /** Whether two values have the same encoding. */
+    public static boolean areSame(@Nullable Object one, @Nullable Object other) {
+        return one instanceof Text text && other instanceof Text otherText
+                ? Arrays.equals(text.bytes, otherText.bytes)
+                : Objects.deepEquals(one, other);
     }
 
     private static byte[] content(@Nullable Object value) {
@@ -105,7 +114,7 @@ final class RowCodec {
         return out.array();
     }
 
-    static List<@Nullable Object> decode(byte[] encoded) {
+    public static List<@Nullable Object> decode(byte[] encoded) {
         List<@Nullable Object> values = new ArrayList<>();
         ByteBuffer in = ByteBuffer.wrap(encoded);
         while (in.hasRemaining()) {

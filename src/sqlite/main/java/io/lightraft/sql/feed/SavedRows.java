@@ -15,10 +15,10 @@ import org.sqlite.SQLiteConfig;
  * The rows that a transaction has touched, as they were before it, in the order first touched. What doesn't fit the
  * heap goes to a temporary database of its own, which the transaction's savepoints can't roll back.
  */
-final class SavedRows {
+public final class SavedRows {
 
     /** Receives a key and its row, and returns whether it wants more. */
-    interface Handler {
+    public interface Handler {
         boolean accept(byte[] key, byte[] row) throws SQLException;
     }
 
@@ -31,12 +31,12 @@ final class SavedRows {
     private long fileBytes;
 
     /** Whether a key is known to be saved. If not, saving it again does no harm. */
-    boolean has(byte[] key) {
+    public boolean has(byte[] key) {
         return recent.containsKey(ByteBuffer.wrap(key));
     }
 
     /** Saves a row, unless its key is saved already. */
-    void save(byte[] key, byte[] row) throws SQLException {
+    public void save(byte[] key, byte[] row) throws SQLException {
         if (recent.putIfAbsent(ByteBuffer.wrap(key), row) == null) {
             recentBytes += BYTES_PER_ENTRY + key.length + row.length;
             if (recentBytes > MAX_HEAP_BYTES) {
@@ -46,7 +46,7 @@ final class SavedRows {
     }
 
     /** Returns the size of the keys and rows that are on disk. */
-    long fileBytes() {
+    public long fileBytes() {
         return fileBytes;
     }
 
@@ -72,7 +72,7 @@ final class SavedRows {
     }
 
     /** Returns whether the handler took all rows. */
-    boolean forEach(Handler handler) throws SQLException {
+    public boolean forEach(Handler handler) throws SQLException {
         if (file == null) {
             for (Map.Entry<ByteBuffer, byte[]> saved : recent.entrySet()) {
                 if (!handler.accept(saved.getKey().array(), saved.getValue())) {
@@ -92,7 +92,7 @@ final class SavedRows {
         return true;
     }
 
-    void clear() throws SQLException {
+    public void clear() throws SQLException {
         Connection open = file;
         recent = new LinkedHashMap<>(); // clearing takes as long as the map has ever been large
         recentBytes = 0;

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -58,6 +59,15 @@ final class WatchedSchema {
 
     Watch get(int id) {
         return watches.get(id);
+    }
+
+    /** Returns the watch of a table that exists. */
+    Optional<Watch> watchOf(String table) {
+        String name = AsciiCase.lower(table);
+        return watches.stream()
+                .filter(watch ->
+                        watch.table != null && AsciiCase.lower(watch.name).equals(name))
+                .findAny();
     }
 
     /** Gives a table a reset if it is watched, and its rows can't be listed. It is spelled as in the schema. */

@@ -10,7 +10,11 @@ import io.lightraft.sql.text.Token;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Makes changes for which SQLite has no statement, by writing to {@code sqlite_schema}. Nothing checks them, so a
@@ -26,6 +30,14 @@ public final class SchemaEditor {
 
     /** Its definition need not be valid UTF-8. */
     private record TriggerRow(long rowid, String name, String table, byte[] sql) {}
+
+    /**
+     * Definitions that only the connection gets.
+     *
+     * @param added an added trigger runs after the others. An index that is added to a table of the file must be empty
+     * @param redefined tables and triggers with other definitions
+     */
+    public record Overlay(List<SchemaObject> added, List<SchemaObject> redefined) {}
 
     private final Connection connection;
     private final String schemaTable;
@@ -110,7 +122,7 @@ public final class SchemaEditor {
 
     private void insert(SchemaObject object) throws SQLException {
         execute(
-                "INSERT INTO " + schemaTable + " VALUES(?, ?, ?, ?, ?)",
+                "INSERT INTO " + schemaTable + " VALUES(?, ?, ?, ?, nullif(?, ''))",
                 object.type().word(),
                 object.name(),
                 object.table(),
@@ -159,6 +171,99 @@ public final class SchemaEditor {
         SqliteConnections.execute(
                 connection, isLoaded ? "PRAGMA writable_schema = OFF" : "PRAGMA writable_schema = RESET");
         return isLoaded;
+    }
+
+    /**
+     * Makes this connection see other definitions until the next {@link #reload}. The file has its old schema again when this
+     * returns. If it throws, the caller must roll back.
+     *
+     * @return false if SQLite can't read them
+     */
+    public boolean overlay(Overlay overlay) throws SQLException {
+        long last = Queries.list(connection, "SELECT max(rowid) FROM " + schemaTable, row -> row.getLong(1))
+                .get(0);
+        long shift = last + overlay.added.size();
+        // A savepoint won't do, as its rollback drops the loaded schema if the transaction has had any DDL.
+        Deque<Edit> undo = new ArrayDeque<>();
+        SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+        boolean isLoaded;
+        try {
+            undo.push(() -> execute("DELETE FROM " + schemaTable + " WHERE rowid > ?", last));
+            for (SchemaObject object : overlay.added) {
+                insert(object);
+            }
+            if (overlay.added.stream().anyMatch(object -> object.type() == SchemaObject.Type.TRIGGER)) {
+                update("rowid = rowid + ? WHERE type = 'trigger' AND rowid <= ?", shift, last); // the last runs first
+                undo.push(() -> update("rowid = rowid - ?1 WHERE rowid > ?1", shift));
+            }
+            for (SchemaObject object : overlay.redefined) {
+                undo.push(redefine(object));
+            }
+            undo.push(addStatistics(overlay.added));
+            reload();
+            isLoaded = tryLoad();
+        } catch (SQLException e) {
+            if (!SqlErrors.isPrimary(e, SqlErrors.TOO_BIG)) {
+                throw e;
+            }
+            isLoaded = false;
+        }
+        SqliteConnections.execute(connection, "PRAGMA writable_schema = ON");
+        for (Edit edit : undo) {
+            edit.run();
+        }
+        SqliteConnections.execute(
+                connection, isLoaded ? "PRAGMA writable_schema = OFF" : "PRAGMA writable_schema = RESET");
+        return isLoaded;
+    }
+
+    /** Returns what undoes it. */
+    private Edit redefine(SchemaObject object) throws SQLException {
+        String row = " WHERE type = ? AND name = ?";
+        String type = object.type().word();
+        byte[] before = Queries.list(
+                        connection,
+                        "SELECT CAST(sql AS BLOB) FROM " + schemaTable + row,
+                        found -> found.getBytes(1),
+                        type,
+                        object.name())
+                .get(0);
+        update("sql = ?" + row, object.sql(), type, object.name());
+        return () -> update("sql = CAST(? AS TEXT)" + row, before, type, object.name());
+    }
+
+    /** With an index that has no statistics, SQLite would assume that its table has at least a thousand rows. */
+    private Edit addStatistics(List<SchemaObject> added) throws SQLException {
+        Set<String> names = added.stream().map(SchemaObject::name).collect(Collectors.toSet());
+        List<SchemaObject> indexes = added.stream()
+                .filter(object -> object.type() == SchemaObject.Type.INDEX && !names.contains(object.table()))
+                .toList();
+        if (indexes.isEmpty() || !SchemaReader.of(connection).contains("sqlite_stat1")) {
+            return () -> {};
+        }
+        for (SchemaObject index : indexes) {
+            execute("INSERT INTO main.sqlite_stat1 VALUES(?, ?, '1')", index.table(), index.name());
+        }
+        return () -> {
+            for (SchemaObject index : indexes) {
+                execute("DELETE FROM main.sqlite_stat1 WHERE idx = ?", index.name());
+            }
+        };
+    }
+
+    /** Call it before a reload, which would miss the writes that a full-text index still has in memory. */
+    public void flushVirtualTables() throws SQLException {
+        SqliteConnections.execute(connection, "SAVEPOINT _lightraft_overlay");
+        SqliteConnections.execute(connection, "RELEASE _lightraft_overlay");
+    }
+
+    /**
+     * Only after DDL does a rollback make SQLite reopen its virtual tables. A full-text index that has only been read since
+     * a reload would otherwise remember segments that are gone.
+     */
+    public void reopenVirtualTablesOnRollback() throws SQLException {
+        SqliteConnections.execute(connection, "CREATE TEMP VIEW _lightraft_overlay AS SELECT 1");
+        SqliteConnections.execute(connection, "DROP VIEW temp._lightraft_overlay");
     }
 
     private boolean tryLoad() throws SQLException {

@@ -279,6 +279,11 @@ public final class SchemaReader {
         return indexes;
     }
 
+    /** Unlike {@link #indexes}, it also works for a table that only the connection has. */
+    public int countIndexes(String table) throws SQLException {
+        return pragma(Pragma.INDEX_LIST, table).size();
+    }
+
     /** Describes an index that a table is known to have. */
     public IndexDefinition index(String table, String name) throws SQLException {
         Row listed = pragma(Pragma.INDEX_LIST, table).stream()

@@ -127,6 +127,18 @@ public final class SchemaText {
         return "CREATE INDEX " + Token.quoted(name) + " ON " + Token.quoted(table) + sql.substring(terms.start());
     }
 
+    /** Returns the definition of an index for another table with the same columns. */
+    public static String movedIndex(String sql, boolean isUnique, String name, String table) {
+        StringBuilder moved = new StringBuilder(renamedIndex(sql, name, table));
+        Tokens tokens = new Tokens(moved.toString());
+        for (int at = tokens.size() - 2; at > 0; at--) { // its condition may qualify the columns
+            if (tokens.isName(at) && tokens.get(at + 1).isOther('.')) {
+                moved.replace(tokens.get(at).start(), tokens.get(at + 1).end(), " ");
+            }
+        }
+        return moved.insert("CREATE ".length(), isUnique ? "UNIQUE " : "").toString();
+    }
+
     /** Returns the name in a complete DROP INDEX for the main database. Empty for any other text. */
     public static Optional<String> droppedIndex(String sql) {
         List<Token> tokens = SqlLexer.tokens(sql).stream()

@@ -1,0 +1,106 @@
+package io.lightraft.sql.analysis;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How SQLite's program for a write gets at its tables. It tells which of a transaction's earlier rows the write can do
+ * without, if it then succeeds and shares no row or key with them.
+ *
+ * @param used the tables that it opens. {@code sqlite_sequence} doesn't count if it is only opened for AUTOINCREMENT
+ * @param searched those that it does more with than to add rows, apart from the keyed one
+ * @param keyed the table of an UPDATE or DELETE that looks at only one row there
+ */
+public record WriteAccess(TableSet used, TableSet searched, Optional<String> keyed) {
+
+    public static final WriteAccess UNKNOWN = new WriteAccess(TableSet.ALL, TableSet.ALL, Optional.empty());
+
+    public static final String SEQUENCES = "sqlite_sequence";
+
+    /** Takes the instructions of a program in their order. Those of triggers and cascades follow the statement's own. */
+    static final class Builder {
+
+        private final Map<Integer, String> cursors = new HashMap<>();
+        private final Set<String> used = new HashSet<>();
+        private final Set<String> searched = new HashSet<>();
+
+        /** The tables that the statement's own instructions write. */
+        private final Set<String> targets = new HashSet<>();
+
+        /** The tables that are opened in any other way. */
+        private final Set<String> others = new HashSet<>();
+
+        /** The registers of AUTOINCREMENT. SQLite opens {@code sqlite_sequence} twice for each. */
+        private final Set<Integer> counters = new HashSet<>();
+
+        private int sequenceCursors;
+        private int programs;
+        private boolean loops;
+        private String lastOpcode = "";
+        private int lastCursor;
+
+        void opened(int cursor, String table, boolean writes) {
+            cursors.put(cursor, table);
+            if (table.equals(SEQUENCES)) {
+                sequenceCursors++;
+                return;
+            }
+            used.add(table);
+            (writes && programs == 1 ? targets : others).add(table);
+            if (!writes) {
+                searched.add(table);
+            }
+        }
+
+        void cleared(String table) {
+            used.add(table);
+            searched.add(table);
+            others.add(table);
+        }
+
+        void add(int address, String opcode, int p1) {
+            boolean hasMetRow = lastOpcode.equals("NoConflict") || lastOpcode.equals("NotExists");
+            if (hasMetRow && !opcode.equals("Halt")) {
+                search(lastCursor);
+            }
+            if (address == 0) {
+                programs++;
+                cursors.clear();
+            }
+            switch (opcode) {
+                case "Rewind", "Last", "Found", "NotFound", "Delete", "IdxDelete" -> search(p1);
+                case "Next", "Prev", "RowSetRead", "RowSetTest", "Yield" ->
+                    loops |= programs == 1 && !lastOpcode.equals("ResultRow"); // RETURNING has a loop of its own
+                case "MemMax" -> counters.add(p1);
+                default -> {
+                    if (opcode.startsWith("Seek")) {
+                        search(p1);
+                    }
+                }
+            }
+            lastOpcode = opcode;
+            lastCursor = p1;
+        }
+
+        private void search(int cursor) {
+            String table = cursors.get(cursor);
+            if (table != null && !table.equals(SEQUENCES)) {
+                searched.add(table);
+            }
+        }
+
+        WriteAccess build(boolean inserts) {
+            if (sequenceCursors > 2 * counters.size() || used.contains(SEQUENCES)) {
+                return UNKNOWN;
+            }
+            Optional<String> keyed = targets.stream()
+                    .findAny()
+                    .filter(table -> !inserts && !loops && targets.size() == 1 && !others.contains(table));
+            keyed.ifPresent(searched::remove);
+            return new WriteAccess(TableSet.of(used), TableSet.of(searched), keyed);
+        }
+    }
+}

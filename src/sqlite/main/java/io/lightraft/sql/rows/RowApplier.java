@@ -1,0 +1,267 @@
+package io.lightraft.sql.rows;
+
+import io.lightraft.sql.command.RowChanges;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.feed.ChangeRecorder;
+import io.lightraft.sql.feed.RawStatements;
+import io.lightraft.sql.text.AsciiCase;
+import io.lightraft.sql.text.Token;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+/**
+ * Applies {@link RowChanges} through the {@link PrivateSchema}. It trusts no lock: all nodes refuse a transaction whose
+ * tables, old rows or new keys are not as the leader has found them. Confined to the connection's user.
+ */
+public final class RowApplier implements AutoCloseable {
+
+    /** The changes don't fit the database. Some may have been made, so the caller must roll back. */
+    public static final class Mismatch extends Exception {
+        Mismatch(String cause) {
+            super(cause, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+        }
+    }
+
+    public enum Checks {
+        /** For showing a transaction its own rows on the leader. */
+        NONE,
+        ROWS,
+        ROWS_AND_FOREIGN_KEYS
+    }
+
+    private static final BitSet NO_COLUMNS = new BitSet();
+
+    private static final String RAISE_SEQUENCE =
+            "UPDATE main.sqlite_sequence SET seq = max(CAST(seq AS INTEGER), ?2) WHERE name = ?1";
+    private static final String ADD_SEQUENCE = "INSERT INTO main.sqlite_sequence VALUES(?1, ?2)";
+
+    private final WriteConnection writer;
+    private final PrivateSchema schema;
+    private final ChangeRecorder feed;
+    private final RawStatements statements;
+
+    private BooleanSupplier isStopped = () -> false;
+
+    /** Present once the transaction's rows have had a foreign key. */
+    private Optional<ForeignKeyCheck> foreignKeys = Optional.empty();
+
+    public RowApplier(WriteConnection writer, PrivateSchema schema, ChangeRecorder feed) {
+        this.writer = writer;
+        this.schema = schema;
+        this.feed = feed;
+        statements = new RawStatements(writer.cache());
+    }
+
+    /** Asks a condition before each record, and throws SQLITE_INTERRUPT once it holds. */
+    public void stopWhen(BooleanSupplier condition) {
+        isStopped = condition;
+    }
+
+    public void apply(RowChanges changes, Checks checks) throws SQLException, Mismatch {
+        Map<String, StoredTable> writable = changes.tables().isEmpty()
+                ? Map.of()
+                : schema.load(changes.tables()).orElse(Map.of());
+
+        Optional<TableWriter> table = Optional.empty();
+        try {
+            for (RowChange change : RowChange.allIn(changes)) {
+                if (isStopped.getAsBoolean()) {
+                    throw new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT);
+                } else if (change instanceof RowChange.Table named) {
+                    table = Optional.of(new TableWriter(named, writable, checks));
+                } else if (change instanceof RowChange.Sequence sequence) {
+                    raise(sequence);
+                } else {
+                    table.orElseThrow().apply(change);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (SQLException e) {
+            if (!SqlErrors.isDeterministic(e)) {
+                throw e;
+            }
+            throw new Mismatch("another write has taken one of its new keys (" + SqlErrors.message(e) + ")");
+        }
+    }
+
+    private static Mismatch redefined(String table) {
+        return new Mismatch("the definition of " + Token.quoted(table) + " has changed");
+    }
+
+    private void raise(RowChange.Sequence sequence) throws SQLException {
+        schema.noteWrite();
+        writer.execute(RAISE_SEQUENCE, sequence.table(), sequence.value());
+        if (changedRows() == 0) {
+            writer.execute(ADD_SEQUENCE, sequence.table(), sequence.value());
+        }
+    }
+
+    private long changedRows() throws SQLException {
+        return writer.connection().getDatabase().changes();
+    }
+
+    private final class TableWriter {
+
+        private final StoredTable table;
+        private final int oldColumns;
+        private final boolean isWritable;
+        private final Checks checks;
+        private final Optional<ChangeRecorder.Rows> watched;
+        private final boolean reportsRowids;
+
+        /** Consecutive rows mostly change the same columns. */
+        private BitSet lastColumns = NO_COLUMNS;
+
+        private String lastUpdate = "";
+
+        TableWriter(RowChange.Table named, Map<String, StoredTable> writable, Checks checks)
+                throws SQLException, Mismatch {
+            String name = AsciiCase.lower(named.name());
+            table = schema.describe(name).orElseThrow(() -> redefined(name));
+            oldColumns = named.columns();
+            this.checks = checks;
+            isWritable = writable.containsKey(name) && table.checksum() == named.checksum();
+            watched = feed.rowsOf(table.name());
+            reportsRowids =
+                    table.fullText().isEmpty() && table.definition().hasRowid() && writer.needsRowsOf(table.name());
+        }
+
+        void apply(RowChange change) throws SQLException, IOException, Mismatch {
+            if (!isWritable && !(change instanceof RowChange.Lock)) {
+                throw redefined(table.name());
+            }
+            List<@Nullable Object> before = change instanceof RowChange.OfOldRow old ? oldRow(old) : List.of();
+            if (change instanceof RowChange.Insert insert) {
+                write(table.insert(), insert.values(), insert.values());
+                if (reportsRowids && insert.values().get(0) instanceof Long rowid) {
+                    writer.reportInserted(table.name(), rowid);
+                }
+                checkForeignKeys(before, insert.values(), insert.kept());
+            } else if (change instanceof RowChange.Delete delete) {
+                write(table.delete(), delete.key(), before);
+                checkForeignKeys(before, List.of(), NO_COLUMNS);
+            } else if (change instanceof RowChange.Update update) {
+                if (!update.columns().equals(lastColumns)) {
+                    lastColumns = update.columns();
+                    lastUpdate = table.update(lastColumns);
+                }
+                List<@Nullable Object> values = new ArrayList<>(update.key());
+                values.addAll(update.values());
+                write(lastUpdate, values, before);
+                checkForeignKeys(before, updated(before, update), NO_COLUMNS);
+            }
+        }
+
+        /** Empty if nothing is checked. */
+        private List<@Nullable Object> oldRow(RowChange.OfOldRow change) throws SQLException, Mismatch {
+            if (checks == Checks.NONE) {
+                return List.of();
+            }
+            List<@Nullable Object> row = table.read(statements, change.key());
+            if (row.isEmpty() || StoredTable.hashOf(row, oldColumns) != change.oldHash()) {
+                throw changedByOthers();
+            }
+            return row;
+        }
+
+        private Mismatch changedByOthers() {
+            return new Mismatch("a locked row of " + Token.quoted(table.name())
+                    + " was changed by a client that doesn't use READ COMMITTED, by a change of the schema, or by a"
+                    + " write whose table lock gave way in a deadlock");
+        }
+
+        private List<@Nullable Object> updated(List<@Nullable Object> before, RowChange.Update update) {
+            if (before.isEmpty()) {
+                return before;
+            }
+            List<@Nullable Object> after = new ArrayList<>(before);
+            int next = 0;
+            for (int column = update.columns().nextSetBit(0);
+                    column >= 0;
+                    column = update.columns().nextSetBit(column + 1)) {
+                after.set(column, update.values().get(next++));
+            }
+            return after;
+        }
+
+        /** @param row the one that it changes or inserts */
+        private void write(String sql, List<@Nullable Object> values, List<@Nullable Object> row)
+                throws SQLException, Mismatch {
+
+            if (watched.isPresent()) {
+                watched.get().willChange(table.identityOf(row));
+            }
+            schema.noteWrite();
+            statements.run(sql, RawStatements.parameters(values));
+            if (checks == Checks.NONE && changedRows() == 0) {
+                throw changedByOthers();
+            }
+        }
+
+        private void checkForeignKeys(List<@Nullable Object> before, List<@Nullable Object> after, BitSet kept)
+                throws SQLException, IOException {
+            if (checks != Checks.ROWS_AND_FOREIGN_KEYS
+                    || (table.parents().isEmpty() && table.children().isEmpty())) {
+                return;
+            }
+            boolean lacksKeys = !after.isEmpty() && table.hasComputedKeys();
+            foreignKeys()
+                    .changed(
+                            table,
+                            before,
+                            lacksKeys ? table.read(statements, after.subList(0, table.keyLength())) : after,
+                            kept);
+        }
+    }
+
+    private ForeignKeyCheck foreignKeys() {
+        if (foreignKeys.isEmpty()) {
+            foreignKeys = Optional.of(new ForeignKeyCheck(writer));
+        }
+        return foreignKeys.get();
+    }
+
+    /** Call it before each statement of the transaction that changes rows or the schema itself. */
+    public void beforeStatement() throws SQLException {
+        try {
+            if (foreignKeys.isPresent()) {
+                foreignKeys.get().beforeStatement();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether the rows since the last {@link #close} have left all foreign keys valid, deferred ones too. */
+    public boolean foreignKeysHold() throws SQLException {
+        try {
+            return foreignKeys.isEmpty() || foreignKeys.get().holds();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (SQLException e) {
+            if (!SqlErrors.isDeterministic(e)) {
+                throw e;
+            }
+            return false; // a key doesn't fit its parent
+        }
+    }
+
+    /** Forgets the last transaction. */
+    @Override
+    public void close() {
+        foreignKeys.ifPresent(ForeignKeyCheck::close);
+        foreignKeys = Optional.empty();
+    }
+}
