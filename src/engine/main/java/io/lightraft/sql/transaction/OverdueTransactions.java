@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -77,7 +76,7 @@ final class OverdueTransactions {
         minFreeBytes = leader.minFreeBytes();
     }
 
-    synchronized void endAmong(Collection<ServedTransaction> open, long nowNanos, Executor background) {
+    synchronized void endAmong(Collection<ServedTransaction> open, long nowNanos) {
         if (open.isEmpty()) {
             goneSinceNanos.clear();
             mostFreeBytes = 0;
@@ -89,7 +88,7 @@ final class OverdueTransactions {
         gone.forEach(node -> goneSinceNanos.putIfAbsent(node, nowNanos));
         for (ServedTransaction served : open) {
             try {
-                served.yieldIfIdle(Duration.ofMillis(limits.contendedIdleMillis()), background);
+                served.yieldIfIdle(Duration.ofMillis(limits.contendedIdleMillis()));
                 reasonToEnd(served, open, nowNanos, room).ifPresent(served.transaction::abort);
             } catch (RuntimeException e) { // the others must still be checked
                 log.error("a transaction could not be ended", e);

@@ -15,7 +15,6 @@ import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.RowLocking;
-import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.report.HeldLock;
 import io.lightraft.sql.transaction.report.TransactionReport.State;
 import io.lightraft.sql.transaction.report.TransactionReport.Transaction;
@@ -24,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -141,8 +139,8 @@ final class ServedTransaction {
     }
 
     /** See {@link RequestRunner#yieldIfIdle}. */
-    void yieldIfIdle(Duration maxGuardTime, Executor background) {
-        runner.yieldIfIdle(maxGuardTime, background);
+    void yieldIfIdle(Duration maxTableTime) {
+        runner.yieldIfIdle(maxTableTime);
     }
 
     /** Whether a lease limits how long it may be idle. */
@@ -173,23 +171,15 @@ final class ServedTransaction {
     /** Starts the COMMIT and waits for it, up to the request's timeout. A repeated request waits for the same one. */
     private TransactionReply commit(TransactionRequest request) {
         RequestDeadline deadline = RequestDeadline.in(request.timeout(), leader.time());
-        Optional<RowsTakenException> taken = Optional.empty();
-        while (true) {
-            if (commit == null) {
-                Optional<TransactionReply> refusal = runner.prepareCommit(taken, deadline);
-                if (refusal.isPresent()) {
-                    return refusal.get();
-                }
-                commit = new TransactionCommit(transaction, leader, request);
-                commit.start(deadline, request.work(), usedNanos - startNanos);
+        if (commit == null) {
+            Optional<TransactionReply> refusal = runner.prepareCommit(deadline);
+            if (refusal.isPresent()) {
+                return refusal.get();
             }
-            try {
-                return commit.await(deadline);
-            } catch (RowsTakenException e) {
-                commit = null;
-                taken = Optional.of(e);
-            }
+            commit = new TransactionCommit(transaction, leader, request);
+            commit.start(deadline, request.work(), usedNanos - startNanos);
         }
+        return commit.await(deadline);
     }
 
     /** Returns the reply to a request that has none of its own, once the transaction has ended. */
@@ -251,9 +241,7 @@ final class ServedTransaction {
 
     /** The time since a request came, was answered, or stopped waiting for others. Read it after {@link #activity}. */
     long millisSinceProgress(long nowNanos) {
-        if (transaction.isListing()) {
-            return 0;
-        }
+
         return TimeUnit.NANOSECONDS.toMillis(Math.min(nowNanos - usedNanos, nowNanos - transaction.waitEndNanos()));
     }
 

@@ -10,6 +10,7 @@ import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.sql.apply.SqliteStateMachine;
 import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.memory.HeapBudget;
@@ -17,7 +18,6 @@ import io.lightraft.sql.memory.HeapCost;
 import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.transaction.commit.GroupCheck;
 import io.lightraft.sql.transaction.commit.GroupCommit;
-import io.lightraft.sql.transaction.commit.LockCoverage;
 import io.lightraft.sql.transaction.commit.Pacing;
 import io.lightraft.sql.transaction.connection.SharedWriter;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
@@ -60,7 +60,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -126,7 +125,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
     private final LeaderServices services;
     private final TransactionTime time;
     private final ScheduledThreadPoolExecutor clock;
-    /** The threads that append long transactions to the log, replay idle ones, and ask other nodes. */
+    /** The threads that append long transactions to the log, and ask other nodes. */
     private final ExecutorService appenders;
 
     private final BackgroundRequests background;
@@ -162,7 +161,7 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 minFreeBytes,
                 TransactionTime.SYSTEM,
                 task -> DaemonThreads.create("shared-writer-" + machine.file().getFileName(), task));
-        RepeatedTask.start(clock, () -> endOverdue(appenders), POLL_MILLIS, POLL_MILLIS);
+        RepeatedTask.start(clock, this::endOverdue, POLL_MILLIS, POLL_MILLIS);
     }
 
     /** Creates a server without a timer. It ends and forgets transactions only when {@link #endOverdue} is called. */
@@ -195,16 +194,17 @@ public final class TransactionServer implements FileUser, AutoCloseable {
                 replicator,
                 connections,
                 writer,
-                new GroupCommit(
-                        replicator,
-                        writer,
-                        checks,
-                        new LockCoverage(machine),
-                        stats,
-                        new Pacing(this::countActive, clock),
-                        time),
+                new GroupCommit(replicator, writer, checks, stats, new Pacing(this::countActive, clock), time),
                 new UnseenWrites(replicator, machine, peers, appenders),
-                new RecordServices(rowLocks, new SharedPlans(), connections, changes, stats.replays()),
+                new RecordServices(
+                        rowLocks,
+                        new SharedPlans(),
+                        connections,
+                        changes,
+                        stats.replays(),
+                        machine.file(),
+                        limits.recordedBytes(),
+                        () -> new Rules(machine.rules().inForce().getAsInt()).hasWriteSets()),
                 stats,
                 time,
                 appenders,
@@ -517,20 +517,22 @@ public final class TransactionServer implements FileUser, AutoCloseable {
         Isolation isolation =
                 first.options().rowLocking() == RowLocking.OFF ? Isolation.SERIALIZABLE : Isolation.READ_COMMITTED;
         return new TransactionRecord(
-                isolation, first.command().session(), new TransactionRowids(reservations), locker, services.records());
+                isolation,
+                first.command().session(),
+                isolation == Isolation.SERIALIZABLE
+                        ? new TransactionRowids(reservations)
+                        : new TransactionRowids(reservations, locker),
+                locker,
+                services.records());
     }
 
-    /**
-     * Ends overdue transactions, and forgets those that have long been over.
-     *
-     * @param slowWork runs what must not hold up the timer
-     */
-    void endOverdue(Executor slowWork) {
+    /** Ends overdue transactions, and forgets those that have long been over. */
+    void endOverdue() {
         long now = time.nanoTime();
         List<ServedTransaction> oldestFirst = open.values().stream()
                 .sorted(Comparator.comparingLong(served -> served.startNanos - now))
                 .toList();
-        overdue.endAmong(oldestFirst, now, slowWork);
+        overdue.endAmong(oldestFirst, now);
         open.values().removeIf(served -> isForgettable(served, now));
         synchronized (answered) {
             Iterator<ServedTransaction> oldest = answered.values().iterator();

@@ -2,7 +2,6 @@ package io.lightraft.sql.transaction;
 
 import io.lightraft.sql.transaction.leader.LeaderTransaction;
 import io.lightraft.sql.transaction.leader.TransactionState.Queued;
-import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.lock.RowLocks.Locker;
@@ -51,18 +50,10 @@ final class WaitGraph {
             return new TransactionReport.Wait(
                     reason,
                     millis,
-                    describe(row),
+                    row.key().toString(),
                     row.blockers().stream().map(Locker::transaction).toList());
         }
         boolean needsWriter = reason == WaitReason.WRITE_LOCK || reason == WaitReason.SHARED_WRITER;
         return new TransactionReport.Wait(reason, millis, null, needsWriter ? holder : List.of());
-    }
-
-    private static String describe(LockTable.Wait<Locker> wait) {
-        String cause =
-                wait.key().kind() == LockKey.Kind.CONTENT && !wait.blockers().isEmpty()
-                        ? wait.blockers().get(0).guardCause()
-                        : "";
-        return cause.isEmpty() ? wait.key().toString() : wait.key() + ", which the blocker guards because " + cause;
     }
 }

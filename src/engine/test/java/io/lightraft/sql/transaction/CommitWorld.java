@@ -134,7 +134,7 @@ final class CommitWorld
         }
         commitPending();
         nanos += LEADER_FORGETS_NANOS; // the leader forgets abandoned transactions too
-        server.endOverdue(Runnable::run);
+        server.endOverdue();
     }
 
     boolean hasRow(int x) {
@@ -166,14 +166,14 @@ final class CommitWorld
 
     private void leaderForgets() {
         nanos += Math.min(LEADER_FORGETS_NANOS, Math.max(0, deadline.nanoTime() - nanos));
-        server.endOverdue(Runnable::run); // ends idle transactions
-        server.endOverdue(Runnable::run);
+        server.endOverdue(); // ends idle transactions
+        server.endOverdue();
     }
 
     private void changeLeader(boolean entriesSurvive) {
         leader = OTHER;
         term++;
-        server.endOverdue(Runnable::run); // ends the transactions that could write
+        server.endOverdue(); // ends the transactions that could write
         if (entriesSurvive) {
             commitPending();
         }

@@ -59,11 +59,19 @@ class CommittedReadTests {
                 SessionValues.NONE,
                 new TransactionRowids(new RowidReservations()),
                 locks.newLocker(UUID.randomUUID()),
-                new RecordServices(locks, new SharedPlans(), connections, changes, new StatementStats(name -> false)));
-        TransactionConnection writer = connections.beginWriting(record.session());
+                new RecordServices(
+                        locks,
+                        new SharedPlans(),
+                        connections,
+                        changes,
+                        new StatementStats(name -> false),
+                        leader.machine.file(),
+                        Long.MAX_VALUE,
+                        () -> true));
+        TransactionConnection writer = connections.beginWriting(record.session(), /* withHooks= */ false);
         new Replayer(record, writer).replayOnCommitted();
         Attempt.Request write = new Attempt.Request(
-                Statement.of(WRITE), SqlText.parse(WRITE), LockTable.IfTaken.WAIT, Attempt.Logging.WRITES, 0);
+                Statement.of(WRITE), SqlText.parse(WRITE), LockTable.IfTaken.WAIT, Attempt.Logging.WRITES, 0, true);
         new Attempt(record, Workspace.own(writer, true), write).run();
         connections.release(writer);
         read = new CommittedRead(record, Statement.of(READ), SqlText.parse(READ));

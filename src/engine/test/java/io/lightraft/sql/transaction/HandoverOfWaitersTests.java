@@ -136,7 +136,7 @@ class HandoverOfWaitersTests {
             leader = NodeId.of(1);
             if (notice != Notice.BEFORE_THE_END) {
                 first.log.beginNextTerm();
-                first.server.endOverdue(Runnable::run);
+                first.server.endOverdue();
                 assertThat(reply).succeedsWithin(TIMEOUT);
             }
             if (notice == Notice.BY_THE_REPLY) {

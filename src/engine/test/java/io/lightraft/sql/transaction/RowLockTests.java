@@ -11,7 +11,6 @@ import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.transaction.report.LockReason;
-import io.lightraft.sql.transaction.rewrite.WritePlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -296,7 +295,7 @@ class RowLockTests {
 
     @Test
     void aWriteWithMoreKeysThanCanBeLockedIsCommittedAsItRanAfterAWait() {
-        int rows = WritePlan.MAX_LISTED_ROWS + 1;
+        int rows = 10_001;
         try (ScriptedLeader leader = leaderWith(rows)) {
             leader.server.rowLocks().setCapacity(3 * rows);
             leader.create("CREATE TABLE copy(a UNIQUE, b)");

@@ -3,9 +3,7 @@ package io.lightraft.sql.transaction;
 import io.lightraft.sql.transaction.report.TransactionReport;
 import io.lightraft.sql.transaction.report.WaitReason;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -43,7 +41,6 @@ final class Scheduler implements ScriptedTime.Turns, AutoCloseable {
     private final Random random;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Task> waiting = new ArrayList<>();
-    private final Deque<Runnable> background = new ArrayDeque<>();
 
     /** Gets a permit when the running request waits or is answered. */
     private final Semaphore stopped = new Semaphore(0);
@@ -70,7 +67,7 @@ final class Scheduler implements ScriptedTime.Turns, AutoCloseable {
 
     /** Does what the leader's timer does. */
     void endOverdue() {
-        leader.server.endOverdue(background::add);
+        leader.server.endOverdue();
     }
 
     /** Takes the next step. Returns false if all requests are answered, or wait for a client that is doing nothing. */
@@ -78,8 +75,7 @@ final class Scheduler implements ScriptedTime.Turns, AutoCloseable {
         return resumeOneOf(woken(false))
                 || leader.log.step()
                 || leader.server.sharedWriter().runNextHere()
-                || resumeOneOf(woken(true))
-                || startBackgroundWork();
+                || resumeOneOf(woken(true));
     }
 
     /** Whether a request may have taken effect without being answered yet. */
@@ -107,19 +103,6 @@ final class Scheduler implements ScriptedTime.Turns, AutoCloseable {
         waiting.remove(running);
         running.turn.release();
         awaitStop();
-        return true;
-    }
-
-    /** It needs the write lock, and would keep its transaction's next request out while it waited for that. */
-    private boolean startBackgroundWork() {
-        if (background.isEmpty() || leader.log.isLocked()) {
-            return false;
-        }
-        Runnable work = background.remove();
-        start("leader", () -> {
-            work.run();
-            return null;
-        });
         return true;
     }
 

@@ -249,7 +249,7 @@ final class ScriptedLeader implements AutoCloseable {
         time.advance(duration);
         log.expire();
         settle();
-        server.endOverdue(Runnable::run);
+        server.endOverdue();
         settle();
     }
 

@@ -10,13 +10,15 @@ import io.lightraft.sql.transaction.connection.WorkLimit;
 import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
+import io.lightraft.sql.transaction.replay.LogEntry;
+import io.lightraft.sql.transaction.replay.OldRules;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
 import io.lightraft.sql.transaction.replay.Replayer;
-import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import io.lightraft.sql.transaction.rowid.RowidReservations;
-import java.nio.ByteBuffer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -38,18 +40,18 @@ public final class GroupCheck {
     private static final long MAX_STEPS = ReplayBudget.STEPS / 4;
 
     /**
-     * A member whose answers all came out the same.
+     * A member whose answers all came out the same, or whose entry the nodes check themselves.
      *
-     * @param base the {@code last_sql_index} before the group
+     * @param base the {@code last_sql_index} before the group, or {@link Command.Transaction#ANY_BASE}
      */
-    record Passed(GroupCommit.Member member, TransactionRecord record, long base) {
+    record Passed(GroupCommit.Member member, TransactionRecord record, LogEntry entry, long base) {
 
         byte[] command(long ownBase) {
-            List<byte[]> pieces = record.command(member.key(), ownBase);
-            ByteBuffer command = ByteBuffer.allocate(
-                    pieces.stream().mapToInt(piece -> piece.length).sum());
-            pieces.forEach(command::put);
-            return command.array();
+            try {
+                return entry.encode(member.key(), ownBase).readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
@@ -103,12 +105,13 @@ public final class GroupCheck {
         }
     }
 
-    /** Like {@link #check}, for candidates that can have no conflict. Runs no SQL. */
+    /** Like {@link #check}, for candidates that {@link TransactionRecord#fitsAnyBase fit any base}. Runs no SQL. */
     List<Passed> passWithoutReplay(Deque<GroupCommit.Member> candidates) {
         while (!candidates.isEmpty() && bytes < Command.PART_BYTES) {
             GroupCommit.Member member = candidates.removeFirst();
             try {
-                pass(member, member.transaction().record());
+                TransactionRecord record = member.transaction().record();
+                pass(new Passed(member, record, record.entry(), Command.Transaction.ANY_BASE));
             } catch (TransactionEndedException e) {
                 member.outcome().completeExceptionally(e);
             }
@@ -160,7 +163,7 @@ public final class GroupCheck {
         TransactionRecord record = member.transaction().record();
         TransactionConnection shared = connection;
         if (shared == null) {
-            shared = connections.beginWriting(record.session());
+            shared = connections.beginWriting(record.session(), /* withHooks= */ false);
             connection = shared;
         } else {
             shared.start(record.session());
@@ -188,31 +191,28 @@ public final class GroupCheck {
                     replayer.replayAll();
                 }
             } catch (ConflictException e) {
-                turnAway(member, e);
+                stats.conflict(e.conflict());
+                member.outcome().complete(List.of(e.conflict().ofConcurrent()));
                 return undo(shared);
             } catch (TransactionEndedException e) {
                 member.outcome().completeExceptionally(e);
                 return false;
             }
+            if (!shared.foreignKeysHold()) {
+                member.outcome().complete(record.resultsOfBrokenKey(member.key()));
+                return undo(shared);
+            }
             shared.execute(RELEASE);
             taken.forEach(row -> reservations.written(row.getKey(), row.getValue()));
         }
-        pass(member, record);
+        LogEntry entry = record.needsOldForm() ? new OldRules(shared).ofWriteSet(record, member.key()) : record.entry();
+        pass(new Passed(member, record, entry, base));
         return true;
     }
 
-    private void turnAway(GroupCommit.Member member, ConflictException cause) {
-        if (cause instanceof RowsTakenException) {
-            member.outcome().completeExceptionally(cause);
-        } else {
-            stats.conflict(cause.conflict());
-            member.outcome().complete(List.of(cause.conflict().ofConcurrent()));
-        }
-    }
-
-    private void pass(GroupCommit.Member member, TransactionRecord record) {
-        passed.add(new Passed(member, record, base));
-        bytes += record.loggedBytes();
+    private void pass(Passed member) {
+        passed.add(member);
+        bytes += member.record.entryBytes();
     }
 
     private static boolean undo(TransactionConnection shared) {

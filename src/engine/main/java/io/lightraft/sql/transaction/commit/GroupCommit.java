@@ -3,7 +3,7 @@ package io.lightraft.sql.transaction.commit;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.Replicator;
 import io.lightraft.node.api.WriteLock;
-import io.lightraft.sql.apply.Replay;
+import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.connection.SharedWriter;
@@ -11,7 +11,6 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
-import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.TransactionStats;
 import java.util.ArrayDeque;
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Commits concurrent transactions in groups. It takes the write lock, which waits until all earlier entries are applied.
  * The {@link SharedWriter} then checks the waiting transactions ({@link GroupCheck}), and those that pass are appended
- * together. Row locks can make that check unnecessary ({@link LockCoverage}). Later arrivals form the next group.
+ * together. A write set needs no such check, as the nodes make it. Later arrivals form the next group.
  *
  * <p>A group that needs no check doesn't wait until the one before it is applied, if that needed none either. So its
  * COMMITs take one round trip and one fsync, as long as {@link Pacing} finds that the node can afford that many rounds. Thread-safe.
@@ -47,9 +46,6 @@ public final class GroupCommit {
         /** The only term in which it may be committed. */
         long term();
 
-        /** The index of the last entry that was applied when it began. */
-        long beginIndex();
-
         TransactionRecord record() throws TransactionEndedException;
 
         /** Claims it for the log. From then on it can't be rolled back. */
@@ -59,9 +55,8 @@ public final class GroupCommit {
     /**
      * A transaction that wants to commit.
      *
-     * @param hasGeneratedKey whether a node or the driver has made the key for this COMMIT, so that no other has it
      * @param outcome completed with the results of its entry, or with a conflict as its only result. It fails with a
-     *     {@link TransactionEndedException}, with a {@link RowsTakenException} if the member has to wait and ask again, or
+     *     {@link TransactionEndedException}, or
      *     as {@link WriteLock#append} does
      * @param sinceNanos when its COMMIT arrived
      * @param ranNanos how long it had been open by then
@@ -69,7 +64,7 @@ public final class GroupCommit {
     public record Member(
             Candidate transaction,
             IdempotencyKey key,
-            boolean hasGeneratedKey,
+
             RequestDeadline deadline,
             CompletableFuture<List<StatementResult>> outcome,
             long sinceNanos,
@@ -77,12 +72,6 @@ public final class GroupCommit {
 
     /** A majority has stored entries that this node appended at that time, as the leader of that term. */
     private record Confirmation(long term, long nanos) {}
-
-    /** What the first member of a group is based on. */
-    private enum Base {
-        APPLIED_STATE,
-        PREVIOUS_ENTRY
-    }
 
     /** A group that is in the log, but not applied yet. */
     private record InFlight(WriteLock<List<StatementResult>> lock, int members, long appendedNanos) {}
@@ -100,13 +89,12 @@ public final class GroupCommit {
     private final Replicator<List<StatementResult>> replicator;
     private final SharedWriter writer;
     private final Supplier<GroupCheck> checks;
-    private final LockCoverage coverage;
     private final TransactionStats stats;
     private final Deque<Member> waiting = new ArrayDeque<>();
     /** Whether the write lock is requested, or a group is being checked. */
     private boolean active;
 
-    /** The covered groups at the end of the log, oldest first. */
+    /** The groups without a check at the end of the log, oldest first. */
     private final Deque<InFlight> inFlight = new ArrayDeque<>();
 
     private final Pacing pacing;
@@ -117,7 +105,6 @@ public final class GroupCommit {
             Replicator<List<StatementResult>> replicator,
             SharedWriter writer,
             Supplier<GroupCheck> checks,
-            LockCoverage coverage,
             TransactionStats stats,
             Pacing pacing,
             TransactionTime time) {
@@ -126,13 +113,11 @@ public final class GroupCommit {
         this.replicator = replicator;
         this.writer = writer;
         this.checks = checks;
-        this.coverage = coverage;
         this.stats = stats;
     }
 
     /** Queues a COMMIT. If its group can begin at once, this thread checks it, which saves waking another. */
     public void add(Member member) {
-        coverage.compareRows(member);
         synchronized (this) {
             waiting.add(member);
         }
@@ -187,13 +172,21 @@ public final class GroupCommit {
     }
 
     private synchronized boolean noneNeedsCheck(long term) {
-        return waiting.stream().allMatch(member -> coverage.needsNoCheck(member, term));
+        return waiting.stream().allMatch(member -> needsNoCheck(member.transaction, term));
+    }
+
+    private static boolean needsNoCheck(Candidate transaction, long term) {
+        try {
+            return transaction.term() == term && transaction.record().fitsAnyBase();
+        } catch (TransactionEndedException e) {
+            return true; // its outcome reports that
+        }
     }
 
     private void commitBehind(Optional<WriteLock<List<StatementResult>>> granted) {
         Optional<Deque<Member>> covered = granted.flatMap(lock -> takeIfNoneNeedsCheck(lock.term()));
         if (covered.isPresent()) {
-            commit(granted.orElseThrow(), covered.get(), checks.get()::passWithoutReplay, Base.PREVIOUS_ENTRY);
+            commit(granted.orElseThrow(), covered.get(), checks.get()::passWithoutReplay);
             return;
         }
         granted.ifPresent(WriteLock::release);
@@ -246,12 +239,10 @@ public final class GroupCommit {
     }
 
     private void commit(WriteLock<List<StatementResult>> lock, Executor checker) {
-        coverage.catchUp();
         takeIfNoneNeedsCheck(lock.term())
                 .ifPresentOrElse(
-                        covered -> commit(lock, covered, checks.get()::passWithoutReplay, Base.APPLIED_STATE),
-                        () -> checker.execute(() ->
-                                commit(lock, takeWaiting(), all -> replay(all, lock.term()), Base.APPLIED_STATE)));
+                        covered -> commit(lock, covered, checks.get()::passWithoutReplay),
+                        () -> checker.execute(() -> commit(lock, takeWaiting(), all -> replay(all, lock.term()))));
     }
 
     private synchronized Optional<Deque<Member>> takeIfNoneNeedsCheck(long term) {
@@ -275,15 +266,14 @@ public final class GroupCommit {
     private void commit(
             WriteLock<List<StatementResult>> lock,
             Deque<Member> candidates,
-            Function<Deque<Member>, List<GroupCheck.Passed>> check,
-            Base base) {
+            Function<Deque<Member>, List<GroupCheck.Passed>> check) {
         List<Member> all = List.copyOf(candidates);
         boolean appended = false;
         try {
             List<GroupCheck.Passed> group = check.apply(candidates);
             if (!group.isEmpty()) {
                 appended = true;
-                append(lock, group, base);
+                append(lock, group);
             }
         } catch (RuntimeException | Error e) {
             log.error("A group of transactions could not be committed", e);
@@ -306,11 +296,9 @@ public final class GroupCommit {
     }
 
     private synchronized void noteAppending(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
-        if (group.stream().allMatch(passed -> passed.record().isCoveredByLocks())) {
-            coverage.extend(group.size());
+        if (group.get(0).base() == Command.Transaction.ANY_BASE) {
             inFlight.add(new InFlight(lock, group.size(), time.nanoTime()));
         } else {
-            coverage.reset();
             inFlight.clear();
         }
     }
@@ -327,12 +315,12 @@ public final class GroupCommit {
         pacing.completed(members, time.nanoTime() - appended.nanos);
     }
 
-    /** Each member is based on the one before it, so one that is not applied as checked takes the later ones with it. */
-    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group, Base base) {
+    /** Each checked member is based on the one before it, so one that is not applied as checked takes the later ones with it. */
+    private void append(WriteLock<List<StatementResult>> lock, List<GroupCheck.Passed> group) {
         List<LongFunction<byte[]>> commands = new ArrayList<>();
         for (GroupCheck.Passed passed : group) {
-            boolean followsState = commands.isEmpty() && base == Base.APPLIED_STATE;
-            commands.add(previous -> passed.command(followsState ? passed.base() : previous));
+            boolean keepsBase = commands.isEmpty() || passed.base() == Command.Transaction.ANY_BASE;
+            commands.add(previous -> passed.command(keepsBase ? passed.base() : previous));
         }
         stats.committedGroup(group.size());
         long appendedNanos = time.nanoTime();
@@ -343,9 +331,6 @@ public final class GroupCommit {
             boolean isFirst = i == 0;
             boolean isLast = i == group.size() - 1;
             results.get(i).whenComplete((applied, failure) -> {
-                if (failure != null || applied == null || applied.contains(Replay.CONFLICT)) {
-                    coverage.reset(); // before an unknown outcome frees rows whose entry may still be applied
-                }
                 if (failure == null) {
                     if (isFirst) { // before the outcome wakes those who wait for its rows
                         noteApplied(new Confirmation(lock.term(), appendedNanos), group.size());

@@ -67,11 +67,15 @@ public final class SharedWriter implements AutoCloseable {
         }
 
         /** Parks whichever transaction is open, and returns a connection that has only what is committed. */
-        public TransactionConnection begin(SessionValues session) throws SQLException, TransactionEndedException {
+        public TransactionConnection begin(SessionValues session, boolean withHooks)
+                throws SQLException, TransactionEndedException {
             contents = null;
-            if (connection == null || connections.closedFor() != null || !connection.tryHandOver(session)) {
+            if (connection == null
+                    || connections.closedFor() != null
+                    || connection.hasHooks() != withHooks
+                    || !connection.tryHandOver(session)) {
                 park();
-                connection = connections.beginWriting(session);
+                connection = connections.beginWriting(session, withHooks);
                 connection.allowHandOver();
             }
             return connection;

@@ -1,13 +1,14 @@
 package io.lightraft.sql.transaction.connection;
 
 import io.lightraft.sql.analysis.StatementAnalyzer;
+import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.apply.PagedQuery;
 import io.lightraft.sql.apply.SqliteStateMachine;
-import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
@@ -20,16 +21,22 @@ import io.lightraft.sql.connection.SqliteConnections;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.connection.WriteGate;
+import io.lightraft.sql.feed.RawStatements;
 import io.lightraft.sql.function.StepBudget;
 import io.lightraft.sql.guard.ShadowTables;
-import io.lightraft.sql.table.CommandParts;
+import io.lightraft.sql.rows.PrivateSchema;
+import io.lightraft.sql.rows.RowApplier;
+import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.text.QueryCost;
 import io.lightraft.sql.text.SqlHead;
+import io.lightraft.sql.transaction.capture.Capture;
+import io.lightraft.sql.transaction.outcome.Conflict;
+import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.protocol.TransactionTime;
 import io.lightraft.sql.transaction.rewrite.FreeRowFilter;
-import io.lightraft.sql.transaction.rewrite.RedoCapture;
+import io.lightraft.sql.transaction.rewrite.WriteText;
 import io.lightraft.sql.watchdog.LengthLimit;
 import io.lightraft.sql.watchdog.StatementWatch;
 import io.lightraft.sql.watchdog.StopReason;
@@ -44,12 +51,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
-import org.sqlite.SQLiteUpdateListener;
 
 /** A connection that runs interactive transactions, one after the other. It is set up like the writer's. */
 public final class TransactionConnection {
@@ -66,6 +71,9 @@ public final class TransactionConnection {
 
     /** What binding a statement's values and fetching its result count as. */
     private static final int STEPS_PER_STATEMENT = 1_000;
+
+    /** What making one change of a row counts as. */
+    public static final int STEPS_PER_ROW = 250;
 
     private static final StatementResult.Failed OUT_OF_MEMORY = new StatementResult.Failed(
             SqlErrors.NO_MEMORY,
@@ -86,9 +94,11 @@ public final class TransactionConnection {
     private final StatementAnalyzer analyzer;
     private final StatementWatch watch;
     private final FreeRowFilter freeRows = new FreeRowFilter();
-    private final RedoCapture redoCapture = new RedoCapture();
     /** The tables that are named like shadow tables, but are known not to be. */
     private final Set<String> ordinaryTables = new HashSet<>();
+
+    /** Present once it has hooks. It then serves only transactions with row locks. */
+    private Optional<Capture> capture = Optional.empty();
 
     private boolean hasChangedSchema;
 
@@ -97,8 +107,6 @@ public final class TransactionConnection {
 
     private @Nullable ObjLongConsumer<String> onRowWritten;
     private @Nullable PagedQuery paged;
-    private @Nullable SQLiteUpdateListener onRowChanged;
-    private @Nullable SQLiteUpdateListener onRowReplayed;
     private boolean beganAsWriter;
     private long changesAtStart;
     private PageCache cache = PageCache.LARGE;
@@ -137,7 +145,6 @@ public final class TransactionConnection {
             rules = new Rules(InternalTables.version(writer.jdbc()));
             executor = new CommandExecutor(writer);
             freeRows.defineOn(writer.connection());
-            redoCapture.defineOn(writer.connection());
         } catch (SQLException e) {
             writer.close();
             throw e;
@@ -149,18 +156,15 @@ public final class TransactionConnection {
             return workLimit.isExceeded();
         });
 
-        writer.requireRowsOf(table -> onRowWritten != null || onRowChanged != null || onRowReplayed != null);
+        executor.stopRowsWhen(() -> {
+            watch.progressed();
+            steps.addAndGet(STEPS_PER_ROW);
+            return workLimit.isExceeded() || watch.stopReason() != null;
+        });
+        writer.requireRowsOf(table -> onRowWritten != null);
         writer.onRowWritten((table, rowid) -> {
             if (onRowWritten != null) {
                 onRowWritten.accept(table, rowid);
-            }
-        });
-        writer.addUpdateListener((type, database, table, rowid) -> {
-            if (onRowChanged != null) {
-                onRowChanged.onUpdate(type, database, table, rowid);
-            }
-            if (onRowReplayed != null) {
-                onRowReplayed.onUpdate(type, database, table, rowid);
             }
         });
     }
@@ -326,47 +330,29 @@ public final class TransactionConnection {
         return freeRows;
     }
 
-    public RedoCapture redoCapture() {
-        return redoCapture;
+    public PrivateSchema privateSchema() {
+        return executor.privateSchema();
     }
 
-    /** Sets who is told of each row that is inserted, updated or deleted. It must not run SQL. */
-    public void onRowChanged(@Nullable SQLiteUpdateListener listener) {
-        onRowChanged = listener;
+    public RawStatements rawStatements() {
+        return new RawStatements(writer.cache());
     }
 
-    /** Like {@link #onRowChanged}, for a whole replay, whose statements may have listeners of their own. */
-    public void onRowReplayed(@Nullable SQLiteUpdateListener listener) {
-        onRowReplayed = listener;
+    /** Returns its hooks, which it gets with the first call. */
+    Capture hooks() throws SQLException {
+        if (capture.isEmpty()) {
+            capture = Optional.of(new Capture(writer, privateSchema()));
+        }
+        return capture.get();
+    }
+
+    boolean hasHooks() {
+        return capture.isPresent();
     }
 
     /** Returns the first row of one of Lightraft's own queries. Empty if it has none. */
     public List<@Nullable Object> row(String query, @Nullable Object... parameters) throws SQLException {
         return writer.cache().row(query, parameters);
-    }
-
-    /** Like {@link #row}, but also empty if the query doesn't fit this connection's schema. */
-    public List<@Nullable Object> rowIfDefined(String query, @Nullable Object... parameters) throws SQLException {
-        List<List<@Nullable Object>> rows = rowsIfDefined(query, 1, parameters);
-        return rows.isEmpty() ? List.of() : rows.get(0);
-    }
-
-    /** Like {@link #rowIfDefined}, for at most a number of rows. */
-    public List<List<@Nullable Object>> rowsIfDefined(String query, int limit, @Nullable Object... parameters)
-            throws SQLException {
-        try {
-            return writer.cache().rows(query, limit, parameters);
-        } catch (SQLException e) {
-            if (SqlErrors.code(e) == SqlErrors.ERROR) {
-                return List.of();
-            }
-            throw e;
-        }
-    }
-
-    /** See {@link CommandExecutor#canPinRowidsIn}. */
-    public boolean canPinRowidsIn(String table) throws SQLException {
-        return executor.canPinRowidsIn(table);
     }
 
     public Rules rules() {
@@ -388,6 +374,43 @@ public final class TransactionConnection {
 
     public StatementResult write(RecordedStatement recorded) throws SQLException, CommandExecutor.TransactionLost {
         return watched(() -> executor.step(recorded));
+    }
+
+    /** See {@link Capture#run}. */
+    public Capture.Outcome capture(
+            WriteText text, RecordedStatement write, TableSet tables, Capture.Context context, Spool out)
+            throws SQLException, CommandExecutor.TransactionLost {
+        Statement sent = write.statement();
+        return hooks().run(text, sent.sql(), tables, context, out, sql -> {
+            RecordedStatement edited = write.with(new Statement(sql, sent.positional(), sent.named()), write.moment());
+            return watched(() -> executor.stepWithHooks(edited));
+        });
+    }
+
+    /**
+     * Makes the changes of a write that has run before. After a failure, the caller must roll back.
+     *
+     * @param checks whether it compares the old rows, and notes what {@link #foreignKeysHold} needs
+     */
+    public StatementResult apply(RowChanges changes, boolean checks)
+            throws SQLException, CommandExecutor.TransactionLost, ConflictException {
+        return watched(() -> {
+            try {
+                return executor.apply(changes, checks ? executor.allChecks() : RowApplier.Checks.NONE);
+            } catch (RowApplier.Mismatch e) {
+                throw new ConflictException(new Conflict(String.valueOf(e.getMessage()), ""));
+            }
+        });
+    }
+
+    /** See {@link CommandExecutor#foreignKeysHold}. */
+    public boolean foreignKeysHold() throws SQLException {
+        return executor.foreignKeysHold();
+    }
+
+    /** Call it after a statement that the executor doesn't know of. */
+    public void forgetCounts() {
+        areCountsUnsure = true;
     }
 
     private QueryCost cost(RecordedStatement recorded) {
@@ -433,25 +456,6 @@ public final class TransactionConnection {
         return page;
     }
 
-    /**
-     * Runs a write that has succeeded before, for the rows that it returns, however many they are. The caller must undo it.
-     *
-     * @return false if it has failed, or if the receiver has refused a row
-     */
-    public boolean writeForRows(RecordedStatement recorded, Predicate<List<@Nullable Object>> receiver)
-            throws SQLException, CommandExecutor.TransactionLost {
-        areCountsUnsure = true;
-        try (PagedQuery write = executor.openWrite(recorded)) {
-            while (!write.isFinished()) {
-                if (!(watched(() -> write.next(PAGE_BYTES)) instanceof StatementResult.Rows page)
-                        || !page.rows().stream().allMatch(receiver)) {
-                    return false;
-                }
-            }
-            return true;
-        }
-    }
-
     public boolean hasMorePages() {
         return paged != null;
     }
@@ -464,7 +468,7 @@ public final class TransactionConnection {
         }
     }
 
-    private StatementResult withinLengthLimit(RecordedStatement recorded, Execution read)
+    private StatementResult withinLengthLimit(RecordedStatement recorded, Execution<SQLException> read)
             throws SQLException, CommandExecutor.TransactionLost {
         QueryCost cost = cost(recorded);
         if (cost.isOrdinary()) {
@@ -477,12 +481,13 @@ public final class TransactionConnection {
         }
     }
 
-    private interface Execution {
-        StatementResult run() throws SQLException, CommandExecutor.TransactionLost;
+    private interface Execution<E extends Exception> {
+        StatementResult run() throws SQLException, CommandExecutor.TransactionLost, E;
     }
 
     /** A statement that was stopped fails whatever its result, as the interrupt may have rolled the transaction back. */
-    private StatementResult watched(Execution statement) throws SQLException, CommandExecutor.TransactionLost {
+    private <E extends Exception> StatementResult watched(Execution<E> statement)
+            throws SQLException, CommandExecutor.TransactionLost, E {
         if (workLimit.isExceeded()) {
             throw interrupted();
         }
@@ -522,18 +527,6 @@ public final class TransactionConnection {
     public void execute(String sql) throws SQLException {
         areCountsUnsure = true;
         writer.execute(sql);
-    }
-
-    /** Like {@link #execute}, between two statements, of which the second continues from these counts. */
-    public void executeAndContinue(String sql, Counts counts) throws SQLException {
-        execute(sql);
-        continueFrom(counts);
-    }
-
-    /** Stores a part as its entry will. */
-    public void addPart(Command.Part part) throws SQLException {
-        areCountsUnsure = true;
-        CommandParts.add(writer, part, /* logClockMillis= */ 0);
     }
 
     /** Like {@link #execute}, for a statement that may run for long. It can be interrupted. */

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The pool of connections for transactions. Opening one takes milliseconds, so idle ones are kept for a while. Thread-safe. */
@@ -42,6 +43,9 @@ public final class TransactionConnections {
     /** The connection that wrote last, kept for the next writer: its cache has the pages that writers need. */
     private @Nullable TransactionConnection writer;
 
+    /** The same for those with hooks, which take a millisecond or more to load or to drop. */
+    private @Nullable TransactionConnection writerWithHooks;
+
     private int lent;
     private volatile @Nullable Ending closedFor;
 
@@ -57,16 +61,17 @@ public final class TransactionConnections {
 
     /** Lends a connection whose first statement takes a snapshot. */
     public TransactionConnection beginReading(SessionValues session) throws SQLException, TransactionEndedException {
-        return begin(session, /* writes= */ false);
+        return begin(session, /* writes= */ false, /* withHooks= */ false);
     }
 
     /** Lends a connection that has SQLite's write lock. The caller must have entered the gate. */
-    public TransactionConnection beginWriting(SessionValues session) throws SQLException, TransactionEndedException {
-        return begin(session, /* writes= */ true);
+    public TransactionConnection beginWriting(SessionValues session, boolean withHooks)
+            throws SQLException, TransactionEndedException {
+        return begin(session, /* writes= */ true, withHooks);
     }
 
     /** @throws TransactionEndedException if the pool is closed, or file descriptors are short */
-    private TransactionConnection begin(SessionValues session, boolean writes)
+    private TransactionConnection begin(SessionValues session, boolean writes, boolean withHooks)
             throws SQLException, TransactionEndedException {
         TransactionConnection connection;
         boolean isOneOfMany;
@@ -78,7 +83,7 @@ public final class TransactionConnections {
             lent++;
             isOneOfMany = !writes && lent > MAX_FULL_CACHES;
             mayBeRefused = !writes && lent > MIN_IDLE;
-            connection = takeIdle(writes);
+            connection = takeIdle(writes, withHooks);
         }
         try {
             if (connection != null && connection.isOutdated()) {
@@ -94,6 +99,9 @@ public final class TransactionConnections {
             connection.keepFewStatements(isOneOfMany);
             connection.begin(session, writes);
             connection.start(session);
+            if (withHooks) {
+                connection.hooks();
+            }
             return connection;
         } catch (SQLException | TransactionEndedException | RuntimeException | Error e) {
             if (connection != null) {
@@ -105,13 +113,16 @@ public final class TransactionConnections {
     }
 
     /** Takes the best idle connection out of the pool, or returns null if there is none. */
-    private synchronized @Nullable TransactionConnection takeIdle(boolean writes) {
-        TransactionConnection lastWriter = writer;
-        if (writes && lastWriter != null) {
+    private synchronized @Nullable TransactionConnection takeIdle(boolean writes, boolean withHooks) {
+        TransactionConnection lastWriter = withHooks ? writerWithHooks : writer;
+        if (!writes || lastWriter == null) {
+            return idle.isEmpty() ? null : idle.removeFirst().connection;
+        } else if (withHooks) {
+            writerWithHooks = null;
+        } else {
             writer = null;
-            return lastWriter;
         }
-        return idle.isEmpty() ? null : idle.removeFirst().connection;
+        return lastWriter;
     }
 
     /** Returns the settings that a session's statements begin with. */
@@ -123,8 +134,10 @@ public final class TransactionConnections {
     public void release(TransactionConnection connection) {
         connection.rollback();
         synchronized (this) {
-            if (closedFor == null && !connection.isOutdated()) {
-                if (writer == null && connection.beganAsWriter()) {
+            if (closedFor == null && !connection.isOutdated() && !(connection.hasHooks() && writerWithHooks != null)) {
+                if (connection.hasHooks()) {
+                    writerWithHooks = connection;
+                } else if (writer == null && connection.beganAsWriter()) {
                     writer = connection;
                 } else {
                     connection.useCache(PageCache.SMALL);
@@ -160,10 +173,9 @@ public final class TransactionConnections {
         closedFor = reason;
         idle.forEach(one -> one.connection.close());
         idle.clear();
-        if (writer != null) {
-            writer.close();
-            writer = null;
-        }
+        Stream.of(writer, writerWithHooks).filter(Objects::nonNull).forEach(TransactionConnection::close);
+        writer = null;
+        writerWithHooks = null;
     }
 
     /** Waits for the lent connections of a closed pool. Returns whether all are back. */

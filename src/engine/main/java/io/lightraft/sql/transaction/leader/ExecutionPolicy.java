@@ -108,7 +108,7 @@ final class ExecutionPolicy {
             return Run.ON_OWN_CONNECTION;
         }
         if (record.replaysNeedWriteLock()) { // it has waited for a lock, or lent this one
-            return new Escalate(LockReason.SCHEMA_CHANGE);
+            return new Escalate(reasonOfReplay(record));
         } else if (mode == Mode.DEFAULT || state instanceof Stale) {
             return escalate(state, LockReason.FIRST_WRITE);
         } else if (writes(text) && !changesOnlyRows(text)) {
@@ -119,13 +119,13 @@ final class ExecutionPolicy {
         boolean isQuery = text.kind() == Kind.READ || (text.kind() == Kind.LOCAL_READ && record.locksRows());
         return switch (finding) {
             case NONE -> isQuery ? Run.ON_COMMITTED_STATE : Run.ON_SHARED_WRITER;
-            case NEEDS_WRITER, ROWIDS_TAKEN -> Run.ON_SHARED_WRITER;
+            case NEEDS_WRITER -> Run.ON_SHARED_WRITER;
             case UNRESERVABLE_ROWIDS -> new Escalate(LockReason.GENERATED_ROWIDS);
             case TOO_SLOW ->
                 record.locksRows() && isPlainSelect(text) ? Run.ON_COPIES : new Escalate(LockReason.SLOW_STATEMENT);
-            case NOT_COPYABLE, LARGE_AND_ALONE -> new Escalate(LockReason.SLOW_STATEMENT);
+            case NOT_COPYABLE -> new Escalate(LockReason.SLOW_STATEMENT);
             case REPLAY_TOO_LONG -> new Escalate(LockReason.REPLAY_BUDGET);
-            case NOT_REPLAYABLE -> new Escalate(LockReason.UNREPEATABLE_WRITE);
+            case NOT_CAPTURED -> new Escalate(LockReason.UNREPEATABLE_WRITE);
             case TOO_MANY_ROWS -> new Escalate(LockReason.TOO_MANY_ROWS);
             case REHEARSED, NOT_REHEARSED -> new Escalate(LockReason.HEAVY_WRITE);
             case NO_TABLE_TO_LOCK -> new Escalate(LockReason.FOR_UPDATE);
@@ -159,7 +159,7 @@ final class ExecutionPolicy {
                 || !record.isReplayable()
                 || !onlySavesReplays(exclusive)) {
             return false;
-        } else if (!record.copies().sources().isEmpty()) { // they should stay current while it works
+        } else if (record.logsStatements()) { // its replay may take as long as all its work so far
             return idle.compareTo(maxIdle) >= 0;
         }
         return nowNanos - exclusive.held().sinceNanos()
@@ -168,7 +168,7 @@ final class ExecutionPolicy {
     }
 
     /** Decides whether a transaction has been idle for so long that others should rather wait for a replay of it. */
-    static boolean isWorthAReplay(TransactionRecord record, Duration idle, Duration maxIdle) {
+    private static boolean isWorthAReplay(TransactionRecord record, Duration idle, Duration maxIdle) {
         return idle.compareTo(record.budget().replayTime()) >= 0 || idle.compareTo(maxIdle) >= 0;
     }
 
@@ -179,14 +179,19 @@ final class ExecutionPolicy {
         };
     }
 
-    /** Decides whether a COMMIT takes the write lock for itself, because its replay would hold up or affect a group. */
+    private static LockReason reasonOfReplay(TransactionRecord record) {
+        return record.hasChangedDefinitions() ? LockReason.SCHEMA_CHANGE : LockReason.UNREPEATABLE_WRITE;
+    }
+
+    /** Decides whether a COMMIT takes the write lock for itself, because it would hold up or affect a group. */
     static Optional<LockReason> beforeCommit(TransactionState state, TransactionRecord record) {
         if (!(state instanceof Optimistic)) {
             return Optional.empty();
         } else if (record.replaysNeedWriteLock()) {
-            return Optional.of(LockReason.SCHEMA_CHANGE);
+            return Optional.of(reasonOfReplay(record));
         }
-        return record.budget().isSpent() ? Optional.of(LockReason.REPLAY_BUDGET) : Optional.empty();
+        boolean isLarge = record.isTooLongForGroup() || (record.budget().isSpent() && !record.fitsAnyBase());
+        return isLarge ? Optional.of(LockReason.REPLAY_BUDGET) : Optional.empty();
     }
 
     private static Decision escalate(TransactionState state, LockReason reason) {

@@ -31,7 +31,6 @@ import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.LockCause;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.WaitReason;
-import io.lightraft.sql.transaction.rowid.TransactionRowids;
 import io.lightraft.sql.transaction.statement.GeneratedRowids;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -80,13 +79,9 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     private final UUID id;
     private final String client;
     private final LeaderServices leader;
-    private final TransactionRowids rowids;
     private final RowLocks.Locker locker;
     private final Slot slot;
-    private final long beginIndex;
     private final HeapBudget.Claim heap = HeapBudget.OF_PROCESS.claim();
-
-    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
     /** Changed only by {@link #tryMove}. */
     private volatile TransactionState state = new Starting();
@@ -104,7 +99,6 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
 
     private volatile @Nullable Wait wait;
     private volatile long waitEndNanos;
-    private volatile boolean isListing;
     private volatile String statement = "";
 
     private volatile Turn turn = Turn.NONE;
@@ -126,8 +120,6 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         mode = record.locksRows() ? Mode.READ_COMMITTED : Mode.DEFAULT;
         this.leader = leader;
         this.slot = slot;
-        beginIndex = leader.machine().appliedIndex();
-        rowids = record.rowids();
         waitEndNanos = leader.time().nanoTime();
     }
 
@@ -163,9 +155,11 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
             before.connection().close();
         }
         if (to instanceof Ended) {
+            TransactionRecord recorded = Objects.requireNonNull(record);
             record = null;
             releaseHeap();
-            rowids.release();
+            recorded.rowids().release();
+            recorded.close();
             locker.close();
             closePages();
             stopStatement();
@@ -173,14 +167,6 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         if (to.writeLock().isEmpty()) {
             from.writeLock().ifPresent(held -> held.lock().release());
         }
-        if (to instanceof Ended) {
-            ended.complete(null);
-        }
-    }
-
-    /** Runs an action on another thread once the transaction has ended, unless the node is stopping. */
-    void afterEnd(Runnable action) {
-        ended.thenRunAsync(action, leader.appenders());
     }
 
     private static boolean holds(TransactionState state, ConnectionLease lease) {
@@ -201,7 +187,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
     }
 
-    /** Gives up its snapshot, to write without the write lock; or leaves the queue of COMMITs, to wait for a row. */
+    /** Gives up its snapshot, to write without the write lock. */
     void becomeOptimistic(long term) throws TransactionEndedException {
         move(new Optimistic(term));
     }
@@ -213,7 +199,7 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
                 throw new IllegalStateException("a transaction that can't be replayed must keep the write lock");
             }
             new GeneratedRowids(record(), connection).keepForReplays();
-            record().forgetRowsOfOwnSchema();
+
             return new Optimistic(term());
         }));
     }
@@ -258,7 +244,9 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         ConnectionLease writer = null;
         try {
             boolean isUpgraded = state instanceof Reading && onOwnConnection(TransactionConnection::takeWriteLock);
-            writer = isUpgraded ? ownConnection() : lease(leader.connections().beginWriting(record().session()));
+            writer = isUpgraded
+                    ? ownConnection()
+                    : lease(leader.connections().beginWriting(record().session(), record().isWriteSet()));
             return writer;
         } finally {
             if (writer == null) {
@@ -480,11 +468,6 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
     }
 
     @Override
-    public long beginIndex() {
-        return beginIndex;
-    }
-
-    @Override
     public long term() {
         return state.term();
     }
@@ -568,20 +551,6 @@ public final class LeaderTransaction implements GroupCommit.Candidate {
         }
         OptionalLong endNanos = blockedUntilNanos;
         return endNanos.isPresent() && leader.time().nanoTime() - endNanos.getAsLong() < time.toNanos();
-    }
-
-    /** Notes that the leader lists the rows of its guarded writes. That is neither its statement's work nor idle time. */
-    void beginListing() {
-        isListing = true;
-    }
-
-    void endListing() {
-        waitEndNanos = leader.time().nanoTime();
-        isListing = false;
-    }
-
-    public boolean isListing() {
-        return isListing;
     }
 
     /** When its last wait ended. Read it after {@link #currentWait}. */

@@ -8,7 +8,6 @@ import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult.Failed;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
-import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.LockTable;
@@ -16,8 +15,6 @@ import io.lightraft.sql.transaction.lock.RowLocks.Locker;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
-import io.lightraft.sql.transaction.replay.RowsTakenException;
-import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.WaitReason;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
 import io.lightraft.sql.transaction.statement.Outcome;
@@ -34,12 +31,10 @@ final class LockWaits {
 
     private static final int MAX_SHOWN_CHARS = 300;
 
-    private final WriterAccess writer;
     private final LeaderTransaction transaction;
     private final LeaderServices leader;
 
     LockWaits(WriterAccess writer) {
-        this.writer = writer;
         transaction = writer.transaction();
         leader = writer.leader();
     }
@@ -56,51 +51,18 @@ final class LockWaits {
         return acquire(tables, ifTaken, text.sql(), deadline);
     }
 
-    /** Waits until no other transaction guards a table that this one changes. Returns the failure if that takes too long. */
-    Optional<Failed> awaitGuards(RequestDeadline deadline)
+    /** Waits for what has blocked a statement. */
+    Optional<Failed> await(Outcome.Blocked blocked, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
-        TransactionRecord record = transaction.record();
-        LockSet locks = record.commitLocks();
-        // One that can't be replayed has or takes the write lock, which the holder of a guard needs in order to finish.
-        return locks.isEmpty() || !record.isReplayable()
-                ? Optional.empty()
-                : acquire(locks, LockTable.IfTaken.WAIT, transaction.locker().statement(), deadline);
-    }
-
-    /**
-     * Waits for what has blocked a statement. The guards that it took would meanwhile hold others up for nothing.
-     *
-     * @param lockMark the count of the transaction's locks before the statement
-     */
-    Optional<Failed> await(Outcome.Blocked blocked, int lockMark, RequestDeadline deadline)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        if (blocked.answer() instanceof LockTable.Queued<Locker> queued
-                && queued.pending().key().kind() != LockKey.Kind.CONTENT) {
-            suspendGuards(lockMark);
-        }
         Optional<Failed> failure = await(blocked.answer(), deadline);
         if (failure.isPresent() || blocked.beforeRetry().isEmpty()) {
             return failure;
         }
-        suspendGuards(lockMark);
         return acquire(
                 blocked.beforeRetry(),
                 LockTable.IfTaken.WAIT,
                 transaction.locker().statement(),
                 deadline);
-    }
-
-    /** Waits for the rows that a replay has reached. Returns the failure if that takes too long. */
-    Optional<Failed> await(RowsTakenException taken, RequestDeadline deadline)
-            throws SQLException, TransactionLost, TransactionEndedException {
-        if (transaction.state() instanceof Exclusive) {
-            transaction.releaseLock(); // its connection has only a part of its writes
-        }
-        return acquire(taken.locks(), LockTable.IfTaken.WAIT, taken.conflict().statement(), deadline);
-    }
-
-    private void suspendGuards(int lockMark) throws TransactionEndedException {
-        transaction.locker().suspendGuardsAfter(transaction.record().needsGuards() ? lockMark : 0);
     }
 
     /** Like {@link #acquire}, but it merely stops waiting at the deadline, or where it would close a deadlock. */
@@ -119,8 +81,7 @@ final class LockWaits {
     Optional<Failed> acquire(LockSet locks, LockTable.IfTaken ifTaken, String sql, RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
         while (true) {
-            LockTable.Answer<Locker> answer =
-                    transaction.locker().acquire(locks, transaction.record().ifTaken(ifTaken), sql);
+            LockTable.Answer<Locker> answer = transaction.locker().acquire(locks, ifTaken, sql);
             Optional<Failed> failure = await(answer, deadline);
             if (failure.isPresent() || answer instanceof LockTable.Granted) {
                 return failure;
@@ -143,13 +104,6 @@ final class LockWaits {
         } else if (answer instanceof LockTable.Queued<Locker> queued) {
             giveBackWriteLock(queued.pending());
             return await(queued.pending(), deadline);
-        } else if (answer instanceof LockTable.Postponed<Locker> postponed) {
-            try {
-                writer.listGuardedRows(deadline);
-                return Optional.empty();
-            } catch (ReplicaException.Busy e) {
-                return Optional.of(timedOut(postponed.pending()));
-            }
         } else if (answer instanceof LockTable.Granted) {
             return Optional.empty();
         }

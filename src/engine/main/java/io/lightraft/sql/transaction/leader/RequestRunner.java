@@ -27,7 +27,6 @@ import io.lightraft.sql.transaction.protocol.TransactionRequest.Locking;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Nesting;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.TimeoutScope;
-import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
@@ -37,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,19 +87,15 @@ public final class RequestRunner {
      * Lets others pass an idle transaction that holds them up only to save itself a replay or a conflict. It may be waiting
      * for one of them, as for a nested transaction. May be called by any thread.
      *
-     * @param maxGuardTime how long the guards that it needs hold while it is idle, and its table locks against nested ones
-     * @param background runs what takes a replay
+     * @param maxTableTime how long its table locks hold against nested transactions while it is idle
      */
-    public void yieldIfIdle(Duration maxGuardTime, Executor background) {
+    public void yieldIfIdle(Duration maxTableTime) {
         if (!turn.tryLock()) {
             return;
         }
         try {
-            if (idleSinceNanos.isPresent() && !transaction.isListing()) {
-                yieldAfter(
-                        Duration.ofNanos(leader.time().nanoTime() - idleSinceNanos.getAsLong()),
-                        maxGuardTime,
-                        background);
+            if (idleSinceNanos.isPresent()) {
+                yieldAfter(Duration.ofNanos(leader.time().nanoTime() - idleSinceNanos.getAsLong()), maxTableTime);
             }
         } catch (TransactionEndedException e) {
             // It holds nothing any more.
@@ -112,52 +106,14 @@ public final class RequestRunner {
         }
     }
 
-    private void yieldAfter(Duration idle, Duration maxGuardTime, Executor background)
+    private void yieldAfter(Duration idle, Duration maxTableTime)
             throws SQLException, TransactionLost, TransactionEndedException {
         if (commitsNext && idle.compareTo(leader.maxIdleHold()) < 0) {
             return;
         }
         writer.lendLockIfDue(idle);
-        if (idle.compareTo(maxGuardTime) > 0) {
+        if (idle.compareTo(maxTableTime) > 0) {
             transaction.locker().giveWayToNested();
-        }
-        if (!transaction.locker().guardsBlockOthers()) {
-            return;
-        }
-        TransactionRecord record = transaction.record();
-        if (!canListRows()) {
-            if (idle.compareTo(maxGuardTime) > 0 || !record.needsGuards()) {
-                transaction.locker().suspendGuardsAfter(0);
-            }
-        } else if (ExecutionPolicy.isWorthAReplay(record, idle, leader.maxIdleHold())) {
-            transaction.beginListing();
-            background.execute(() -> listGuardedRows(RequestDeadline.in(maxGuardTime, leader.time())));
-        }
-    }
-
-    /** If it has the write lock although others wait, it can't do without that. */
-    private boolean canListRows() throws TransactionEndedException {
-        return transaction.record().hasRowsToList()
-                && transaction.state().writeLock().isEmpty();
-    }
-
-    /** If the write lock stays taken, the next {@link #yieldIfIdle} tries again. Other failures end the transaction. */
-    private void listGuardedRows(RequestDeadline deadline) {
-        turn.lock();
-        try {
-            if (idleSinceNanos.isPresent()) {
-                replyTo(
-                        () -> {
-                            if (canListRows()) {
-                                writer.listGuardedRows(deadline);
-                            }
-                            return reply(Status.OPEN, "", List.of());
-                        },
-                        new ArrayList<>());
-            }
-        } finally {
-            transaction.endListing();
-            turn.unlock();
         }
     }
 
@@ -177,12 +133,8 @@ public final class RequestRunner {
         }
     }
 
-    /**
-     * Takes the locks that the COMMIT needs. Returns the reply to the COMMIT if that has ended the transaction.
-     *
-     * @param taken present if a group has sent the COMMIT back
-     */
-    public Optional<TransactionReply> prepareCommit(Optional<RowsTakenException> taken, RequestDeadline deadline) {
+    /** Takes the write lock if the COMMIT needs it. Returns the reply to the COMMIT if that has ended the transaction. */
+    public Optional<TransactionReply> prepareCommit(RequestDeadline deadline) {
         turn.lock();
         try {
             idleSinceNanos = OptionalLong.empty();
@@ -190,7 +142,7 @@ public final class RequestRunner {
             turn.unlock();
         }
         TransactionReply reply = replyTo(
-                () -> lockForCommit(taken, deadline) == LowDiskCheck.Commit.AS_USUAL
+                () -> lockForCommit(deadline) == LowDiskCheck.Commit.AS_USUAL
                         ? reply(Status.OPEN, "", List.of())
                         : commitWithoutEntry(deadline),
                 new ArrayList<>());
@@ -209,26 +161,20 @@ public final class RequestRunner {
                 : TransactionReply.ofRollback(transaction.ending(), List.of(), transaction.term());
     }
 
-    private LowDiskCheck.Commit lockForCommit(Optional<RowsTakenException> first, RequestDeadline deadline)
+    private LowDiskCheck.Commit lockForCommit(RequestDeadline deadline)
             throws SQLException, TransactionLost, TransactionEndedException {
-        LockWaits waits = new LockWaits(writer);
-        Optional<RowsTakenException> taken = first;
-        while (true) {
-            Optional<StatementResult.Failed> timeout =
-                    taken.isPresent() ? waits.await(taken.get(), deadline) : Optional.empty();
-            if (timeout.isPresent() || waits.awaitGuards(deadline).isPresent()) {
-                throw EndReason.COMMIT_TIMED_OUT.exception();
-            }
-            try {
-                Optional<LockReason> reason = ExecutionPolicy.beforeCommit(transaction.state(), transaction.record());
-                if (reason.isPresent()) {
-                    writer.takeLock(reason.get(), deadline);
-                }
-                return new LowDiskCheck(transaction, leader, writer).run(deadline);
-            } catch (RowsTakenException e) {
-                taken = Optional.of(e);
+        TransactionRecord record = transaction.record();
+        record.addLockedRows();
+        LowDiskCheck.Commit commit = new LowDiskCheck(transaction, leader, writer).run(deadline);
+        Optional<LockReason> reason = ExecutionPolicy.beforeCommit(transaction.state(), record);
+        if (commit == LowDiskCheck.Commit.AS_USUAL && reason.isPresent()) {
+            if (record.fitsAnyBase()) {
+                writer.takeLockToAppend(reason.get(), deadline);
+            } else {
+                writer.takeLock(reason.get(), deadline);
             }
         }
+        return commit;
     }
 
     private interface Work {
@@ -444,7 +390,7 @@ public final class RequestRunner {
     private TransactionReply becomeConcurrent() throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = transaction.record();
         if (transaction.state() instanceof Exclusive) {
-            if (!record.canGiveUpWriteLock()) {
+            if (!record.isReplayable()) {
                 return reply(
                         Status.NOT_DONE,
                         "can't switch the transaction to CONCURRENT mode: it has changed the schema, has a write that can't be replayed, or is"

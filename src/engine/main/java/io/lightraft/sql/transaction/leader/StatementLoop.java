@@ -17,7 +17,6 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
 import io.lightraft.sql.transaction.protocol.TransactionRequest.Purpose;
 import io.lightraft.sql.transaction.replay.ReplayBudget;
-import io.lightraft.sql.transaction.replay.RowsTakenException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.RedefinedTables;
 import io.lightraft.sql.transaction.statement.Attempt;
@@ -77,6 +76,9 @@ final class StatementLoop {
     /** The lock that the last attempt did not get; null once it was waited for. */
     private Outcome.@Nullable Blocked obstacle;
 
+    /** The outcome of the last attempt, until what it has drawn is committed. */
+    private Outcome.@Nullable Drawn drawn;
+
     /** The limit of the next statement's NOWAIT or WAIT. */
     private Optional<RequestDeadline> lockTimeout = Optional.empty();
 
@@ -120,7 +122,7 @@ final class StatementLoop {
         beginStatement();
         try {
             while (statements.hasNext()) {
-                advanceOrAwaitRows();
+                advance();
             }
         } catch (ReplicaException e) {
             transaction.locker().releaseAfter(firstLockMark);
@@ -156,30 +158,14 @@ final class StatementLoop {
         beginStatement();
     }
 
-    private void advanceOrAwaitRows() throws SQLException, TransactionLost, TransactionEndedException {
-        try {
-            advance();
-        } catch (RowsTakenException taken) {
-            Optional<StatementResult.Failed> failure =
-                    new LockWaits(writer).await(taken, lockTimeout.orElse(deadline.get()));
-            if (failure.isPresent()) {
-                giveUp(failure.get());
-            }
-        }
-    }
-
     private void advance() throws SQLException, TransactionLost, TransactionEndedException {
         Outcome.Blocked blocked = obstacle;
         obstacle = null;
         if (blocked != null) {
-            long startNanos = leader.time().nanoTime();
             Optional<StatementResult.Failed> failure =
-                    new LockWaits(writer).await(blocked, lockMark, lockTimeout.orElse(deadline.get()));
+                    new LockWaits(writer).await(blocked, lockTimeout.orElse(deadline.get()));
             if (failure.isPresent()) {
                 giveUp(failure.get());
-            } else if (blocked.answer() instanceof LockTable.Postponed
-                    && blocked.beforeRetry().isEmpty()) {
-                deadline.worked(leader.time().nanoTime() - startNanos);
             }
             return;
         }
@@ -266,6 +252,7 @@ final class StatementLoop {
                 writer.freshness().awaitConfirmed(deadline.get());
             }
             writer.runShared(this::takeTurn, until);
+            commitDraw();
         } else {
             throw new IllegalStateException("unknown decision " + decision);
         }
@@ -335,7 +322,21 @@ final class StatementLoop {
         Workspace workspace = workspaceOf(turn);
         do {
             accept(attempt(workspace));
-        } while (obstacle == null && statements.hasNext() && !limit.isExceeded() && continuesTurn(statements.decide()));
+        } while (obstacle == null
+                && drawn == null
+                && statements.hasNext()
+                && !limit.isExceeded()
+                && continuesTurn(statements.decide()));
+    }
+
+    private void commitDraw() throws TransactionEndedException {
+        Outcome.Drawn done = drawn;
+        drawn = null;
+        if (done != null) {
+            new SequenceDraw(transaction, leader).commit(done.draw(), deadline.get());
+            done.release().run();
+            answer(done.result());
+        }
     }
 
     /** A recorded read has a limit on its work anyway, and would soon need the writer back. */
@@ -367,13 +368,15 @@ final class StatementLoop {
         SqlText text = statements.nextText();
         LockTable.IfTaken ifTaken =
                 text.lock() == LockingClause.Lock.NOWAIT ? LockTable.IfTaken.REFUSE : LockTable.IfTaken.WAIT;
-        return new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark);
+        return new Attempt.Request(statements.next(), text, ifTaken, logging, lockMark, purpose == Purpose.INTERACTIVE);
     }
 
     private void accept(Outcome outcome) throws SQLException, TransactionLost, TransactionEndedException {
         transaction.checkSize();
         if (outcome instanceof Outcome.Done done) {
             answer(done.result());
+        } else if (outcome instanceof Outcome.Drawn done) {
+            drawn = done;
         } else if (outcome instanceof Outcome.Unfit unfit) {
             statements.found(unfit.finding());
         } else if (outcome instanceof Outcome.Blocked blocked) {

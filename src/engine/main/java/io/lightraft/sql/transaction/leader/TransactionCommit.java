@@ -1,6 +1,5 @@
 package io.lightraft.sql.transaction.leader;
 
-import io.lightraft.common.Pieces;
 import io.lightraft.node.api.Deadline;
 import io.lightraft.node.api.ReplicaException;
 import io.lightraft.node.api.WriteLock;
@@ -12,11 +11,12 @@ import io.lightraft.sql.command.LongCommand;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.command.TimedResults;
-import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.commit.GroupCommit;
+import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.leader.TransactionState.Exclusive;
 import io.lightraft.sql.transaction.outcome.Conflict;
+import io.lightraft.sql.transaction.outcome.ConflictException;
 import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.Ending;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
@@ -24,7 +24,9 @@ import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.protocol.TransactionReply;
 import io.lightraft.sql.transaction.protocol.TransactionReply.Status;
 import io.lightraft.sql.transaction.protocol.TransactionRequest;
-import io.lightraft.sql.transaction.replay.RowsTakenException;
+import io.lightraft.sql.transaction.replay.LogEntry;
+import io.lightraft.sql.transaction.replay.OldRules;
+import io.lightraft.sql.transaction.replay.Replayer;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.statement.GeneratedRowids;
 import java.io.InputStream;
@@ -33,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -50,12 +53,10 @@ public final class TransactionCommit {
     private final LeaderTransaction transaction;
     private final LeaderServices leader;
     private final IdempotencyKey key;
-    private final boolean hasGeneratedKey;
 
     /** The results of its entry, completed by the thread that learns them. */
     private final CompletableFuture<List<StatementResult>> outcome = new CompletableFuture<>();
 
-    /** Fails only with a {@link RowsTakenException}. */
     private final CompletableFuture<TransactionReply> reply;
 
     /** The statements that have yet to be charged for being applied, by their positions in the entry. */
@@ -65,8 +66,6 @@ public final class TransactionCommit {
         this.transaction = transaction;
         this.leader = leader;
         key = Objects.requireNonNull(request.command().key());
-        hasGeneratedKey = (key.isOfTransaction() && key.text().startsWith(IdempotencyStore.OF_DRIVERS))
-                || key.equals(IdempotencyKey.ofTransaction(request.transaction()));
         reply = outcome.handle((results, failure) -> failure == null ? applied(results) : failed(failure));
     }
 
@@ -78,7 +77,9 @@ public final class TransactionCommit {
      */
     public void start(RequestDeadline deadline, Duration work, long ranNanos) {
         try {
-            uncharged = transaction.record().steps().texts();
+            uncharged = transaction.record().needsOldForm()
+                    ? Map.of()
+                    : transaction.record().steps().texts();
             if (transaction.state() instanceof Exclusive exclusive) {
                 startWithLock(exclusive.held().lock(), work);
             } else {
@@ -87,12 +88,14 @@ public final class TransactionCommit {
                         .add(new GroupCommit.Member(
                                 transaction,
                                 key,
-                                hasGeneratedKey,
                                 deadline,
                                 outcome,
                                 leader.time().nanoTime(),
                                 ranNanos));
             }
+        } catch (ConflictException e) {
+            leader.stats().conflict(e.conflict());
+            outcome.complete(List.of(e.conflict().ofConcurrent()));
         } catch (TransactionEndedException e) {
             outcome.completeExceptionally(e);
         } catch (SQLException | TransactionLost | RuntimeException | Error e) {
@@ -101,12 +104,8 @@ public final class TransactionCommit {
         }
     }
 
-    /**
-     * Waits for the outcome. A COMMIT that is still queued at the deadline is rolled back.
-     *
-     * @throws RowsTakenException if the transaction is still open, and needs a new COMMIT once it has those rows
-     */
-    public TransactionReply await(RequestDeadline deadline) throws RowsTakenException {
+    /** Waits for the outcome. A COMMIT that is still queued at the deadline is rolled back. */
+    public TransactionReply await(RequestDeadline deadline) {
         try {
             TransactionReply answer =
                     leader.time().await(reply, deadline.remaining().toNanos());
@@ -119,9 +118,7 @@ public final class TransactionCommit {
             outcome.completeExceptionally(EndReason.COMMIT_TIMED_OUT.exception());
             return reply.join();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof RowsTakenException taken) {
-                throw taken;
-            }
+
             throw new IllegalStateException("a COMMIT failed unexpectedly", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -141,21 +138,37 @@ public final class TransactionCommit {
     private void startWithLock(WriteLock<List<StatementResult>> lock, Duration work)
             throws SQLException, TransactionLost, TransactionEndedException {
         TransactionRecord record = transaction.record();
-        boolean isLong = record.loggedBytes() >= Command.PART_BYTES;
-        List<byte[]> command = transaction.onOwnConnection(connection -> {
+        Optional<LogEntry> entry = transaction.onOwnConnection(connection -> {
             new GeneratedRowids(record, connection).reserveUntilApplied();
-            return record.command(key, connection.lastSqlIndex());
+            return record.needsOldForm() ? oldFormOf(record, connection) : Optional.of(record.entry());
         });
+        if (entry.isEmpty()) {
+            outcome.complete(record.resultsOfBrokenKey(key));
+            return;
+        }
+        InputStream command = entry.get().encode(key, leader.machine().lastSqlIndex());
+        Executor appender = record.entryBytes() >= Command.PART_BYTES ? leader.appenders() : Runnable::run;
         transaction.handOver();
-        Executor appender = isLong ? leader.appenders() : Runnable::run;
         appender.execute(() -> append(command, new LockedLog(lock), work));
     }
 
+    /** Empty if its rows leave a foreign key broken. */
+    private Optional<LogEntry> oldFormOf(TransactionRecord record, TransactionConnection connection)
+            throws SQLException, TransactionEndedException {
+        OldRules old = new OldRules(connection);
+        if (!record.isWriteSet()) {
+            return Optional.of(old.ofRowsAndStatements(record));
+        }
+        connection.restart(record.session());
+        new Replayer(record, connection).replayAll();
+        return connection.foreignKeysHold() ? Optional.of(old.ofWriteSet(record, key)) : Optional.empty();
+    }
+
     /** Only a failure before the last entry is appended is sure to have left nothing. After that, the log decides. */
-    private void append(List<byte[]> command, LockedLog log, Duration work) {
+    private void append(InputStream command, LockedLog log, Duration work) {
         try {
-            InputStream bytes = Pieces.join(command.size(), command::get);
-            LongCommand.append(bytes, log, Deadline.in(work)).whenComplete((results, failure) -> {
+
+            LongCommand.append(command, log, Deadline.in(work)).whenComplete((results, failure) -> {
                 if (failure == null) {
                     outcome.complete(results);
                 } else {
@@ -175,7 +188,7 @@ public final class TransactionCommit {
 
     /** Ends the transaction before it replies, so that the client's next one finds no reserved rowids. */
     private TransactionReply applied(@Nullable List<StatementResult> results) {
-        if (results != null && results.contains(Replay.CONFLICT)) {
+        if (results != null && Replay.isConflict(results)) {
             leader.stats().conflict(Conflict.WHEN_APPLIED);
         }
         TransactionReply answer = TransactionReply.ofCommit(key, results);
@@ -196,14 +209,6 @@ public final class TransactionCommit {
     }
 
     private TransactionReply failed(Throwable failure) {
-        if (failure instanceof RowsTakenException) {
-            try {
-                transaction.becomeOptimistic(transaction.term());
-            } catch (TransactionEndedException e) {
-                return failed(e);
-            }
-            throw new CompletionException(failure);
-        }
         Ending ending = endingOf(
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure);
         transaction.finishCommit(ending);

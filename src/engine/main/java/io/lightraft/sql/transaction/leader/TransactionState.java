@@ -11,7 +11,7 @@ import java.util.Optional;
  * <pre>
  * Starting ──► Reading ──► Stale
  *    └─────┬──────┘
- *          ├──► Optimistic ◄─► Queued ──┐
+ *          ├──► Optimistic ──► Queued ──┐
  *          │       ▲ ▼                  ▼
  *          └──► Exclusive ────────► Committing
  *
@@ -64,10 +64,7 @@ public sealed interface TransactionState {
         } else if (next instanceof Stale) {
             return this instanceof Reading;
         } else if (next instanceof Optimistic) {
-            return this instanceof Starting
-                    || this instanceof Reading
-                    || this instanceof Exclusive
-                    || this instanceof Queued;
+            return this instanceof Starting || this instanceof Reading || this instanceof Exclusive;
         } else if (next instanceof Exclusive) {
             return this instanceof Starting || this instanceof Reading || this instanceof Optimistic;
         } else if (next instanceof Queued) {

@@ -13,8 +13,6 @@ import io.lightraft.sql.transaction.outcome.EndReason;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.protocol.RequestDeadline;
 import io.lightraft.sql.transaction.replay.Replayer;
-import io.lightraft.sql.transaction.replay.RowListing;
-import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.report.LockReason;
 import io.lightraft.sql.transaction.report.TransactionReport.Mode;
 import io.lightraft.sql.transaction.report.WaitReason;
@@ -25,8 +23,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** The two ways in which a transaction gets to write: a turn on the shared writer, and the write lock. */
 record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshness freshness) {
-    /** Listed rows go to a temporary file, the log, the write-ahead log and the database. */
-    private static final int COPIES_ON_DISK = 4;
 
     /** Ties the transaction to the current term, as its first write or lock does. */
     void becomeOptimistic(RequestDeadline deadline) throws TransactionEndedException {
@@ -71,27 +67,10 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
         takeLock(reason, Replayer::replayAll, deadline);
     }
 
-    /** Records its guarded writes with their rows, and gives up its guards unless it still needs them. */
-    void listGuardedRows(RequestDeadline deadline) throws SQLException, TransactionLost, TransactionEndedException {
-        if (transaction.state() instanceof Exclusive) {
-            transaction.releaseLock(); // the replay begins without its writes
-        }
-        TransactionRecord record = transaction.record();
-        long maxBytes =
-                Math.min(leader.maxLoggedBytes() - record.bytesInParts(), leader.spareDiskBytes() / COPIES_ON_DISK);
-        StoredParts parts = new StoredParts(transaction, leader, deadline.remainingWithGrace());
-        transaction.beginListing();
-        try (RowListing listing = new RowListing(record, leader.machine().file(), maxBytes)) {
-            takeLock(LockReason.UNREPEATABLE_WRITE, replayer -> replayer.replayAllWith(listing), deadline);
-            transaction.releaseLock();
-            listing.replaceWrites(parts);
-        } finally {
-            transaction.endListing();
-        }
-        transaction.checkSize();
-        if (!record.needsGuards()) {
-            transaction.locker().suspendGuardsAfter(0);
-        }
+    /** Takes the write lock for a COMMIT that needs no replay. Its connection then lacks the transaction's writes. */
+    void takeLockToAppend(LockReason reason, RequestDeadline deadline)
+            throws SQLException, TransactionLost, TransactionEndedException {
+        takeLock(reason, replayer -> {}, deadline);
     }
 
     private void takeLock(LockReason reason, LeaderTransaction.Replay replay, RequestDeadline deadline)
@@ -124,9 +103,7 @@ record WriterAccess(LeaderTransaction transaction, LeaderServices leader, Freshn
     /** Gives the write lock up if others wait for it, and the transaction can do without. */
     void lendLockIfDue(Duration idle) throws SQLException, TransactionLost, TransactionEndedException {
         if (transaction.state() instanceof Exclusive exclusive
-                && (exclusive.held().lock().isContended()
-                        || leader.writer().hasWaiting()
-                        || transaction.locker().guardsBlockOthers())
+                && (exclusive.held().lock().isContended() || leader.writer().hasWaiting())
                 && ExecutionPolicy.lendsLock(
                         exclusive, transaction.record(), leader.time().nanoTime(), idle, leader.maxIdleHold())) {
             transaction.releaseLock();

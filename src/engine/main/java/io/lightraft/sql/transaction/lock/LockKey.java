@@ -13,12 +13,7 @@ public record LockKey(Kind kind, String table, String index, long id) {
     public enum Kind {
         TABLE,
         ROW,
-        UNIQUE_KEY,
-        /**
-         * The committed rows of a table. A lock on them is a <em>guard</em>: others still write and lock the rows, but
-         * their COMMITs wait. It lets a statement be replayed as it was written.
-         */
-        CONTENT
+        UNIQUE_KEY
     }
 
     public static LockKey ofTable(String table) {
@@ -33,13 +28,9 @@ public record LockKey(Kind kind, String table, String index, long id) {
         return new LockKey(Kind.UNIQUE_KEY, table, index, hash);
     }
 
-    public static LockKey ofContent(String table) {
-        return new LockKey(Kind.CONTENT, table, "", 0);
-    }
-
     /** Whether it stands for a whole table, rather than for one row or key. */
     public boolean isTable() {
-        return kind == Kind.TABLE || kind == Kind.CONTENT;
+        return kind == Kind.TABLE;
     }
 
     /** Returns what all keys have in common that differ from this one only in their ids. */
@@ -72,7 +63,6 @@ public record LockKey(Kind kind, String table, String index, long id) {
             case TABLE -> "table " + table;
             case ROW -> "row " + id + " of table " + table;
             case UNIQUE_KEY -> "a new key in index " + index + " of table " + table;
-            case CONTENT -> "the committed rows of table " + table;
         };
     }
 }

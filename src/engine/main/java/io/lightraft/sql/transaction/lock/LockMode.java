@@ -13,11 +13,9 @@ public enum LockMode {
     REMAINING_ROWS,
     /** Like UPDATE, on a table in which a write has changed, or a query has asked for, rows that nobody can name. */
     UNKNOWN_ROWS,
-    /** Like KEY_SHARE, on a table that such rows refer to. */
-    UNKNOWN_PARENTS,
-    /** What a COMMIT takes on the {@linkplain LockKey.Kind#CONTENT content} of the tables that it changes. */
-    COMMIT,
-    /** On a table or view that a write depends on, but has no other lock in. Only {@link #DEFINE} waits for it. */
+    /** Like SHARE, on a table that such a write reads. */
+    READ_ROWS,
+    /** On a table or view that a transaction depends on. Only {@link #DEFINE} waits for it. */
     USE,
     /** What a change of the schema takes on a table or view. */
     DEFINE;
@@ -27,14 +25,14 @@ public enum LockMode {
         if (held == USE) {
             return this == DEFINE;
         }
-        boolean keepsKeys = held == KEY_SHARE || held == UNKNOWN_PARENTS;
+        boolean onlyReads = held == KEY_SHARE || held == SHARE || held == READ_ROWS;
         return switch (this) {
-            case KEY_SHARE, UNKNOWN_PARENTS -> !keepsKeys && held != SHARE && held != NO_KEY_UPDATE;
-            case SHARE -> !keepsKeys && held != SHARE;
-            case NO_KEY_UPDATE -> !keepsKeys;
+            case KEY_SHARE -> !onlyReads && held != NO_KEY_UPDATE;
+            case SHARE, READ_ROWS -> !onlyReads;
+            case NO_KEY_UPDATE -> held != KEY_SHARE;
             case UPDATE, UNKNOWN_ROWS -> true;
             case DEFINE -> held != SERIALIZABLE; // the write lock orders those two
-            case SERIALIZABLE, COMMIT -> held != this;
+            case SERIALIZABLE -> held != this;
             case REMAINING_ROWS -> false;
             case USE -> held == DEFINE;
         };
@@ -44,6 +42,6 @@ public enum LockMode {
     boolean includes(LockMode other) {
         return this == other
                 || (compareTo(UPDATE) <= 0 && compareTo(other) > 0)
-                || (this == UNKNOWN_ROWS && other == UNKNOWN_PARENTS);
+                || (this == UNKNOWN_ROWS && other == READ_ROWS);
     }
 }

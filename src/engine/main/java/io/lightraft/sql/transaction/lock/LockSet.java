@@ -71,11 +71,6 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         return null;
     }
 
-    public LockSet addAll(LockSet other) {
-        other.forEach(lock -> add(lock.key, lock.mode));
-        return this;
-    }
-
     @Override
     public Iterator<Lock> iterator() {
         Iterator<Group> remaining = order.iterator();
@@ -103,18 +98,19 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         return order.isEmpty();
     }
 
-    public boolean hasTable() {
-        for (Group group : groups) {
-            if (group.space.isTable()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     public boolean includes(LockKey key, LockMode mode) {
         LockMode own = modeOf(key);
         return own != null && own.includes(mode);
+    }
+
+    /** Returns a set with only that lock. For a whole table, that is its first lock there in this mode. */
+    public LockSet firstThatNeeds(LockKey key, LockMode mode) {
+        for (Lock lock : this) {
+            if (lock.mode == mode && (key.isTable() ? lock.key.table().equals(key.table()) : lock.key.equals(key))) {
+                return new LockSet().add(lock.key, mode);
+            }
+        }
+        throw new IllegalArgumentException("it doesn't need " + key);
     }
 
     private @Nullable LockMode modeOf(LockKey key) {
@@ -138,16 +134,7 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         return groups.stream().map(group -> group.space.table()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    public boolean hasLockIn(String table) {
-        for (Group group : groups) {
-            if (group.space.table().equals(table)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Whether two transactions could not hold both sets at once. Neither set may {@linkplain #hasTable have a table}. */
+    /** Whether two transactions could not hold both sets at once. Neither set may have a whole table. */
     public boolean excludes(LockSet other) {
         for (Group group : groups) {
             Group others = other.groupOf(group.space);

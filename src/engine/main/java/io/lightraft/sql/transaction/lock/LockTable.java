@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * is granted at once. A request for a table also waits for earlier waiters, unless that would be a deadlock: a busy
  * table is never free by chance.
  *
- * <p>Guards and the locks on unknown rows cover more than their statements need, and only spare them a failed replay. So
+ * <p>The locks on unknown rows cover more than their statements need, and only spare them a failed replay. So
  * they are <em>soft</em>: where waiting for one would be a deadlock, the waiter passes it. That includes a deadlock which
  * closes in the client, between a transaction and one that is nested in it.
  *
@@ -33,9 +33,7 @@ public final class LockTable<T> {
     /** What a request does if the lock is taken. */
     public enum IfTaken {
         WAIT,
-        REFUSE,
-        /** Like REFUSE, for a transaction that has something to do before it waits. */
-        POSTPONE
+        REFUSE
     }
 
     public sealed interface Answer<T> {}
@@ -46,9 +44,6 @@ public final class LockTable<T> {
     public record Queued<T>(Wait<T> pending) implements Answer<T> {}
 
     public record Refused<T>(Wait<T> avoided) implements Answer<T> {}
-
-    /** The request was not queued. The transaction asks again when it is ready to wait. */
-    public record Postponed<T>(Wait<T> pending) implements Answer<T> {}
 
     /** The request was not queued. It is first in the cycle, where each waits for the next. */
     public record Deadlock<T>(List<Wait<T>> cycle) implements Answer<T> {}
@@ -81,20 +76,13 @@ public final class LockTable<T> {
         }
 
         boolean isSoft() {
-            return mode == LockMode.UNKNOWN_ROWS || mode == LockMode.UNKNOWN_PARENTS || isGuard();
-        }
-
-        boolean isGuard() {
-            return space.key.kind() == LockKey.Kind.CONTENT && mode != LockMode.COMMIT;
+            return mode == LockMode.UNKNOWN_ROWS || mode == LockMode.READ_ROWS;
         }
     }
 
     /** All that one transaction holds in one space and mode. A lock is only a number in it. */
     private final class Holding extends Claim {
         final LongSet ids = new LongSet();
-
-        /** Whether it is soft, and has stopped holding others up. */
-        boolean isSuspended;
 
         Holding(Claim request) {
             super(request.owner, request.space, request.mode, request.scope);
@@ -206,7 +194,6 @@ public final class LockTable<T> {
     private boolean holds(Owner owner, LockKey key, Predicate<LockMode> modes) {
         for (Holding own : owner.holdings) {
             if (own.scope == Scope.WHOLE
-                    && !own.isSuspended
                     && modes.test(own.mode)
                     && own.space.key.hasSpaceOf(key)
                     && own.ids.contains(key.id())) {
@@ -228,8 +215,6 @@ public final class LockTable<T> {
         }
         if (ifTaken == IfTaken.REFUSE) {
             return new Refused<>(describe(request));
-        } else if (ifTaken == IfTaken.POSTPONE) {
-            return new Postponed<>(describe(request));
         }
         space.waiters.add(isHolder ? 0 : space.waiters.size(), request);
         owner.waiting = request;
@@ -316,14 +301,13 @@ public final class LockTable<T> {
 
     private boolean isBlockedBy(Request request, Holding held) {
         return request.waitsFor(held)
-                && !held.isSuspended
                 && held.ids.contains(request.id)
                 && !((request.isSoft() || held.isSoft()) && request.passes(held.owner));
     }
 
     private void grant(Request request) {
         Holding holding = holdingFor(request);
-        holding.isSuspended = false;
+
         request.space.highestId = Math.max(request.space.highestId, request.id);
 
         if (holding.ids.add(request.id)) {
@@ -470,20 +454,6 @@ public final class LockTable<T> {
         }
     }
 
-    /** Lets others pass the guards that a transaction was granted after a mark, until it asks for them again. */
-    public void suspendGuardsAfter(T transaction, int mark) {
-        Owner owner = owners.get(transaction);
-        if (owner == null) {
-            return;
-        }
-        for (Holding holding : List.copyOf(owner.holdings)) {
-            if (holding.isGuard() && !holding.isSuspended && owner.granted.indexOf(holding) >= mark) {
-                holding.isSuspended = true;
-                serve(holding.space, holding.ids::contains);
-            }
-        }
-    }
-
     /** Assumes that an idle transaction waits for the nested ones that wait for it, directly or behind others. */
     public void giveWayToNested(T idle, Predicate<T> isNested) {
         Owner outer = owners.get(idle);
@@ -513,20 +483,12 @@ public final class LockTable<T> {
 
     /** Whether anybody waits for a lock that a transaction holds. */
     public boolean blocksOthers(T transaction) {
-        return blocksOthers(transaction, held -> true);
-    }
 
-    /** Whether anybody waits for one of a transaction's guards. */
-    public boolean guardsBlockOthers(T transaction) {
-        return blocksOthers(transaction, Holding::isGuard);
-    }
-
-    private boolean blocksOthers(T transaction, Predicate<Holding> counts) {
         Owner owner = owners.get(transaction);
         if (owner != null) {
             for (Holding held : owner.holdings) {
                 for (Request request : held.space.waiters) {
-                    if (counts.test(held) && isBlockedBy(request, held)) {
+                    if (isBlockedBy(request, held)) {
                         return true;
                     }
                 }

@@ -34,7 +34,6 @@ public final class RowLocks {
         private final UUID transaction;
         private volatile String statement = "";
         private volatile CompletableFuture<@Nullable Void> woken = new CompletableFuture<>();
-        private volatile String guardCause = "";
         private volatile boolean nested;
         private volatile boolean used;
         private volatile boolean closed;
@@ -108,13 +107,6 @@ public final class RowLocks {
             }
         }
 
-        /** See {@link LockTable#suspendGuardsAfter}. */
-        public void suspendGuardsAfter(int mark) {
-            synchronized (table) {
-                table.suspendGuardsAfter(this, mark);
-            }
-        }
-
         /** Notes that another transaction of its client may be waiting for it. */
         public void markNested() {
             nested = true;
@@ -127,15 +119,6 @@ public final class RowLocks {
                     table.giveWayToNested(this, waiter -> waiter.nested);
                 }
             }
-        }
-
-        /** Says why the transaction last took guards, to follow "because". Empty if it never has. */
-        public String guardCause() {
-            return guardCause;
-        }
-
-        public void setGuardCause(String cause) {
-            guardCause = cause;
         }
 
         /** See {@link LockTable#count}. */
@@ -161,15 +144,6 @@ public final class RowLocks {
             }
             synchronized (table) {
                 return table.blocksOthers(this);
-            }
-        }
-
-        public boolean guardsBlockOthers() {
-            if (!used) {
-                return false;
-            }
-            synchronized (table) {
-                return table.guardsBlockOthers(this);
             }
         }
 

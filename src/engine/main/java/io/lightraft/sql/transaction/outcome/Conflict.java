@@ -21,6 +21,9 @@ public record Conflict(String cause, String statement) {
             new Conflict("one of its earlier writes would give a different result now", "");
     public static final Conflict WHEN_APPLIED = new Conflict("the database changed before it was committed", "");
 
+    public static final Conflict SEQUENCE =
+            new Conflict("a client that doesn't use READ COMMITTED has drawn the same value from a sequence", "");
+
     private static final int MAX_SHOWN_CHARS = 300;
 
     public static Conflict ofAnswer(String sql) {
@@ -35,30 +38,10 @@ public record Conflict(String cause, String statement) {
         return new Conflict("checking this statement for conflicts took too long", sql);
     }
 
-    public static Conflict ofLockedRow(String table) {
-        return new Conflict(
-                "a locked row of " + Token.quoted(table)
-                        + " was changed by a client that doesn't use READ COMMITTED, by a change of the schema, or by"
-                        + " a write whose table lock gave way in a deadlock",
-                "");
-    }
-
-    public static Conflict ofTriggers(String sql) {
-        return new Conflict(
-                "the triggers or cascades of this statement now reach a row that another transaction has locked", sql);
-    }
-
-    public static Conflict ofCopy(String table, String sql) {
-        return new Conflict(
-                "a TEMP table may lack what others have committed to " + Token.quoted(table)
-                        + " since it was copied, and this statement would remove that",
-                sql);
-    }
-
     public static Conflict ofRowid(String table) {
         return new Conflict(
                 "another write has taken a rowid that was reserved in " + Token.quoted(table)
-                        + " (an INSERT outside a transaction doesn't skip reserved rowids, and a trigger may not)",
+                        + " (an INSERT outside a transaction doesn't skip reserved rowids)",
                 "");
     }
 

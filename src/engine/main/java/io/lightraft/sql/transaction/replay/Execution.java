@@ -22,9 +22,4 @@ public record Execution(
     public boolean hasFailed() {
         return result instanceof StatementResult.Failed;
     }
-
-    /** Returns this run with another form of its statement, which does the same. */
-    public Execution recordedAs(RecordedStatement other) {
-        return new Execution(connection, other, before, result, after, steps, limit);
-    }
 }

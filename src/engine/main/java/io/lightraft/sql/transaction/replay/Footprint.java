@@ -2,11 +2,13 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.analysis.WriteAccess;
+import io.lightraft.sql.transaction.capture.ChangedRows;
 import io.lightraft.sql.transaction.lock.LockSet;
-import io.lightraft.sql.transaction.rewrite.WritePlan;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a recorded write uses, which decides whether a later statement needs it replayed. Not thread-safe. */
 public final class Footprint {
+
     enum Kind {
         /** It only changes rows. */
         ROWS,
@@ -23,81 +26,78 @@ public final class Footprint {
         INERT
     }
 
-    final Kind kind;
+    /** @param reads the tables whose earlier writes its replay needs */
+    public record Tables(TableSet reads, TableSet writes) {
 
-    /** The columns that it sets, if it changes nothing else. */
-    final Optional<Set<String>> onlyColumns;
+        public static final Tables ALL = new Tables(TableSet.ALL, TableSet.ALL);
+        static final Tables NONE = new Tables(TableSet.NONE, TableSet.NONE);
 
-    final Set<String> insertsInto;
-
-    /** Tells whether locks conflict with its own. Present if those cover all that it reads and writes. */
-    final Optional<Predicate<LockSet>> conflicts;
-
-    private final Supplier<StatementAnalysis> analysis;
-    private @Nullable StatementAnalysis tables;
-
-    private Footprint(
-            Kind kind,
-            Supplier<StatementAnalysis> analysis,
-            Optional<Set<String>> onlyColumns,
-            Set<String> insertsInto,
-            Optional<Predicate<LockSet>> conflicts) {
-        this.kind = kind;
-        this.analysis = analysis;
-        this.onlyColumns = onlyColumns;
-        this.insertsInto = insertsInto;
-        this.conflicts = conflicts;
+        public static Tables of(StatementAnalysis analysis) {
+            return new Tables(analysis.reads(), analysis.writes());
+        }
     }
 
-    private static Footprint of(Kind kind, Supplier<StatementAnalysis> analysis) {
-        return new Footprint(kind, analysis, Optional.empty(), Set.of(), Optional.empty());
+    /**
+     * What a later write has to know in order to do without these rows. See {@link ChangedRows}.
+     *
+     * @param conflicts tells whether locks conflict with its own
+     */
+    record Keys(Predicate<LockSet> conflicts, Set<String> withRemovals, Map<String, Long> highestRowids) {
+
+        /** Any later write may depend on a statement. */
+        static final Keys UNKNOWN = new Keys(locks -> true, Set.of(), Map.of());
+    }
+
+    public static final Footprint INERT = new Footprint(Kind.INERT, () -> Tables.NONE, Keys.UNKNOWN);
+
+    final Kind kind;
+    final Keys keys;
+    private final Supplier<Tables> analysis;
+    private @Nullable Tables tables;
+
+    private Footprint(Kind kind, Supplier<Tables> analysis, Keys keys) {
+        this.kind = kind;
+        this.analysis = analysis;
+        this.keys = keys;
     }
 
     /** The analysis is made only when somebody asks for it. */
-    public static Footprint ofRows(Supplier<StatementAnalysis> analysis) {
-        return of(Kind.ROWS, analysis);
+    public static Footprint ofRows(Supplier<Tables> analysis) {
+        return new Footprint(Kind.ROWS, analysis, Keys.UNKNOWN);
     }
 
-    /** Describes a write with row locks, which are given if they cover all that it reads and writes. */
-    public static Footprint ofRows(Supplier<StatementAnalysis> analysis, WritePlan plan, Optional<LockSet> covering) {
-        return new Footprint(
-                Kind.ROWS,
-                analysis,
-                plan.effects().onlyColumns(),
-                plan.inserts() ? Set.of(plan.table()) : Set.of(),
-                covering.map(own -> other -> other.excludes(own)));
+    public static Footprint ofBarrier(Supplier<Tables> analysis) {
+        return new Footprint(Kind.BARRIER, analysis, Keys.UNKNOWN);
     }
 
-    public static Footprint ofBarrier(Supplier<StatementAnalysis> analysis) {
-        return of(Kind.BARRIER, analysis);
-    }
-
-    public static Footprint ofInert(Supplier<StatementAnalysis> analysis) {
-        return of(Kind.INERT, analysis);
+    /** Counters are merged by their maximum, so their order doesn't matter. */
+    public static Footprint ofChanges(ChangedRows rows) {
+        TableSet ordered = TableSet.of(rows.tables().stream()
+                .filter(table -> !table.equals(WriteAccess.SEQUENCES))
+                .toList());
+        Tables tables = new Tables(ordered, TableSet.of(rows.tables()));
+        List<LockSet> own = rows.locks();
+        Predicate<LockSet> conflicts = other -> own.stream().anyMatch(other::excludes);
+        return new Footprint(Kind.ROWS, () -> tables, new Keys(conflicts, rows.withRemovals(), rows.highestRowids()));
     }
 
     /** @param conflicts tells whether locks conflict with any that the transaction holds */
     static Footprint ofAll(List<Footprint> parts, Predicate<LockSet> conflicts) {
         TableSet reads = TableSet.NONE;
         TableSet writes = TableSet.NONE;
-        Set<String> insertsInto = new HashSet<>();
+        Set<String> withRemovals = new HashSet<>();
+        Map<String, Long> highestRowids = new HashMap<>();
         for (Footprint part : parts) {
             reads = reads.union(part.reads());
             writes = writes.union(part.writes());
-            insertsInto.addAll(part.insertsInto);
+            withRemovals.addAll(part.keys.withRemovals);
+            part.keys.highestRowids.forEach((table, rowid) -> highestRowids.merge(table, rowid, Math::max));
         }
-        StatementAnalysis all =
-                new StatementAnalysis(reads, writes, parts.get(0).tables().cost());
+        Tables all = new Tables(reads, writes);
         return new Footprint(
                 parts.stream().anyMatch(part -> part.kind == Kind.BARRIER) ? Kind.BARRIER : Kind.ROWS,
                 () -> all,
-                Optional.empty(),
-                insertsInto,
-                parts.stream().allMatch(Footprint::isCoveredByLocks) ? Optional.of(conflicts) : Optional.empty());
-    }
-
-    boolean isCoveredByLocks() {
-        return kind == Kind.INERT || conflicts.isPresent();
+                new Keys(conflicts, withRemovals, highestRowids));
     }
 
     TableSet reads() {
@@ -108,10 +108,12 @@ public final class Footprint {
         return tables().writes();
     }
 
-    private StatementAnalysis tables() {
-        if (tables == null) {
-            tables = analysis.get();
+    private Tables tables() {
+        Tables known = tables;
+        if (known == null) {
+            known = analysis.get();
+            tables = known;
         }
-        return tables;
+        return known;
     }
 }

@@ -1,13 +1,24 @@
 package io.lightraft.sql.transaction.replay;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.stats.StatementStats;
 import io.lightraft.sql.transaction.connection.TransactionConnections;
 import io.lightraft.sql.transaction.lock.RowLocks;
+import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
-/** What the records of a leader's transactions share. */
+/**
+ * What the records of a leader's transactions share.
+ *
+ * @param maxRowBytes how large the rows of one may be
+ * @param hasWriteSets see {@link Rules#hasWriteSets}
+ */
 public record RecordServices(
         RowLocks locks,
         SharedPlans plans,
         TransactionConnections connections,
         TableChanges tables,
-        StatementStats replays) {}
+        StatementStats replays,
+        Path database,
+        long maxRowBytes,
+        BooleanSupplier hasWriteSets) {}

@@ -1,18 +1,31 @@
 package io.lightraft.sql.transaction.replay;
 
+import io.lightraft.common.Pieces;
 import io.lightraft.sql.apply.Counts;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.CommandCodec;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
+import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.SessionValues;
-import io.lightraft.sql.command.Statement;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.table.RunningHash;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The statements that a transaction's COMMIT appends, already encoded, so that a long one needs no extra memory. */
-final class RecordedLog {
+/**
+ * The statements that a transaction's COMMIT appends, already encoded, so that a long one needs no extra memory. Their rows
+ * are in a spool. The rows after those of the last statement are <i>pending</i>, and go to the next one that has rows.
+ */
+final class RecordedLog implements AutoCloseable {
+
     /**
      * The log at some moment.
      *
@@ -22,15 +35,29 @@ final class RecordedLog {
     record End(int statements, long digest, Counts counts) {}
 
     private final List<byte[]> encoded = new ArrayList<>();
+    private final Spool rows;
+
+    /** Where the rows of each statement end. */
+    private long[] rowEnds = new long[4];
+
     private long bytes;
     private End end = new End(0, 0, new Counts(0, 0, 0));
+
+    RecordedLog(Path database) {
+        rows = new Spool(database);
+    }
 
     End end() {
         return end;
     }
 
+    /** Returns the size of the statements, without their rows. */
     long bytes() {
         return bytes;
+    }
+
+    Spool rows() {
+        return rows;
     }
 
     /** Sets the counts that the first statement begins with. */
@@ -38,45 +65,77 @@ final class RecordedLog {
         end = new End(0, 0, counts);
     }
 
-    /** Adds a statement that has run with the counts of the {@link #end}, and returns its size. */
-    int add(Execution write) {
-        byte[] statement = CommandCodec.encode(write.recorded());
+    private long rowsBefore(int position) {
+        return position == 0 ? 0 : rowEnds[position - 1];
+    }
+
+    RowChanges pending(List<String> tables, StatementResult answer) {
+        long start = rowsBefore(encoded.size());
+        long length = rows.size() - start;
+        return new RowChanges(tables, answer, length, () -> rows.read(start, length));
+    }
+
+    boolean hasPending() {
+        return rows.size() > rowsBefore(encoded.size());
+    }
+
+    void dropPendingAfter(long size) {
+        rows.truncate(Math.max(size, rowsBefore(encoded.size())));
+    }
+
+    /** Adds a statement that leaves this result and these counts after those of the {@link #end}, and returns its size. */
+    int add(RecordedStatement recorded, StatementResult result, Counts after) {
+        byte[] statement = CommandCodec.encode(recorded);
+        int position = encoded.size();
+        if (position == rowEnds.length) {
+            rowEnds = Arrays.copyOf(rowEnds, position + position / 2);
+        }
+        rowEnds[position] =
+                rowsBefore(position) + recorded.rows().map(RowChanges::length).orElse(0L);
         encoded.add(statement);
         bytes += statement.length;
-        end = new End(
-                encoded.size(), RunningHash.fold(end.digest, end.statements, List.of(write.result())), write.after());
+        end = new End(encoded.size(), RunningHash.fold(end.digest, position, List.of(result)), after);
         return statement.length;
     }
 
     RecordedStatement get(int position) {
-        return CommandCodec.decodeRecorded(encoded.get(position));
+        return CommandCodec.decodeRecorded(encoded.get(position), length -> rows.read(rowsBefore(position), length));
     }
 
-    Command.Write asWrite() {
-        List<Statement> statements = encoded.stream()
-                .map(statement -> CommandCodec.decodeRecorded(statement).statement())
-                .toList();
-        return new Command.Write(statements, Command.Mode.ATOMIC);
+    Stream<RecordedStatement> statements() {
+        return IntStream.range(0, encoded.size()).mapToObj(this::get);
     }
 
-    /** Replaces a statement by one that has the same result. */
+    /** Replaces a statement without rows by one that has the same result. */
     void replace(int position, RecordedStatement recorded) {
         byte[] statement = CommandCodec.encode(recorded);
         bytes += statement.length - encoded.set(position, statement).length;
     }
 
+    /** Also drops the pending rows. */
     void truncate(End earlier) {
         while (encoded.size() > earlier.statements) {
             bytes -= encoded.remove(encoded.size() - 1).length;
         }
+        rows.truncate(rowsBefore(encoded.size()));
         end = earlier;
     }
 
-    List<byte[]> command(SessionValues session, IdempotencyKey key, long base) {
-        List<byte[]> command = new ArrayList<>(encoded.size() + 1);
-        command.add(CommandCodec.encodeHead(
-                new Command.Transaction(session, key, base, end.digest, encoded.size(), List.of()), encoded));
-        command.addAll(encoded);
-        return command;
+    /** Returns the encoded command. It reads the rows only when it gets to them. */
+    InputStream command(SessionValues session, IdempotencyKey key, long base) {
+        byte[] head = CommandCodec.encodeHead(
+                new Command.Transaction(session, key, base, end.digest, encoded.size(), List.of()), encoded);
+        return Pieces.joinStreams(1 + 2 * encoded.size(), piece -> {
+            int position = (piece - 1) / 2;
+            if (piece == 0 || piece % 2 == 1) {
+                return new ByteArrayInputStream(piece == 0 ? head : encoded.get(position));
+            }
+            return rows.read(rowsBefore(position), rowEnds[position] - rowsBefore(position));
+        });
+    }
+
+    @Override
+    public void close() {
+        rows.close();
     }
 }

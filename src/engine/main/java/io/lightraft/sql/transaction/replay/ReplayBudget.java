@@ -62,9 +62,10 @@ public final class ReplayBudget {
         chargeMemory(STATEMENT_BYTES + valueBytes(run.recorded().statement()));
     }
 
-    /** Raises the limit of replays, for a statement that was replaced by one that takes this much. */
-    void chargeSlowerForm(long steps) {
-        slowness += steps;
+    /** Charges rows that a replay has to put back. */
+    void chargeRows(long steps) {
+        work += steps;
+        recorded += steps;
     }
 
     public void chargeMemory(long bytes) {

@@ -3,44 +3,27 @@ package io.lightraft.sql.transaction.replay;
 /**
  * What limits the replays of a transaction.
  *
- * @param definitions what its DDL has done, which no other transaction's connection may see
- * @param hasTemporaryObjects whether it has row locks, and has created a TEMP object, which no other may see either
- * @param checksAllReads whether it has row locks, and has run a statement that they don't keep the same in a replay, such
- *     as one that makes a TEMP trigger. All its later answers are then compared
+ * @param logsStatements whether it has row locks, and has run a write that can't be logged as rows. All later ones are then
+ *     logged as statements too. It may have TEMP objects, which no other transaction's connection may see
+ * @param changedDefinitions whether it is a migration, whose replay relies on the locks of {@code SchemaLocks}
  */
-record Replays(boolean arePossible, Definitions definitions, boolean hasTemporaryObjects, boolean checksAllReads) {
-    static final Replays ANYWHERE = new Replays(true, Definitions.NONE, false, false);
-    static final Replays NOWHERE = new Replays(false, Definitions.NONE, false, false);
+record Replays(boolean arePossible, boolean logsStatements, boolean changedDefinitions) {
 
-    enum Definitions {
-        NONE,
-        /** It has only changed TEMP objects, or had nothing to do. */
-        SAME_SCHEMA,
-        OTHER_SCHEMA
+    static final Replays ANYWHERE = new Replays(true, false, false);
+
+    Replays nowhere() {
+        return new Replays(false, logsStatements, false);
     }
 
-    Replays afterDefinition(boolean changedSchema) {
-        Definitions now = changedSchema || definitions == Definitions.OTHER_SCHEMA
-                ? Definitions.OTHER_SCHEMA
-                : Definitions.SAME_SCHEMA;
-        return arePossible ? new Replays(true, now, hasTemporaryObjects, checksAllReads) : this;
+    Replays afterDefinition() {
+        return new Replays(arePossible, logsStatements, arePossible);
     }
 
-    Replays withTemporaryObjects() {
-        return arePossible ? new Replays(true, definitions, true, checksAllReads) : this;
-    }
-
-    Replays checkingAllReads() {
-        return arePossible ? new Replays(true, definitions, hasTemporaryObjects, true) : this;
-    }
-
-    /** Whether it is a migration, whose replay relies on locks of whole tables. A job that drops its TEMP table is not. */
-    boolean changedDefinitions() {
-        return definitions == Definitions.OTHER_SCHEMA
-                || (definitions == Definitions.SAME_SCHEMA && !hasTemporaryObjects && !checksAllReads);
+    Replays withStatements() {
+        return new Replays(arePossible, true, changedDefinitions);
     }
 
     boolean needWriteLock() {
-        return definitions != Definitions.NONE || hasTemporaryObjects || checksAllReads;
+        return arePossible && (logsStatements || changedDefinitions);
     }
 }

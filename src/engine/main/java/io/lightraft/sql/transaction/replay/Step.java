@@ -2,8 +2,6 @@ package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.command.RecordedStatement;
 import io.lightraft.sql.text.SqlText;
-import io.lightraft.sql.transaction.rewrite.WritePlan;
-import java.util.Optional;
 
 /** One or more consecutive statements of a transaction's log, with what a replay needs in order to check them. */
 sealed interface Step {
@@ -20,7 +18,7 @@ sealed interface Step {
      *
      * @param text as the client sent it
      * @param fails whether it has failed, and may have kept some of its rows
-     * @param passesOn its plan, if its triggers, cascades or REPLACE lock their rows again in each replay
+     *
      */
     record Single(
             RecordedLog.End start,
@@ -29,11 +27,10 @@ sealed interface Step {
             RecordedStatement recorded,
             SqlText text,
             ExpectedResult expected,
-            boolean fails,
-            Optional<WritePlan> passesOn)
+            boolean fails)
             implements Step {
         Single with(RecordedStatement other) {
-            return new Single(start, footprint, work, other, text, expected, fails, passesOn);
+            return new Single(start, footprint, work, other, text, expected, fails);
         }
     }
 

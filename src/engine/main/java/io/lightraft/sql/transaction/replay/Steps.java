@@ -1,13 +1,13 @@
 package io.lightraft.sql.transaction.replay;
 
 import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.analysis.WriteAccess;
 import io.lightraft.sql.text.SqlText;
 import io.lightraft.sql.transaction.lock.LockSet;
-import io.lightraft.sql.transaction.rewrite.ColumnUse;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,15 +61,6 @@ public final class Steps {
         return position;
     }
 
-    /** Returns the position of the step that has a statement of the log. */
-    int positionOf(int statement) {
-        int position = steps.size() - 1;
-        while (get(position).start().statements() > statement) {
-            position--;
-        }
-        return position;
-    }
-
     /** Returns the statements that are not merged, as their client sent them, by their positions in the log. */
     public Map<Integer, SqlText> texts() {
         Map<Integer, SqlText> texts = new HashMap<>();
@@ -96,15 +87,6 @@ public final class Steps {
         return work;
     }
 
-    boolean areCoveredByLocks() {
-        for (Step step : steps) {
-            if (!step.footprint().isCoveredByLocks()) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Whether any may affect later statements other than by its rows, as a setting does. */
     public boolean hasBarrier() {
         return steps.stream().anyMatch(step -> step.footprint().kind == Footprint.Kind.BARRIER);
@@ -117,41 +99,7 @@ public final class Steps {
 
     /** Returns the positions of the steps without which these tables may have other rows. */
     public BitSet neededFor(TableSet reads) {
-        return withDependencies(new BitSet(), reads);
-    }
-
-    /** Returns the positions of the steps without which a query of these tables and columns may have another result. */
-    public BitSet neededFor(TableSet reads, ColumnUse columns) {
-        if (reads.isAll()) {
-            return neededFor(reads);
-        }
         BitSet chosen = new BitSet();
-        for (int i = 0; i < steps.size(); i++) {
-            Footprint write = get(i).footprint();
-            chosen.set(
-                    i,
-                    write.kind == Footprint.Kind.ROWS
-                            && write.writes().intersects(reads)
-                            && write.onlyColumns.map(columns::isAffectedBy).orElse(true));
-        }
-        return withDependencies(chosen, TableSet.NONE);
-    }
-
-    /**
-     * Returns those of the needed steps that a statement is unlikely to {@link #commute} with.
-     *
-     * @param parents the tables that its foreign keys refer to
-     */
-    public BitSet indispensable(BitSet needed, Set<String> parents) {
-        BitSet chosen = new BitSet();
-        for (int i = needed.nextSetBit(0); i >= 0; i = needed.nextSetBit(i + 1)) {
-            Footprint write = get(i).footprint();
-            chosen.set(i, write.conflicts.isEmpty() || !Collections.disjoint(parents, write.insertsInto));
-        }
-        return chosen.isEmpty() ? chosen : withDependencies(chosen, TableSet.NONE);
-    }
-
-    private BitSet withDependencies(BitSet chosen, TableSet reads) {
         TableSet needed = reads;
         TableSet lastAdded = reads; // a transaction mostly repeats a few statements
         for (int i = steps.size() - 1; i >= 0; i--) {
@@ -159,8 +107,7 @@ public final class Steps {
             if (write.kind == Footprint.Kind.BARRIER) {
                 chosen.set(i);
                 needed = TableSet.ALL;
-            } else if (write.kind == Footprint.Kind.ROWS
-                    && (chosen.get(i) || write.writes().intersects(needed))) {
+            } else if (write.kind == Footprint.Kind.ROWS && write.writes().intersects(needed)) {
                 chosen.set(i);
                 if (write.reads() != lastAdded) {
                     lastAdded = write.reads();
@@ -171,11 +118,35 @@ public final class Steps {
         return chosen;
     }
 
+    /** Returns the positions of the steps that a write needs even if it {@link #commute}s with them. */
+    public BitSet indispensableFor(WriteAccess access) {
+        if (access.used().isAll()) {
+            return neededFor(TableSet.ALL);
+        }
+        Set<String> tables = new HashSet<>(access.searched().names());
+        for (Step step : steps) { // SQLite would meet a key that is gone, or continue after it
+            for (String table : step.footprint().keys.withRemovals()) {
+                if (access.used().mayContain(table) && !access.keyed().equals(Optional.of(table))) {
+                    tables.add(table);
+                }
+            }
+        }
+        return neededFor(TableSet.of(tables));
+    }
+
+    /** Returns the highest rowid that some steps have used in a table, which is spelled as in the schema, or else a floor. */
+    long highestRowid(BitSet positions, String table, long floor) {
+        long highest = floor;
+        for (int i = positions.nextSetBit(0); i >= 0; i = positions.nextSetBit(i + 1)) {
+            highest = Math.max(highest, get(i).footprint().keys.highestRowids().getOrDefault(table, floor));
+        }
+        return highest;
+    }
+
     /** Whether a statement that ran without these steps, and used only the rows of these locks, does the same after them. */
     public boolean commute(BitSet leftOut, LockSet locks) {
         for (int i = leftOut.nextSetBit(0); i >= 0; i = leftOut.nextSetBit(i + 1)) {
-            Optional<Predicate<LockSet>> conflicts = get(i).footprint().conflicts;
-            if (conflicts.isEmpty() || conflicts.get().test(locks)) {
+            if (get(i).footprint().keys.conflicts().test(locks)) {
                 return false;
             }
         }

@@ -4,69 +4,68 @@ import io.lightraft.sql.analysis.StatementAnalysis;
 import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
 import io.lightraft.sql.apply.Counts;
+import io.lightraft.sql.apply.Replay;
 import io.lightraft.sql.command.Command;
 import io.lightraft.sql.command.IdempotencyKey;
 import io.lightraft.sql.command.RecordedStatement;
-import io.lightraft.sql.command.RecordedStatement.PinnedRowids;
+import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.SessionValues;
 import io.lightraft.sql.command.Settings;
 import io.lightraft.sql.command.Settings.Setting;
 import io.lightraft.sql.command.Statement;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.memory.HeapCost;
+import io.lightraft.sql.rows.Spool;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Isolation;
 import io.lightraft.sql.text.SqlText;
+import io.lightraft.sql.text.SqlTexts;
+import io.lightraft.sql.transaction.capture.Capture;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.connection.WorkLimit;
-import io.lightraft.sql.transaction.lock.LockKey;
-import io.lightraft.sql.transaction.lock.LockMode;
-import io.lightraft.sql.transaction.lock.LockSet;
-import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
-import io.lightraft.sql.transaction.rewrite.WritePlan;
+import io.lightraft.sql.transaction.rewrite.WriteText;
 import io.lightraft.sql.transaction.rowid.TransactionRowids;
-import io.lightraft.sql.transaction.rows.CommittedRows;
-import io.lightraft.sql.transaction.rows.RowHashes;
-import io.lightraft.sql.transaction.rows.RowSource;
-import io.lightraft.sql.transaction.rows.TouchedRows;
-import io.lightraft.sql.transaction.rows.WriteLocks;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the leader keeps of a transaction: the statements for the log, and what it takes to replay them on a later state.
  * The isolation level only decides {@link #recordsReads} and {@link #locksRows}. Used by one thread at a time.
  */
-public final class TransactionRecord {
-    /** A row's key takes the heap of about two locks, and one transaction may use an eighth of what locks may. */
-    private static final int LOCKS_PER_KEY = 16;
+public final class TransactionRecord implements AutoCloseable {
+
+    /** Stands in the log for the queries whose locked rows no write has followed. */
+    static final Statement LOCKED_ROWS = Statement.of("SELECT 'rows that were locked with FOR UPDATE'");
+
+    /** A longer entry would hold up the others of its group. */
+    private static final int MAX_BYTES_IN_GROUP = Command.PART_BYTES / 4;
 
     /** A statement looks at each step, and a step takes much more memory than its entry in the log. */
     private static final int MAX_UNMERGED_STEPS = 256;
 
     private static final int STEP_BYTES = 500;
-    private static final int LOCK_BYTES = 16;
-    private static final int KEY_BYTES = 100;
-    private static final int UNSTABLE_WRITE_BYTES = 300;
 
     /**
      * A query that a replay must answer in the same way.
      *
      * @param position how many statements the log had when it ran
      * @param inputs the tables on which its result depends; all, unless it ran without the transaction's writes
-     * @param checksWrites whether it only has to show that the {@link UnstableWrites} have left the same rows
      */
     record Read(
             int position,
@@ -74,29 +73,17 @@ public final class TransactionRecord {
             SqlText text,
             Counts counts,
             ExpectedResult expected,
-            TableSet inputs,
-            boolean checksWrites) {}
+            TableSet inputs) {}
 
     /** All that ROLLBACK TO goes back to. */
-    private record Savepoint(
-            String name,
-            RecordedLog.End end,
-            int steps,
-            int hashes,
-            int locks,
-            int settings,
-            Replays replays,
-            UnstableWrites.Tables unstable,
-            UsedDefinitions definitions,
-            TemporaryCopies copies) {}
+    private record Savepoint(String name, RecordedLog.End end, int steps, int locks, int settings, Replays replays) {}
 
     private final Isolation isolation;
     private final TransactionRowids rowids;
     private final RowLocks.Locker locker;
     private final RecordServices services;
-    private final RecordedLog log = new RecordedLog();
+    private final RecordedLog log;
     private final ReplayBudget budget = new ReplayBudget();
-    private final RowHashes hashes = new RowHashes();
 
     /** Those from while it could be replayed, like the reads. */
     private final Steps steps = new Steps();
@@ -105,20 +92,20 @@ public final class TransactionRecord {
     private final Set<String> texts = new HashSet<>();
     private final List<Savepoint> savepoints = new ArrayList<>();
     private final List<Statement> settings = new ArrayList<>();
-    private final Set<String> writtenTables = new TreeSet<>();
-    private final Set<String> withUntrackedRows = new TreeSet<>();
 
-    private final UnstableWrites unstable = new UnstableWrites();
-    private final TriggerReach reach = new TriggerReach();
+    /** Those that its statements have locked as a whole. ROLLBACK TO may have released some. */
+    private final Set<String> lockedTables = new HashSet<>();
+
+    /** The tables in which FOR UPDATE has locked rows. */
+    private final Set<String> withLockedRows = new HashSet<>();
 
     private SessionValues session;
-    private Counts sessionCounts = log.end().counts();
+    private Counts sessionCounts = new Counts(0, 0, 0);
     private Replays replays = Replays.ANYWHERE;
     private boolean followsClock;
     private boolean isOneStatement;
     private boolean hasWaitedForTable;
     private long replayNanos;
-    private long bytesInParts;
     private @Nullable RollbackRecovery recovery;
 
     /** The generation of the schema in which it got its answers. */
@@ -127,14 +114,8 @@ public final class TransactionRecord {
     /** The {@code last_sql_index} of the committed state on which all answers were last seen together, if that is known. */
     private OptionalLong validAt = OptionalLong.empty();
 
-    private UsedDefinitions definitions = UsedDefinitions.NONE;
-    private TemporaryCopies copies = TemporaryCopies.NONE;
-
-    /** The number of its hashes before it changed the schema. */
-    private int hashesOfCommittedSchema;
-
     /** Null until it is needed, and after each DDL. */
-    private @Nullable OwnSchema ownSchema;
+    private StatementPlanner.@Nullable Cache ownSchema;
 
     public TransactionRecord(
             Isolation isolation,
@@ -147,6 +128,7 @@ public final class TransactionRecord {
         this.rowids = rowids;
         this.locker = locker;
         this.services = services;
+        log = new RecordedLog(services.database());
         if (session.rowid() != null) {
             startWith(session.rowid(), session.changes());
         }
@@ -197,10 +179,6 @@ public final class TransactionRecord {
 
     public RecordServices services() {
         return services;
-    }
-
-    public RowHashes hashes() {
-        return hashes;
     }
 
     /** Charges a statement with the time of one of its replays. */
@@ -295,68 +273,133 @@ public final class TransactionRecord {
 
     /** Adds a query that replays must answer in the same way; see {@link Read}. */
     public void addRead(Execution query, SqlText text, TableSet inputs) {
-        addRead(query, text, inputs, /* checksWrites= */ false);
-    }
-
-    /** Like {@link #addRead}, for as long as the {@link UnstableWrites} need guards. */
-    public void addCheckOfWrites(Execution query, SqlText text) {
-        addRead(query, text, TableSet.ALL, /* checksWrites= */ true);
-    }
-
-    private void addRead(Execution query, SqlText text, TableSet inputs, boolean checksWrites) {
         if (canWait()) {
+            addLockedRows();
             charge(query, text);
-            if (checksAllReads()) {
-                budget.chargeMemory(text.sql().length());
-            }
             reads.add(new Read(
                     log.end().statements(),
                     query.recorded(),
                     text,
                     query.before(),
                     ExpectedResult.of(query.result()),
-                    inputs,
-                    checksWrites));
+                    inputs));
         }
     }
 
-    /** Adds a statement for the log. Only a write with row locks has a plan. */
-    public void addWrite(Execution write, SqlText text, Footprint footprint, Optional<WritePlan> plan)
-            throws SQLException {
+    /** Adds a statement that every node runs again. */
+    public void addWrite(Execution write, SqlText text, Footprint footprint) {
+        addLockedRows();
         RecordedLog.End start = log.end();
-        int bytes = log.add(write);
-        if (plan.isPresent() && !plan.get().isTemporary()) {
-            writtenTables.addAll(plan.get().effects().written());
+        int bytes = log.add(write.recorded(), write.result(), write.after());
+        if (canWait()) {
+            charge(write, text);
+            budget.chargeMemory(bytes);
+            steps.add(new Step.Single(
+                    start,
+                    footprint,
+                    write.steps(),
+                    write.recorded(),
+                    text,
+                    ExpectedResult.of(write.result()),
+                    write.hasFailed()));
         }
-        if (hasChangedDefinitions()
-                && plan.filter(planned -> planned.effects().passesOn()).isPresent()) {
-            makeUnreplayable(); // it may write tables that it has not locked
-        }
-        if (!canWait()) {
-            return;
-        }
-        charge(write, text);
-        budget.chargeMemory(bytes);
-        steps.add(new Step.Single(
-                start,
-                footprint,
-                write.steps(),
-                write.recorded(),
-                text,
-                ExpectedResult.of(write.result()),
-                write.hasFailed(),
-                plan.filter(this::locksAgain)));
     }
 
-    /** Whether a replay of a write may find rows that are not locked yet. */
-    private boolean locksAgain(WritePlan plan) {
-        boolean searchesAgain = plan.effects().passesOn() || plan.effects().mayReplaceRowsOf(plan.table());
-        return !hasChangedDefinitions() && !plan.isTemporary() && (searchesAgain || checksAllReads());
+    /** Returns the spool to which the changes of the next statement go, and the rows that FOR UPDATE has locked. */
+    public Spool rowBytes() {
+        return log.rows();
     }
 
-    /** Notes the tables and views whose definitions a write with row locks depends on. */
-    public void dependOn(Set<String> tables, TransactionConnection connection) throws SQLException {
-        definitions = definitions.with(tables, planner(connection), connection.settings(session));
+    /** Cuts the {@link #rowBytes} off, but keeps those that a statement has taken meanwhile. */
+    public void dropPendingRowsAfter(long size) {
+        log.dropPendingAfter(size);
+    }
+
+    /** Returns all that was appended to the {@link #rowBytes} since the last statement. */
+    public RowChanges pendingChanges(Collection<String> tables, StatementResult answer) {
+        return log.pending(List.copyOf(tables), answer);
+    }
+
+    /** Returns the changes of the statements that have written a table. */
+    public Stream<RowChanges> changesIn(String table) {
+        return log.statements()
+                .flatMap(recorded -> recorded.rows().stream())
+                .filter(changes -> changes.tables().contains(table));
+    }
+
+    /**
+     * Adds a statement of which every node applies the {@link #pendingChanges}.
+     *
+     * @param rows about how many it has changed
+     */
+    public void addChanges(RecordedStatement recorded, SqlText text, Footprint footprint, long rows) {
+        StatementResult answer = recorded.rows().orElseThrow().answer();
+        RecordedLog.End start = log.end();
+        log.add(recorded, answer, start.counts().after(answer));
+        if (canWait()) {
+            long work = rows * TransactionConnection.STEPS_PER_ROW;
+            budget.chargeRows(work);
+            steps.add(new Step.Single(
+                    start, footprint, work, recorded, text, ExpectedResult.of(answer), /* fails= */ false));
+        }
+    }
+
+    /** Gives the rows that FOR UPDATE has locked since the last write a place in the log. */
+    public void addLockedRows() {
+        if (log.hasPending()) {
+            Counts counts = logCounts();
+            RowChanges locked =
+                    pendingChanges(List.of(), new StatementResult.Changed(counts.rowsAffected(), counts.rowid()));
+            addChanges(
+                    new RecordedStatement(LOCKED_ROWS, new RecordedStatement.Moment(0, 0), locked),
+                    SqlTexts.one(LOCKED_ROWS.sql()),
+                    Footprint.INERT,
+                    /* rows= */ 1);
+        }
+    }
+
+    /**
+     * Runs a write with the connection's hooks, and appends its changes to the {@link #rowBytes}.
+     *
+     * @param leftOut the steps in its tables that the connection doesn't have
+     * @param takenRowids by tables in lower case, rowids that generated ones must pass although they are not reserved
+     * @param drawsAtOnce whether the caller can commit a {@link ChangedRows.Draw}
+     */
+    public Capture.Outcome capture(
+            TransactionConnection connection,
+            WriteText text,
+            RecordedStatement write,
+            TableSet tables,
+            BitSet leftOut,
+            Map<String, Long> takenRowids,
+            boolean drawsAtOnce)
+            throws SQLException, TransactionLost {
+        Capture.Context context = new Capture.Context(
+                table -> hasSetting(Setting.IGNORE_CHECK_CONSTRAINTS) // no CHECK would remove a ghost
+                        ? Long.MIN_VALUE
+                        : steps.highestRowid(
+                                leftOut,
+                                table,
+                                rowids.highestOfOthers(
+                                        table, takenRowids.getOrDefault(AsciiCase.lower(table), Long.MIN_VALUE))),
+                sequence -> drawsAtOnce
+                        && !withLockedRows.contains(sequence)
+                        && !steps.mayHaveWritten(TableSet.of(sequence)),
+                settings().has(Setting.FOREIGN_KEYS),
+                Math.min(locker.room(), locker.limitPerWrite()),
+                services.maxRowBytes() - log.rows().size());
+        connection.continueFrom(sessionCounts);
+        return connection.capture(text, write, tables, context, log.rows());
+    }
+
+    /** Whether a setting is on, after the transaction's own pragmas. */
+    private boolean hasSetting(Setting setting) {
+        boolean isOn = settings().has(setting);
+        for (Statement pragma : settings) {
+            SqlText text = SqlTexts.one(pragma.sql());
+            isOn = text.setting() == setting ? text.on() : isOn;
+        }
+        return isOn;
     }
 
     private void charge(Execution run, SqlText text) {
@@ -376,7 +419,7 @@ public final class TransactionRecord {
     /** Merges the steps since the last savepoint or DDL if they are many. Returns whether it has, which changes their positions. */
     public boolean mergeSteps() {
         int saved = savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).steps;
-        int from = usesTemporaryObjects() ? steps.afterDefinitions(saved) : saved;
+        int from = logsStatements() ? steps.afterDefinitions(saved) : saved;
         if (recordsReads() || !isReplayable() || steps.size() - from <= MAX_UNMERGED_STEPS) {
             return false;
         }
@@ -455,17 +498,12 @@ public final class TransactionRecord {
 
     /** If it is not, its transaction moves to another state of the database only when it has to wait, or not at all. */
     public boolean isReplayable() {
-        return canWait() && !hasChangedDefinitions() && !checksAllReads();
+        return canWait() && !hasChangedDefinitions();
     }
 
     /** Whether its transaction can give up the write lock while it waits, even if it then has to take it again. */
     public boolean canWait() {
         return replays.arePossible();
-    }
-
-    /** Whether its transaction can give up the write lock between two statements, as it is no migration. */
-    public boolean canGiveUpWriteLock() {
-        return canWait() && !hasChangedDefinitions();
     }
 
     /** Whether it can be replayed, but only by a holder of the write lock; see {@link Replays}. */
@@ -478,51 +516,31 @@ public final class TransactionRecord {
         return replays.changedDefinitions();
     }
 
-    /** Whether a replay has to repeat each query from now on, although it has row locks. */
-    public boolean checksAllReads() {
-        return replays.checksAllReads();
+    /** Notes that the statement that is added next is DDL. */
+    public void changeDefinitions() {
+        replays = replays.afterDefinition();
     }
 
-    /**
-     * Notes that the statement that is added next is DDL.
-     *
-     * @param changedSchema false if it has left the schema of the database itself as it was
-     */
-    public void changeDefinitions(boolean changedSchema) {
-        if (canGiveUpWriteLock()) {
-            hashesOfCommittedSchema = hashes.size();
-        }
-        replays = replays.afterDefinition(changedSchema);
+    /** See {@link Replays#logsStatements}. */
+    public boolean logsStatements() {
+        return replays.logsStatements();
     }
 
-    /** Notes that a transaction with row locks is about to create a TEMP object. */
-    public void addTemporaryObject() {
-        replays = replays.withTemporaryObjects();
+    /** Notes that the write that is added next can't be logged as rows. */
+    public void logStatements() {
+        replays = replays.withStatements();
     }
 
-    /** See {@link #addTemporaryObject}. */
-    public boolean usesTemporaryObjects() {
-        return replays.hasTemporaryObjects();
+    public void addLockedTables(Set<String> tables) {
+        lockedTables.addAll(tables);
     }
 
-    public TemporaryCopies copies() {
-        return copies;
+    public void noteLockedRowsIn(String table) {
+        withLockedRows.add(table);
     }
 
-    public void setCopies(TemporaryCopies now) {
-        copies = now;
-    }
-
-    /** Notes that locks don't keep the present statement the same in a replay. */
-    public void checkAllReads() {
-        replays = replays.checkingAllReads();
-    }
-
-    /** Called before it gives up the write lock. A replay compares hashes before it repeats any DDL. */
-    public void forgetRowsOfOwnSchema() {
-        if (hasChangedDefinitions()) {
-            hashes.truncate(hashesOfCommittedSchema);
-        }
+    public boolean hasLocked(Set<String> tables) {
+        return lockedTables.containsAll(tables);
     }
 
     /** Returns the texts of its statements, if it {@link #recordsReads} and {@link #canWait}. */
@@ -532,7 +550,7 @@ public final class TransactionRecord {
 
     /** The transaction must have a connection of its own, and keep it. */
     public void makeUnreplayable() {
-        replays = Replays.NOWHERE;
+        replays = replays.nowhere();
         if (recordsReads()) { // otherwise ROLLBACK TO may make it replayable again
             budget.spendAll();
             steps.truncate(0);
@@ -548,23 +566,10 @@ public final class TransactionRecord {
 
     /** Like {@link #makeUnreplayable}, but frees all that a replay needs. Not even ROLLBACK TO undoes that. */
     public void forgetReplays() {
-        replays = Replays.NOWHERE;
+        replays = replays.withStatements().nowhere();
         steps.truncate(0);
         reads.clear();
-        hashes.truncate(0);
-        unstable.clear();
-        reach.rollBack(0);
-        savepoints.replaceAll(saved -> new Savepoint(
-                saved.name,
-                saved.end,
-                0,
-                0,
-                saved.locks,
-                saved.settings,
-                replays,
-                unstable.tables(),
-                saved.definitions,
-                saved.copies));
+        savepoints.replaceAll(saved -> new Savepoint(saved.name, saved.end, 0, saved.locks, saved.settings, replays));
     }
 
     /** Stops keeping what a replay needs if that has become too much, unless its row locks rely on replays. */
@@ -589,22 +594,15 @@ public final class TransactionRecord {
         }
         StatementPlanner schema = planner(connection);
         return reads.stream()
-                .flatMap(read -> schema.objectsNamedIn(read.text.sql()).stream())
+                .flatMap(read -> schema.catalog().objectsNamedIn(read.text.sql()).stream())
                 .noneMatch(object -> object.type() == SchemaObject.Type.VIEW);
     }
 
     /** Call it once all its answers were seen there. Its queries may read other tables now. */
     void moveToNewSchema(TransactionConnection connection) {
         generation = connection.generation();
-        reads.replaceAll(read -> new Read(
-                read.position, read.recorded, read.text, read.counts, read.expected, TableSet.ALL, read.checksWrites));
-    }
-
-    /** Whether its writes mean the same in the connection's schema. */
-    boolean fitsSchema(TransactionConnection connection) throws SQLException {
-        return fitsGeneration(connection)
-                && (definitions.isEmpty()
-                        || definitions.areUnchangedIn(planner(connection), connection.settings(session)));
+        reads.replaceAll(
+                read -> new Read(read.position, read.recorded, read.text, read.counts, read.expected, TableSet.ALL));
     }
 
     void markValidAt(OptionalLong lastSqlIndex) {
@@ -620,195 +618,26 @@ public final class TransactionRecord {
         return validAt.isPresent() && !tables.isAll() && !services.tables().changedSince(validAt.getAsLong(), tables);
     }
 
-    /** Returns the position in the log of the write that is added next. */
-    public int nextPosition() {
-        return log.end().statements();
-    }
-
-    public UnstableWrites unstable() {
-        return unstable;
-    }
-
-    TriggerReach reach() {
-        return reach;
-    }
-
-    /** Whether a replay may fail if others commit changes to the tables that it guards. */
-    public boolean needsGuards() {
-        return unstable.needGuards() || !reads.isEmpty();
-    }
-
-    /** Whether a {@link RowListing} might let it do without guards. */
-    public boolean hasRowsToList() {
-        return unstable.hasUntried() && canWait();
-    }
-
-    /** Returns how to ask for locks. A wait may last, or end in a deadlock, so it first lists the rows that it can. */
-    public LockTable.IfTaken ifTaken(LockTable.IfTaken wanted) {
-        return wanted == LockTable.IfTaken.WAIT && hasRowsToList() ? LockTable.IfTaken.POSTPONE : wanted;
-    }
-
-    /** Replaces the guarded write at a position of the log by one that has the same result on any later state. */
-    void replaceGuarded(int position, RecordedStatement listed) {
-        replaceInLog(position, listed);
-        if (unstable.at(position).orElseThrow().plan().searchesView()) {
-            unstable.keepGuarded(position); // nothing locks the view's rows, so a replay may find others
-        } else {
-            unstable.removeGuarded(position);
-        }
-    }
-
-    /** Called after a {@link RowListing}. */
-    void settle() {
-        unstable.settleTables();
-        if (!unstable.needGuards()) {
-            reads.removeIf(Read::checksWrites);
-        }
-    }
-
-    void replaceInLog(int position, RecordedStatement other) {
-        int step = steps.positionOf(position);
-        if (steps.get(step) instanceof Step.Single write) {
-            replace(step, write, other);
-        } else {
-            log.replace(position, other);
-        }
-    }
-
-    /** Whether its plans know all triggers, and nothing but its log repeats its writes. */
-    public boolean canPinRowids(TransactionConnection connection) {
-        return recovery == null && (isReplayable() || !connection.hasChangedSchema());
-    }
-
-    /** See {@link TriggerReach#add}, for the write that is added next. */
-    public Set<String> noteReach(WritePlan plan, TouchedRows touched, TransactionConnection connection)
-            throws SQLException {
-        boolean mayLimit = connection.rules().limitsReachOfTriggers() && canPinRowids(connection) && keepsFirstRuns();
-        return reach.add(nextPosition(), plan, touched, planner(connection), mayLimit);
-    }
-
-    /** A request that commits by itself has shown its client nothing, and its replay may run at another time. */
-    private boolean keepsFirstRuns() {
-        return !isOneStatement && !followsClock;
-    }
-
-    /** Whether a {@link RowListing} may turn its writes into redo logs, which know only the committed schema. */
-    public boolean mayHaveRedoLogs(TransactionConnection connection) {
-        return connection.rules().allowsSchemaOverlays()
-                && recovery == null
-                && !connection.hasChangedSchema()
-                && !usesTemporaryObjects()
-                && keepsFirstRuns();
-    }
-
-    /** Whether a write has pinned that rowid. The table is spelled as in the schema. */
-    boolean hasPinned(String table, long rowid) {
-        return unstable.numbering(AsciiCase.lower(table)).keySet().stream()
-                .flatMap(position -> pinAt(position, table).stream())
-                .anyMatch(pin -> pin.first() <= rowid && rowid <= pin.last());
-    }
-
-    /** Returns what the write at a position of the log has pinned in a table, which is spelled as in the schema. */
-    Optional<PinnedRowids> pinAt(int position, String table) {
-        return log.get(position).pins().stream()
-                .filter(pin -> pin.table().equals(table))
-                .findFirst();
-    }
-
-    /** Sets the pin of the write at a position of the log in one table. */
-    public void pin(int position, PinnedRowids rowids) {
-        RecordedStatement write = log.get(position);
-        List<PinnedRowids> pins = new ArrayList<>(write.pins());
-        pins.removeIf(pin -> pin.table().equals(rowids.table()));
-        pins.add(rowids);
-        replaceInLog(position, write.with(pins));
-    }
-
-    /** Returns the size of the listed rows that the nodes store for it. */
-    public long bytesInParts() {
-        return bytesInParts;
-    }
-
-    void addPart(long bytes) {
-        bytesInParts += bytes;
-    }
-
-    /** Notes a table that a write without a plan affects. */
-    public void addWrittenTable(String table) {
-        writtenTables.add(table);
-    }
-
-    /** Whether a write with row locks may have changed a table. ROLLBACK TO may have undone that. */
-    public boolean mayHaveWritten(String table) {
-        return writtenTables.contains(table);
-    }
-
-    /** Notes that a replay may change rows of a table that have no hash, and that the update hook doesn't report. */
-    public void addUntrackedRows(String table) {
-        withUntrackedRows.add(table);
-    }
-
-    /** See {@link #addUntrackedRows}. */
-    public boolean hasUntrackedRows(String table) {
-        return withUntrackedRows.contains(table);
-    }
-
     public StatementAnalysis analysis(SqlText text) {
         return services.tables().analysis(settings(), text);
     }
 
     public StatementPlanner planner(TransactionConnection connection) throws SQLException {
         return connection.hasChangedSchema()
-                ? new StatementPlanner(ownSchema(connection).plans(), connection.sqlite())
+                ? new StatementPlanner(ownSchema(connection), connection.sqlite())
                 : services.plans().on(connection);
     }
 
-    private OwnSchema ownSchema(TransactionConnection connection) throws SQLException {
+    private StatementPlanner.Cache ownSchema(TransactionConnection connection) throws SQLException {
         if (ownSchema == null) {
-            ownSchema = OwnSchema.read(connection.sqlite());
+            ownSchema = StatementPlanner.Cache.withTemporaryTables(connection.sqlite());
         }
         return ownSchema;
-    }
-
-    /** Whether it has TEMP objects that its plans don't know. */
-    public boolean hasUnplannedObjects(TransactionConnection connection) throws SQLException {
-        return connection.hasChangedSchema()
-                && !ownSchema(connection).unplanned().isEmpty();
-    }
-
-    /** Whether such an object is a table of that name, hides one, or is a trigger on it. */
-    public boolean hasTemporary(String table) {
-        return ownSchema != null
-                && ownSchema.unplanned().stream()
-                        .anyMatch(object -> AsciiCase.lower(object.table()).equals(table));
     }
 
     public void willChangeSchema(TransactionConnection connection) {
         connection.willChangeSchema();
         ownSchema = null;
-    }
-
-    /** Prepares to find the locks of a write that has just run on the connection. */
-    public WriteLocks locksOf(WritePlan plan, TransactionConnection writer, CommittedRows committed)
-            throws SQLException {
-        return new WriteLocks(
-                plan,
-                planner(writer),
-                RowSource.of(writer),
-                committed,
-                hashes,
-                settings().has(Setting.FOREIGN_KEYS),
-                locker.limitPerWrite(),
-                maxKeysPerWrite());
-    }
-
-    /** Returns how many rows without rowids a write may lock one by one. */
-    public int maxKeysPerWrite() {
-        return Math.max(WritePlan.MAX_LISTED_ROWS, locker.room() / LOCKS_PER_KEY - hashes.keyCount());
-    }
-
-    public CommittedRows committedRows() {
-        return new CommittedRows(services.connections(), session);
     }
 
     // Savepoints, unless reads are recorded.
@@ -819,17 +648,7 @@ public final class TransactionRecord {
 
     /** Marks the present, after the SAVEPOINT itself was added. */
     public void addSavepoint(String name) {
-        savepoints.add(new Savepoint(
-                name,
-                log.end(),
-                steps.size(),
-                hashes.size(),
-                locker.count(),
-                settings.size(),
-                replays,
-                unstable.tables(),
-                definitions,
-                copies));
+        savepoints.add(new Savepoint(name, log.end(), steps.size(), locker.count(), settings.size(), replays));
     }
 
     public OptionalInt findSavepoint(String name) {
@@ -849,13 +668,8 @@ public final class TransactionRecord {
         log.truncate(saved.end);
         steps.truncate(saved.steps);
         reads.removeIf(read -> read.position >= saved.end.statements());
-        hashes.truncate(saved.hashes);
         replays = saved.replays;
-        unstable.rollBack(saved.end.statements(), saved.unstable);
-        locker.releaseAfter(saved.locks, unstable.guardsOfShownTables()); // what the client has seen must still stay
-        reach.rollBack(saved.end.statements());
-        definitions = saved.definitions;
-        copies = saved.copies;
+        locker.releaseAfter(saved.locks);
         ownSchema = null;
         List<Statement> later = settings.subList(saved.settings, settings.size());
         List<Statement> lasting = List.copyOf(later);
@@ -867,7 +681,8 @@ public final class TransactionRecord {
 
     /** Returns the statements that its COMMIT appends. */
     public Command.Write loggedStatements() {
-        return log.asWrite();
+        return new Command.Write(
+                log.statements().map(RecordedStatement::statement).toList(), Command.Mode.ATOMIC);
     }
 
     /** Whether COMMIT and ROLLBACK would be the same. */
@@ -875,50 +690,56 @@ public final class TransactionRecord {
         return locksRows() && log.end().statements() == 0 && locker.count() == 0;
     }
 
+    /** Returns the size of its statements in the log, without their rows. */
     public long loggedBytes() {
         return log.bytes();
+    }
+
+    /** Returns the size of its entry. */
+    public long entryBytes() {
+        return log.bytes() + log.rows().size();
+    }
+
+    public boolean isTooLongForGroup() {
+        return entryBytes() > MAX_BYTES_IN_GROUP;
     }
 
     /** Estimates the memory that grows with its statements. */
     public long heapBytes() {
         long unbounded = locksRows()
-                ? (long) STEP_BYTES * (steps.size() + reads.size())
-                        + (long) LOCK_BYTES * hashes.size()
-                        + (long) KEY_BYTES * hashes.keyCount()
-                        + (long) UNSTABLE_WRITE_BYTES * unstable.size()
-                        + reach.heapBytes()
+                ? (long) STEP_BYTES * (steps.size() + reads.size()) + log.rows().heapBytes()
                 : 0;
         return HeapCost.ofArrays(log.end().statements(), log.bytes()) + unbounded;
     }
 
-    /** Returns the locks with which its COMMIT waits for the guards of others. */
-    public LockSet commitLocks() {
-        return commitLocksOf(writtenTables);
+    /** Whether it has row locks, and has logged all its writes as rows. */
+    public boolean isWriteSet() {
+        return locksRows() && !logsStatements();
     }
 
-    /** Like {@link #commitLocks}, for some tables. */
-    public static LockSet commitLocksOf(Set<String> tables) {
-        LockSet locks = new LockSet();
-        tables.forEach(table -> locks.add(LockKey.ofContent(table), LockMode.COMMIT));
-        return locks;
+    /** Whether its entry names all that it depends on, so that the nodes can check it without a replay on the leader. */
+    public boolean fitsAnyBase() {
+        return isWriteSet() && reads.isEmpty() && rowids.lostIn() == null && !needsOldForm();
     }
 
-    /**
-     * Whether all that its writes depend on is locked, so that only writers who ignore row locks can change it. Without
-     * foreign keys a row doesn't lock its parent, and deferred ones are checked only when it is applied.
-     */
-    public boolean isCoveredByLocks() {
-        Settings own = settings();
-        return locksRows()
-                && isReplayable()
-                && reads.isEmpty()
-                && steps.areCoveredByLocks()
-                && own.has(Setting.FOREIGN_KEYS)
-                && !own.has(Setting.DEFER_FOREIGN_KEYS);
+    /** Returns its entry as it is recorded. */
+    public LogEntry entry() {
+        return (key, base) -> log.command(session, key, base);
     }
 
-    /** Returns the encoded command for the log in pieces, for the state with that {@code last_sql_index}. */
-    public List<byte[]> command(IdempotencyKey key, long base) {
-        return log.command(session, key, base);
+    /** Returns the results that its entry would have on every node, if its rows left a foreign key broken. */
+    public List<StatementResult> resultsOfBrokenKey(IdempotencyKey key) {
+        return Collections.nCopies(key.isOfTransaction() ? 1 : log.end().statements(), Replay.BROKEN_FOREIGN_KEY);
+    }
+
+    /** Whether the cluster's rules don't allow that {@link #entry}; see {@link OldRules}. */
+    public boolean needsOldForm() {
+        return locksRows() && !services.hasWriteSets().getAsBoolean();
+    }
+
+    /** May be called by any thread. */
+    @Override
+    public void close() {
+        log.close();
     }
 }

@@ -1,19 +1,18 @@
 package io.lightraft.sql.transaction.rewrite;
 
+import io.lightraft.sql.schema.SchemaObject;
+import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
-import io.lightraft.sql.transaction.rewrite.Numbering.OwnRowid;
-import io.lightraft.sql.transaction.rewrite.Numbering.RowTexts;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the rows and rowids of an INSERT. */
+/** Makes the {@link Numbering} of an INSERT. */
 final class InsertPlanner {
+
     private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
 
     private final StatementPlanner schema;
@@ -21,217 +20,116 @@ final class InsertPlanner {
     private final SourceText source;
     private final Tokens tokens;
     private final TableShape table;
-    private final WriteEffects effects;
-    private final int upsert;
 
     /** The opening parenthesis of each row. Empty unless the rows are all in one VALUES clause. */
     private final List<Integer> rows;
 
-    InsertPlanner(WriteText write, TableShape table, WriteEffects effects, StatementPlanner schema) {
+    /** Which of its columns mean the rowid. */
+    private final int[] named;
+
+    InsertPlanner(String sql, WriteText write, TableShape table, StatementPlanner schema) {
         this.schema = schema;
         this.write = write;
         this.table = table;
-        this.effects = effects;
-        source = write.source;
+        source = new SourceText(sql);
         tokens = write.tokens;
-        upsert = write.upsert();
         rows = write.valueRows();
+        named = write.rowidColumns(table);
     }
 
-    private boolean hasDefaultValues() {
-        return tokens.areAt(write.rows(), "DEFAULT");
-    }
-
-    WritePlan.Method method(Optional<Numbering> numbering) throws SQLException {
-        if (!isRepeatableUpsert()) {
-            return Unrepeatable.CONFLICT_CLAUSE;
-        } else if (rows.size() > WritePlan.MAX_LISTED_ROWS) {
-            return Unrepeatable.TOO_MANY_ROWS;
-        } else if (hasDefaultValues()) {
-            return new WritePlan.Values(1, /* maySkipSome= */ false);
-        } else if (rows.isEmpty()
-                || tokens.hasSubquery(write.rows(), upsert)
-                || numbering.filter(Numbering::hasComputed).isPresent()) {
-            return selected();
+    Numbering numbering() throws SQLException {
+        List<Numbering.OwnRowid> own = List.of(new Numbering.Absent());
+        if (named.length > 0) {
+            own = rows.isEmpty()
+                    ? List.of(new Numbering.Computed())
+                    : rows.stream().map(this::rowidOf).toList();
         }
-        return new WritePlan.Values(
-                rows.size(), rows.size() > 1 && write.assigned().isEmpty() && !effects.passesOn());
-    }
-
-    /** With several conflict targets, or none, a replay could update another row. */
-    private boolean isRepeatableUpsert() {
-        if (write.assigned().isEmpty()) {
-            return true;
+        Optional<SqlFragment> text = Optional.empty();
+        if (isOneRow() && named.length <= 1 && table.reportsRows() && !triggersMayNotice()) {
+            source.keepColumnNames(write.returning + 1, tokens.size(), schema);
+            SqlFragment numbered = named.length == 0 ? withAddedRowid() : withReplacedRowid(own.get(0));
+            text = schema.accepts(numbered.sql()) ? Optional.of(numbered) : text;
         }
-        boolean hasOneTarget = tokens.get(upsert + 2).isOther('(') && !write.hasSeveralUpserts();
-        return hasOneTarget && table.hasRowLocks() && !tokens.hasSubquery(upsert, write.returning);
+        return new Numbering(table, own, text, source.parameters());
     }
 
-    private WritePlan.Method selected() throws SQLException {
-        Optional<SqlFragment> query = boundedQuery();
-        if (query.isEmpty() || (write.passesJsonOn(effects, schema) && schema.mayMakeJson(tokens, 0, upsert))) {
-            return Unrepeatable.NO_EQUAL_FORM;
+    private int valueStart(int row) {
+        return write.valueAt(row, named[0]);
+    }
+
+    private int valueEnd(int row) {
+        return tokens.findComma(valueStart(row), tokens.after(row) - 1);
+    }
+
+    private Numbering.OwnRowid rowidOf(int row) {
+        String value = source.cut(valueStart(row), valueEnd(row)).sql();
+        if (value.equals("?")) {
+            return new Numbering.Parameter(source.source(valueStart(row)));
+        } else if (value.equalsIgnoreCase("NULL")) {
+            return new Numbering.Absent();
         }
-        return new WritePlan.Selected(
-                query.get(),
-                source.cut(write.start, write.rows()).then("VALUES"),
-                source.cut(upsert, tokens.size()),
-                counting());
+        return INTEGER.matcher(value).matches() ? new Numbering.Literal() : new Numbering.Computed();
     }
 
-    /** See {@link WritePlan.Selected#counting}. A row that is skipped would leave a gap, which SQLite doesn't. */
-    private Optional<SqlFragment> counting() throws SQLException {
-        if (!table.reportsRows()
-                || !table.sharesRowids()
-                || write.rowidColumns(table).length > 0
-                || effects.triggersAffectRowids()
-                || effects.hasEarlyTriggers()
-                || hidesConflicts()
-                || isCompound()) {
-            return Optional.empty();
-        }
-        SqlFragment insert = headWithRowid()
-                .then("SELECT *,")
-                .then(givenRowid(0))
-                .then("+ row_number() OVER () FROM (")
-                .then(source.cut(write.rows(), upsert))
-                .then(")")
-                .then(source.cut(upsert, tokens.size()));
-        return schema.accepts(insert.sql()) ? Optional.of(insert) : Optional.empty();
-    }
-
-    private boolean isCompound() {
-        return tokens.find(write.rows(), upsert, "UNION", "INTERSECT", "EXCEPT", "VALUES") < upsert;
-    }
-
-    /** Returns the INSERT up to its list of columns, which names no rowid, with the rowid added. */
-    private SqlFragment headWithRowid() {
+    private SqlFragment withAddedRowid() {
         String names = write.columns(table).stream()
                 .map(column -> Token.quoted(column) + ", ")
                 .collect(Collectors.joining());
-        return source.cut(0, write.afterTarget).then("(" + names + table.insertedRowid() + ")");
+        SqlFragment values = rows.isEmpty()
+                ? SqlFragment.of("(")
+                : source.cut(rows.get(0), tokens.after(rows.get(0)) - 1).then(",");
+        return source.cut(0, write.afterTarget)
+                .then("(" + names + table.rowid() + ") VALUES")
+                .then(values)
+                .then(givenRowid())
+                .then(")")
+                .then(source.cut(write.upsert(), tokens.size()));
     }
 
-    /** Returns the query of the rows, which stops once it has too many. As a subquery, a compound would convert its values. */
-    private Optional<SqlFragment> boundedQuery() throws SQLException {
-        SqlFragment with = source.cut(0, write.start);
-        SqlFragment query = source.cut(write.rows(), upsert);
-        String limit = "LIMIT " + (WritePlan.MAX_LISTED_ROWS + 1);
-        SqlFragment bounded = rows.isEmpty() ? with.then(query).then(limit) : with.then(query);
-        if (schema.accepts(bounded.sql())) {
-            return Optional.of(bounded);
-        }
-        SqlFragment nested = with.then("SELECT * FROM (").then(query).then(") " + limit);
-        return !isCompound() && schema.accepts(nested.sql()) ? Optional.of(nested) : Optional.empty();
-    }
-
-    /** Empty if the table has no rowids that need to be reserved. */
-    Optional<Numbering> numbering() throws SQLException {
-        if (!table.sharesRowids()) {
-            return Optional.empty();
-        }
-        int[] named = write.rowidColumns(table);
-        List<OwnRowid> own = new ArrayList<>();
-        List<SqlFragment> texts = new ArrayList<>();
-        SqlFragment head;
-        if (named.length == 0) {
-            head = headWithRowid().then("VALUES");
-            if (hasDefaultValues()) {
-                texts.add(SqlFragment.of("(").then(givenRowid(0)).then(")"));
-            }
-            for (int row : rows) {
-                texts.add(source.cut(row, tokens.after(row) - 1)
+    private SqlFragment withReplacedRowid(Numbering.OwnRowid own) {
+        int start = valueStart(rows.get(0));
+        int end = valueEnd(rows.get(0));
+        SqlFragment rowid = own instanceof Numbering.Computed
+                ? SqlFragment.of("coalesce(")
+                        .then(source.cut(start, end))
                         .then(",")
-                        .then(givenRowid(texts.size()))
-                        .then(")"));
-            }
-            own.addAll(Collections.nCopies(Math.max(1, rows.size()), new Numbering.Absent()));
-        } else {
-            head = source.cut(0, write.rows() + 1);
-            rows.forEach(row -> addRow(row, named[0], own, texts));
-            if (rows.isEmpty()) {
-                own.add(new Numbering.Computed());
-            }
-        }
-        RowTexts text = new RowTexts(head, texts, source.cut(upsert, tokens.size()));
-        boolean takesRowids = !texts.isEmpty()
-                && named.length <= 1
-                && table.hasKnownNextRowid()
-                && !isFullTextCommand()
-                && !effects.triggersAffectRowids()
-                && schema.accepts(text.whole().sql());
-        return Optional.of(new Numbering(table, own, takesRowids ? Optional.of(text) : Optional.empty(), isOneRow()));
+                        .then(givenRowid())
+                        .then(")")
+                : givenRowid();
+        return source.cut(0, start).then(rowid).then(source.cut(end, tokens.size()));
     }
 
-    private boolean isFullTextCommand() {
-        return table.isVirtual() && write.columns(table).contains(table.name());
-    }
-
-    private void addRow(int row, int column, List<OwnRowid> own, List<SqlFragment> texts) {
-        int start = write.valueAt(row, column);
-        int end = tokens.findComma(start, tokens.after(row) - 1);
-        SqlFragment value = source.cut(start, end);
-        SqlFragment rowid = givenRowid(texts.size());
-        if (value.sql().equals("?")) {
-            own.add(new Numbering.Parameter(source.source(start)));
-        } else if (value.sql().equalsIgnoreCase("NULL")) {
-            own.add(new Numbering.Absent());
-        } else if (INTEGER.matcher(value.sql()).matches()) {
-            own.add(new Numbering.Literal(Long.parseLong(value.sql())));
-        } else {
-            own.add(new Numbering.Computed());
-            rowid = SqlFragment.of("coalesce(")
-                    .then(value)
-                    .then(",")
-                    .then(rowid)
-                    .then(")");
-        }
-        texts.add(source.cut(row, start).then(rowid).then(source.cut(end, tokens.after(row))));
-    }
-
-    private SqlFragment givenRowid(int row) {
-        return SqlFragment.parameter(source.parameterCount() + row);
+    private SqlFragment givenRowid() {
+        return SqlFragment.parameter(source.parameterCount());
     }
 
     /** REPLACE would delete another transaction's row, and IGNORE would skip its own, with much the same answer. */
     private boolean isOneRow() {
-        return write.start == 0 && (rows.size() == 1 || hasDefaultValues()) && !hidesConflicts();
-    }
-
-    private boolean hidesConflicts() {
-        return upsert < write.returning
+        boolean hidesConflicts = write.upsert() < write.returning
                 || write.resolution.equals("replace")
                 || write.resolution.equals("ignore")
                 || table.hidesConflicts();
+        return write.start == 0 && (rows.size() == 1 || tokens.areAt(write.rows(), "DEFAULT")) && !hidesConflicts;
     }
 
-    WritePlan.OwnRows ownRows() throws SQLException {
-        if (table.isVirtual()) {
-            return rows.size() == 1 ? new WritePlan.LastInserted() : new WritePlan.Unreported();
+    /** A BEFORE trigger would otherwise read -1, and a trigger that writes the table may change which rowid is next. */
+    private boolean triggersMayNotice() {
+        List<SchemaObject> all = schema.catalog().objects(SchemaObject.Type.TRIGGER);
+        List<TriggerText> own = all.stream()
+                .filter(trigger -> AsciiCase.lower(trigger.table()).equals(table.name()))
+                .map(trigger -> new TriggerText(trigger.sql()))
+                .toList();
+        if (own.stream()
+                .filter(TriggerText::runsBeforeInsert)
+                .anyMatch(trigger -> table.mayShowRowid(trigger.newColumns())
+                        || !trigger.writes().isEmpty())) {
+            return true;
         }
-        boolean movesRows = table.isKeyAmong(write.assigned());
-        boolean mayChangeNothing = write.mayLeaveMetRow();
-        if (table.reportsRows() && !movesRows && !mayChangeNothing) {
-            return new WritePlan.Reported();
-        }
-        List<SqlFragment> probes = new ArrayList<>(List.of(meetingRows()));
-        if (movesRows && !table.reportsRows()) {
-            probes.add(source.cut(0, write.returning));
-        }
-        return WritePlanner.probed(probes, table, effects, schema);
-    }
-
-    /** Returns the INSERT with each DO UPDATE changed to one that rewrites the row as it is. */
-    private SqlFragment meetingRows() {
-        SqlFragment text = SqlFragment.of("");
-        int copied = 0;
-        for (int set = tokens.find(upsert, write.returning, "SET");
-                set < write.returning;
-                set = tokens.find(copied, write.returning, "SET")) {
-            String column = Token.quoted(tokens.name(tokens.isName(set + 1) ? set + 1 : set + 2));
-            text = text.then(source.cut(copied, set)).then("SET " + column + " = " + column);
-            copied = tokens.find(set, write.returning, "ON");
-        }
-        return text.then(source.cut(copied, write.returning));
+        return !own.isEmpty()
+                && all.stream()
+                        .flatMap(trigger -> new TriggerText(trigger.sql()).writes().stream())
+                        .map(TriggerText.Write::text)
+                        .anyMatch(step -> step.verb == WriteText.Verb.INSERT
+                                && step.table().equals(table.name()));
     }
 }

@@ -1,8 +1,8 @@
 package io.lightraft.sql.transaction.rewrite;
 
-import java.util.AbstractList;
+import io.lightraft.sql.schema.TableDefinition;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,28 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param key the values that {@link TableShape#rowQuery} takes
  */
 public record RowId(long id, List<@Nullable Object> key) {
-    private static final Pattern INTEGER = Pattern.compile("-?\\d+");
 
-    /** Reads a JSON array of rowids. The list keeps only the numbers, as there may be a million. */
-    public static List<RowId> ofRowids(String jsonArray) {
-        long[] rowids = INTEGER.matcher(jsonArray)
-                .results()
-                .mapToLong(number -> Long.parseLong(number.group()))
-                .toArray();
-        return new AbstractList<>() {
-            @Override
-            public RowId get(int index) {
-                return ofRowid(rowids[index]);
-            }
-
-            @Override
-            public int size() {
-                return rowids.length;
-            }
-        };
-    }
-
-    public static RowId ofRowid(long rowid) {
-        return new RowId(rowid, List.of(rowid));
+    public static RowId of(TableDefinition table, List<@Nullable Object> key) {
+        long id = table.hasRowid()
+                ? (Long) Objects.requireNonNull(key.get(0))
+                : ValueHashes.ofKey(Objects.requireNonNull(table.primaryIndex()), key);
+        return new RowId(id, key);
     }
 }

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** A statement that SQLite accepts, from which fragments are cut. Positions are those of its tokens. */
@@ -132,45 +131,5 @@ final class SourceText {
             at = end + 1;
         }
         return columns;
-    }
-
-    /**
-     * Returns all names that may be columns, apart from those of NEW and OLD. Empty if it may read columns that it doesn't
-     * name.
-     */
-    Optional<Set<String>> columnsBesidesTriggerRow() {
-        Set<String> names = new HashSet<>();
-        for (int at = 0; at < tokens.size(); at++) {
-            if (isTriggerRow(at) && tokens.get(at + 1).isOther('.')) {
-                at += 2;
-            } else if (mayHideTriggerRow(at) || readsAllColumnsAt(at)) {
-                return Optional.empty();
-            } else if (tokens.isName(at)) {
-                names.add(tokens.name(at));
-            }
-        }
-        return Optional.of(names);
-    }
-
-    boolean isTriggerRow(int at) {
-        return tokens.isName(at)
-                && (tokens.name(at).equals("new") || tokens.name(at).equals("old"));
-    }
-
-    /** An alias can be a text too, but not after an operator. */
-    private boolean mayHideTriggerRow(int at) {
-        return isTriggerRow(at)
-                && !tokens.get(at - 1).isOther('=')
-                && !tokens.get(at - 1).isOther('>');
-    }
-
-    private boolean readsAllColumnsAt(int at) {
-        Token next = tokens.get(at + 1);
-        boolean beginsColumn = tokens.isAnyAt(at, "SELECT", "DISTINCT", "ALL", "RETURNING")
-                || tokens.get(at).isOther(',')
-                || tokens.get(at).isOther('.');
-        return (beginsColumn && next.isOther('*'))
-                || tokens.areAt(at, "NATURAL")
-                || (tokens.areAt(at, "IN") && !next.isOther('('));
     }
 }

@@ -5,31 +5,30 @@ import io.lightraft.sql.text.Token;
 import io.lightraft.sql.text.Tokens;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The clauses of a CREATE TRIGGER that SQLite accepts, as positions of tokens. */
-final class TriggerText {
+/** The clauses of a CREATE TRIGGER that SQLite accepts. */
+public final class TriggerText {
 
-    /** One of its statements, without the semicolon. */
-    record Step(int start, int end) {}
+    /** An INSERT, UPDATE or DELETE in its body, which begins at an offset of its text. */
+    public record Write(WriteText text, int offset) {}
 
-    final SourceText source;
-    final Tokens tokens;
+    private final String sql;
+    private final Tokens tokens;
 
-    /** INSERT, UPDATE or DELETE. */
-    final int event;
+    /** The position of INSERT, UPDATE or DELETE. */
+    private final int event;
 
-    final int on;
+    /** The position of BEGIN. */
+    private final int begin;
 
-    /** After BEGIN. */
-    final int body;
-
-    TriggerText(String sql) {
-        source = new SourceText(sql);
-        tokens = source.tokens;
+    public TriggerText(String sql) {
+        this.sql = sql;
+        tokens = new Tokens(sql);
         event = tokens.find(0, tokens.size(), "INSERT", "UPDATE", "DELETE");
-        on = tokens.find(event, tokens.size(), "ON");
-        body = 1 + tokens.find(on, tokens.size(), this::beginsBody);
+        begin = tokens.find(tokens.find(event, tokens.size(), "ON"), tokens.size(), this::beginsBody);
     }
 
     private boolean beginsBody(int at) {
@@ -37,24 +36,37 @@ final class TriggerText {
                 && tokens.isAnyAt(at + 1, "INSERT", "REPLACE", "UPDATE", "DELETE", "SELECT", "VALUES", "WITH");
     }
 
-    boolean isAfter() {
-        return tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
+    boolean runsBeforeInsert() {
+        boolean isAfter = tokens.areAt(event - 1, "AFTER") && !tokens.areAt(event - 2, "TRIGGER");
+        return tokens.areAt(event, "INSERT") && !isAfter;
     }
 
-    List<Step> steps() {
-        List<Step> steps = new ArrayList<>();
-        int at = body;
+    /** Returns the columns of NEW that it names, in lower case. */
+    Set<String> newColumns() {
+        return IntStream.range(event, tokens.size())
+                .filter(at ->
+                        tokens.name(at).equals("new") && tokens.get(at + 1).isOther('.'))
+                .mapToObj(at -> tokens.name(at + 2))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the offset after BEGIN. */
+    public int bodyOffset() {
+        return tokens.get(begin).end();
+    }
+
+    public List<Write> writes() {
+        List<Write> writes = new ArrayList<>();
+        int at = begin + 1;
         while (at < tokens.size() - 1) { // the last token is END
             int semicolon = tokens.find(at, tokens.size(), i -> tokens.get(i).kind() == Token.Kind.SEMICOLON);
-            steps.add(new Step(at, semicolon));
+            int offset = tokens.get(at).start();
+            String step = sql.substring(offset, tokens.get(semicolon).start());
+            if (SqlHead.of(step).countsRows()) {
+                writes.add(new Write(new WriteText(step), offset));
+            }
             at = semicolon + 1;
         }
-        return steps;
-    }
-
-    /** Empty if the step is a query. */
-    Optional<WriteText> write(Step step) {
-        String sql = source.cut(step.start, step.end).sql();
-        return SqlHead.of(sql).countsRows() ? Optional.of(new WriteText(sql)) : Optional.empty();
+        return writes;
     }
 }

@@ -1,19 +1,20 @@
 package io.lightraft.sql.transaction.rewrite;
 
+import io.lightraft.sql.feed.RowCodec;
 import io.lightraft.sql.schema.UniqueIndex;
 import io.lightraft.sql.table.RunningHash;
 import io.lightraft.sql.text.AsciiCase;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Hashes of rows and of unique keys. They never leave the leader's memory. */
+/** Hashes of unique keys. They never leave the leader's memory. */
 public final class ValueHashes {
 
     private ValueHashes() {}
 
-    /** Tells apart all values that a client can tell apart. An empty list stands for a row that doesn't exist. */
-    public static long ofRow(List<@Nullable Object> values) {
+    private static long of(List<@Nullable Object> values) {
         long hash = values.size();
         for (Object value : values) {
             long type = value == null ? 0 : value.getClass().hashCode();
@@ -28,11 +29,17 @@ public final class ValueHashes {
         for (int i = 0; i < normal.size(); i++) {
             if (values.get(i) instanceof Double real && real == (double) real.longValue()) {
                 normal.set(i, real.longValue());
+            } else if (values.get(i) instanceof RowCodec.Text text) {
+                normal.set(
+                        i,
+                        collated(
+                                new String(text.bytes(), StandardCharsets.UTF_8),
+                                index.terms().get(i).collation()));
             } else if (values.get(i) instanceof String text) {
                 normal.set(i, collated(text, index.terms().get(i).collation()));
             }
         }
-        return ofRow(normal);
+        return of(normal);
     }
 
     private static String collated(String text, String collation) {

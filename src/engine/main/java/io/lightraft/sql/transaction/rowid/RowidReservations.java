@@ -2,16 +2,12 @@ package io.lightraft.sql.transaction.rowid;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.LongStream;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,18 +19,6 @@ public final class RowidReservations {
 
     /** By the table's name as the schema spells it, and by their first rowids. Tables without reservations are absent. */
     private final Map<String, NavigableMap<Long, Range>> tables = new ConcurrentHashMap<>();
-
-    /** By table, the sizes of all {@link Room}s together. Guarded by {@link #tables}. */
-    private final Map<String, Long> roomSizes = new HashMap<>();
-
-    /** The rowids that new reservations leave free below them, for one transaction's triggers in one table. */
-    private static final class Room {
-        long size;
-        /** The part of the size that is for a statement that has yet to succeed. */
-        long pending;
-        /** Reservations above this have left room for that statement. */
-        long ceiling;
-    }
 
     /** Consecutive rowids of one transaction. */
     private static final class Range {
@@ -55,12 +39,14 @@ public final class RowidReservations {
     final class Owner {
 
         private final List<Range> reserved = new ArrayList<>();
-        private final Map<String, Room> rooms = new HashMap<>();
-        private final Set<String> pinnedTables = new HashSet<>();
+        private final BiPredicate<String, Long> isInUse;
         private boolean released;
         private volatile boolean isCommitting;
         private volatile @Nullable String lostIn;
-        private final Set<Map.Entry<String, Long>> lost = new HashSet<>();
+
+        private Owner(BiPredicate<String, Long> isInUse) {
+            this.isInUse = isInUse;
+        }
 
         /** Returns a table's last rowid, or the highest that another transaction has reserved if that is higher. */
         long highestOfOthers(String table, long last) {
@@ -72,44 +58,10 @@ public final class RowidReservations {
             }
         }
 
-        long lastNeededByOthers(String table, long last) {
-            synchronized (tables) {
-                Room own = rooms.get(table);
-                long ownRoom = own == null ? 0 : own.size;
-                // Its own floating rows come after those of any transaction that commits first.
-                long highest = ofOthers(table)
-                        .findFirst()
-                        .map(range -> Math.max(plus(range.last, ownRoom), last))
-                        .orElse(last);
-                return plus(highest, roomIn(table) - ownRoom);
-            }
-        }
-
-        OptionalLong highest(String table) {
-            synchronized (tables) {
-                return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().values().stream()
-                        .filter(range -> range.owner == this)
-                        .mapToLong(range -> range.last)
-                        .findFirst();
-            }
-        }
-
         /** Highest first. */
         private Stream<Range> ofOthers(String table) {
             return tables.getOrDefault(table, Collections.emptyNavigableMap()).descendingMap().values().stream()
                     .filter(range -> range.owner != this);
-        }
-
-        void startPinning(String table) {
-            synchronized (tables) {
-                pinnedTables.add(table);
-            }
-        }
-
-        boolean pins(String table) {
-            synchronized (tables) {
-                return pinnedTables.contains(table);
-            }
         }
 
         void reserve(String table, long rowid) {
@@ -129,56 +81,10 @@ public final class RowidReservations {
             }
         }
 
-        boolean has(String table, long rowid) {
-            return ownerOf(table, rowid) == this;
-        }
-
-        LongStream makeRoom(String table, long first, long count) {
-            synchronized (tables) {
-                if (released) {
-                    return LongStream.empty();
-                }
-                Room room = rooms.computeIfAbsent(table, name -> new Room());
-                if (count > room.pending) {
-                    long more = count - room.pending;
-                    roomSizes.merge(table, more, Long::sum);
-                    room.size += more;
-                    room.pending = count;
-                    room.ceiling = highestTaken(table, Long.MIN_VALUE);
-                }
-                List<LongStream> inTheWay = ofOthers(table)
-                        .takeWhile(range -> range.last >= first)
-                        .map(range -> descending(Math.min(range.last, room.ceiling), Math.max(range.first, first)))
-                        .toList();
-                return inTheWay.stream().flatMapToLong(rowids -> rowids);
-            }
-        }
-
-        void useRoom() {
-            synchronized (tables) {
-                rooms.values().forEach(room -> room.pending = 0);
-            }
-        }
-
-        void dropRoom(String table) {
-            synchronized (tables) {
-                Room room = rooms.remove(table);
-                if (room != null) {
-                    roomSizes.computeIfPresent(table, (name, size) -> size == room.size ? null : size - room.size);
-                }
-            }
-        }
-
         /** Returns the table in which somebody else has written a row with one of these rowids, or null. */
         @Nullable
         String lostIn() {
             return lostIn;
-        }
-
-        List<Map.Entry<String, Long>> lost() {
-            synchronized (tables) {
-                return List.copyOf(lost);
-            }
         }
 
         /** Notes that the transaction commits with the write lock, so that nobody can take its rowids any more. */
@@ -197,7 +103,6 @@ public final class RowidReservations {
                     });
                 }
                 reserved.clear();
-                List.copyOf(rooms.keySet()).forEach(this::dropRoom);
             }
         }
     }
@@ -207,26 +112,8 @@ public final class RowidReservations {
         return entry == null ? null : entry.getValue();
     }
 
-    /** Stops at the largest rowid. */
-    static long plus(long rowid, long room) {
-        return Math.min(rowid, Long.MAX_VALUE - room) + room;
-    }
-
-    private static LongStream descending(long highest, long lowest) {
-        return highest < lowest
-                ? LongStream.empty()
-                : LongStream.rangeClosed(0, highest - lowest).map(i -> highest - i);
-    }
-
     boolean isEmpty() {
         return tables.isEmpty();
-    }
-
-    long highestTaken(String table, long last) {
-        synchronized (tables) {
-            NavigableMap<Long, Range> rowids = tables.get(table);
-            return rowids == null ? last : Math.max(last, rowids.lastEntry().getValue().last);
-        }
     }
 
     @Nullable
@@ -241,17 +128,6 @@ public final class RowidReservations {
         }
     }
 
-    boolean isPinned(String table, long rowid) {
-        Owner owner = ownerOf(table, rowid);
-        return owner != null && owner.pins(table);
-    }
-
-    long roomIn(String table) {
-        synchronized (tables) {
-            return roomSizes.getOrDefault(table, 0L);
-        }
-    }
-
     /** Whether {@link #written} has to be told of a table's rows. */
     public boolean canBeLostIn(String table) {
         synchronized (tables) {
@@ -260,8 +136,8 @@ public final class RowidReservations {
         }
     }
 
-    Owner newOwner() {
-        return new Owner();
+    Owner newOwner(BiPredicate<String, Long> isInUse) {
+        return new Owner(isInUse);
     }
 
     /**
@@ -270,11 +146,8 @@ public final class RowidReservations {
      */
     public void written(String table, long rowid) {
         Owner owner = ownerOf(table, rowid);
-        if (owner != null) {
-            synchronized (tables) {
-                owner.lostIn = table;
-                owner.lost.add(Map.entry(table, rowid));
-            }
+        if (owner != null && owner.isInUse.test(table, rowid)) {
+            owner.lostIn = table;
         }
     }
 }

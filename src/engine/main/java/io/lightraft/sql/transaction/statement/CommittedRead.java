@@ -58,10 +58,7 @@ public record CommittedRead(TransactionRecord record, Statement query, SqlText t
     private Outcome runUnlessAffected(TransactionConnection reader) throws SQLException, TransactionLost {
         BitSet needed = record.steps().size() == 0
                 ? new BitSet()
-                : record.steps()
-                        .neededFor(
-                                record.analysis(text).reads(),
-                                record.planner(reader).columnsOf(text.sql()));
+                : record.steps().neededFor(record.analysis(text).reads());
         if (needed.isEmpty()) {
             return new Outcome.Done(read(record, reader, query));
         } else if (!text.head().verb().equals("SELECT")) {

@@ -7,19 +7,15 @@ public enum Finding {
     NEEDS_WRITER,
     /** SQLite would choose rowids for it that a replay could not get again. */
     UNRESERVABLE_ROWIDS,
-    /** SQLite has chosen rowids that others have reserved. The next attempt gets higher ones. */
-    ROWIDS_TAKEN,
     /** It was stopped, because it took a whole budget by itself. */
     TOO_SLOW,
     /** It is a query that is too slow, and can't run on copies of its tables either. */
     NOT_COPYABLE,
     /** It needs a replay for which the budget has no room. */
     REPLAY_TOO_LONG,
-    /** Its transaction could not be replayed afterwards. */
-    NOT_REPLAYABLE,
-    /** It is a large write that commits at once, for which the write lock saves hashes and a replay. */
-    LARGE_AND_ALONE,
-    /** It writes more rows than may be locked. */
+    /** It has row locks, and changes something that can't be logged as rows. */
+    NOT_CAPTURED,
+    /** It writes more rows than may be locked or logged. */
     TOO_MANY_ROWS,
     /** Its {@link Rehearsal} has shown all that a run on the leader would. */
     REHEARSED,

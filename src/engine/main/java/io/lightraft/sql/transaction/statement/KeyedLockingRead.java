@@ -9,7 +9,6 @@ import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.QueryPlan;
-import io.lightraft.sql.transaction.rows.RowSource;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
@@ -44,9 +43,8 @@ public record KeyedLockingRead(TransactionRecord record, Attempt.Request request
         StatementResult.Rows row = (StatementResult.Rows) result;
         LockSet locks = plan.locks(row);
         boolean hasWaited = record.locker().count() > request.lockMark();
-        LockTable.Answer<RowLocks.Locker> answer = record.locker()
-                .acquire(
-                        locks, record.ifTaken(request.ifTaken()), request.text().withLocks());
+        LockTable.Answer<RowLocks.Locker> answer =
+                record.locker().acquire(locks, request.ifTaken(), request.text().withLocks());
         if (!(answer instanceof LockTable.Granted)) {
             return new Outcome.Blocked(answer, new LockSet());
         } else if (!isCurrent.getAsBoolean()) { // the row's last holder may have committed since the read
@@ -57,7 +55,7 @@ public record KeyedLockingRead(TransactionRecord record, Attempt.Request request
         } else if (hasWaited) {
             record.locker().releaseAfter(request.lockMark(), locks);
         }
-        record.hashes().addMissing(plan, row, RowSource.of(reader));
+        LockedRows.record(record, reader, plan, row);
         return new Outcome.Done(plan.withoutKeys(row));
     }
 }

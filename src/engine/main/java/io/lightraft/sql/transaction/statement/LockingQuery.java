@@ -14,11 +14,8 @@ import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
-import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.QueryPlan;
 import io.lightraft.sql.transaction.rewrite.StatementPlanner;
-import io.lightraft.sql.transaction.rows.CommittedRows;
-import io.lightraft.sql.transaction.rows.RowSource;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
@@ -54,16 +51,7 @@ record LockingQuery(Attempt attempt, Statement statement, SqlText text) {
             return blocked.get();
         }
         attempt.locks.holdRequested(locks);
-        try (CommittedRows committed = attempt.record.committedRows()) {
-            // Triggers change rows that they have not locked.
-            TransactionRecord record = attempt.record;
-            boolean mayHaveChangedThem =
-                    !record.unstable().isEmpty() || (record.checksAllReads() && record.canGiveUpWriteLock());
-            record.hashes().addMissing(plan, rows, mayHaveChangedThem ? committed : RowSource.of(run.connection()));
-        }
-        if (!plan.skipsLocked()) { // a replay would skip other rows
-            attempt.checked(run);
-        }
+        LockedRows.record(attempt.record, run.connection(), plan, rows);
         if (plan.outer().isEmpty()) {
             return attempt.answer(plan.withoutKeys(rows));
         }

@@ -1,14 +1,22 @@
 package io.lightraft.sql.transaction.statement;
 
+import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.StatementResult;
 import io.lightraft.sql.transaction.lock.LockSet;
 import io.lightraft.sql.transaction.lock.LockTable;
 import io.lightraft.sql.transaction.lock.RowLocks;
 
-/** What has become of an attempt to run a statement. Unless it is {@link Done}, the statement has changed nothing. */
+/** What has become of an attempt to run a statement. Unless it has a result, the statement has changed nothing. */
 public sealed interface Outcome {
 
     record Done(StatementResult result) implements Outcome {}
+
+    /**
+     * It is done, once the values that it has drawn from sequences are committed.
+     *
+     * @param release frees those sequences
+     */
+    record Drawn(StatementResult result, RowChanges draw, Runnable release) implements Outcome {}
 
     /**
      * One of its locks is taken.

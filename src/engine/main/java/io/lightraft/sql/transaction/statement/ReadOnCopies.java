@@ -1,8 +1,12 @@
 package io.lightraft.sql.transaction.statement;
 
+import io.lightraft.sql.analysis.TableSet;
 import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.command.SqlErrors;
 import io.lightraft.sql.connection.Cursor;
+import io.lightraft.sql.feed.RowCodec;
+import io.lightraft.sql.rows.RowChange;
 import io.lightraft.sql.schema.SchemaCatalog;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.text.AsciiCase;
@@ -14,12 +18,11 @@ import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.TransactionRecord;
 import io.lightraft.sql.transaction.rewrite.SqlFragment;
 import io.lightraft.sql.transaction.rewrite.TableShape;
-import io.lightraft.sql.transaction.rows.TouchedRows;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -84,7 +87,7 @@ public final class ReadOnCopies {
                 || record.steps().hasBarrier()) {
             return;
         }
-        workspace.undoTrial(); // the update hook must see all steps
+
         Attempt attempt = new Attempt(record, workspace, request);
         try {
             collectChanges(attempt);
@@ -107,20 +110,15 @@ public final class ReadOnCopies {
                 || views.stream().map(SchemaObject::sql).anyMatch(ReadOnCopies::bypassesCopies)) {
             return;
         }
-        TouchedRows touched = new TouchedRows(Integer.MAX_VALUE); // a replay's work is limited
-        Optional<Outcome> blocked = replay(attempt, touched);
-        if (blocked.isPresent()) {
-            sequel = blocked::get;
-            return;
-        }
+        TransactionConnection writer = attempt.workspace.with(attempt.neededSteps());
 
         for (TableShape table : written.get()) {
-            if (!collectRows(table, touched, attempt.workspace.any())) {
+            if (!collectRows(table, writer)) {
                 return;
             }
         }
         reader.beginScratchWork();
-        sequel = () -> copyAndRead(attempt, catalog, views);
+        sequel = () -> copyAndRead(catalog, views);
     }
 
     /** Returns the tables of the query that the transaction has written. Empty unless all their changed rows are known. */
@@ -129,9 +127,9 @@ public final class ReadOnCopies {
         for (String name : attempt.tablesUsed()) {
             // A virtual table may read other tables, and writes some that no plan names.
             Optional<TableShape> table = attempt.planner().table(name).filter(shape -> !shape.isVirtual());
-            if (table.isEmpty() || record.hasUntrackedRows(name)) {
+            if (table.isEmpty()) {
                 return Optional.empty();
-            } else if (record.mayHaveWritten(name)) {
+            } else if (record.steps().mayHaveWritten(TableSet.of(name))) {
                 written.add(table.get());
             }
         }
@@ -147,34 +145,11 @@ public final class ReadOnCopies {
         });
     }
 
-    /** Replays the writes that the query needs, unless it has to wait first. Making them stable may replay them already. */
-    private static Optional<Outcome> replay(Attempt attempt, TouchedRows touched)
-            throws SQLException, TransactionEndedException {
-        TransactionConnection connection = attempt.workspace.any();
-        connection.onRowReplayed(touched);
-        try {
-            Optional<Outcome> blocked = attempt.stabilizeInputs();
-            if (blocked.isEmpty()) {
-                attempt.workspace.with(attempt.neededSteps());
-            }
-            return blocked;
-        } finally {
-            connection.onRowReplayed(null);
-        }
-    }
-
-    /**
-     * The locked rows include those that the update hook misses, and the hook has those that a trigger writes differently
-     * in each replay. Returns false if the rows are too large, or can't be bound exactly.
-     */
-    private boolean collectRows(TableShape table, TouchedRows touched, TransactionConnection writer)
-            throws SQLException {
-        Iterator<List<@Nullable Object>> keys = Stream.concat(record.hashes().keysIn(table), touched.keysIn(table))
-                .iterator();
+    /** Returns false if the rows are too large, or can't be bound exactly. */
+    private boolean collectRows(TableShape table, TransactionConnection writer) throws SQLException {
         List<Row> rows = new ArrayList<>();
         Set<List<@Nullable Object>> seen = new HashSet<>();
-        while (keys.hasNext()) {
-            List<@Nullable Object> key = keys.next();
+        for (List<@Nullable Object> key : changedKeysIn(table)) { // a replay's work is limited, and so is their number
             if (seen.add(key)) {
                 List<@Nullable Object> values = writer.row(table.rowQuery(), key.toArray());
                 changedBytes += ROW_BYTES + Cursor.size(values.toArray());
@@ -190,13 +165,36 @@ public final class ReadOnCopies {
         return true;
     }
 
+    private List<List<@Nullable Object>> changedKeysIn(TableShape table) {
+        List<List<@Nullable Object>> keys = new ArrayList<>();
+        for (RowChanges changes : record.changesIn(table.name()).toList()) {
+            boolean isInTable = false;
+            for (RowChange change : RowChange.allIn(changes)) {
+                if (change instanceof RowChange.Table named) {
+                    isInTable = AsciiCase.lower(named.name()).equals(table.name());
+                } else if (isInTable && change instanceof RowChange.Insert insert) {
+                    keys.add(withStrings(insert.values().subList(0, table.keyWidth())));
+                } else if (isInTable && change instanceof RowChange.OfOldRow old) {
+                    keys.add(withStrings(old.key()));
+                }
+            }
+        }
+        return keys;
+    }
+
+    private static List<@Nullable Object> withStrings(List<@Nullable Object> values) {
+        List<@Nullable Object> converted = new ArrayList<>(values);
+        converted.replaceAll(value ->
+                value instanceof RowCodec.Text text ? new String(text.bytes(), StandardCharsets.UTF_8) : value);
+        return converted;
+    }
+
     /** Runs the query after {@link #collectChanges}, unless that has found a reason not to. */
     public Outcome run() throws SQLException, TransactionLost {
         return sequel.run();
     }
 
-    private Outcome copyAndRead(Attempt attempt, SchemaCatalog catalog, List<SchemaObject> views)
-            throws SQLException, TransactionLost {
+    private Outcome copyAndRead(SchemaCatalog catalog, List<SchemaObject> views) throws SQLException, TransactionLost {
         try {
             reader.executeWatched("PRAGMA temp.max_page_count = " + MAX_COPIED_PAGES);
             for (ChangedTable table : changed) {
@@ -209,10 +207,7 @@ public final class ReadOnCopies {
         } catch (SQLException e) {
             return NOT_COPYABLE; // it is too large, the disk is full, or SQLite no longer accepts an old definition
         }
-        Outcome done = attempt.answer(CommittedRead.read(record, reader, request.statement()));
-        attempt.recordChecks();
-        attempt.locks.settle();
-        return done;
+        return new Outcome.Done(CommittedRead.read(record, reader, request.statement()));
     }
 
     private void copy(ChangedTable changes, SchemaCatalog catalog) throws SQLException, TransactionLost {

@@ -10,21 +10,17 @@ import java.util.Optional;
 
 /** The locks that one attempt has taken, and those of them that its statement keeps. */
 final class StatementLocks {
-    private final TransactionRecord record;
     private final RowLocks.Locker locker;
     private final Attempt.Request request;
     private final int locksBefore;
-    private final int hashesBefore;
     private final List<LockSet> kept = new ArrayList<>(1);
     private int acquired;
     private boolean hasRequestedRows;
 
     StatementLocks(TransactionRecord record, Attempt.Request request) {
-        this.record = record;
         this.request = request;
         locker = record.locker();
         locksBefore = locker.count();
-        hashesBefore = record.hashes().size();
     }
 
     /** Takes locks for as long as the attempt lasts. Returns its outcome if one is taken. */
@@ -51,23 +47,24 @@ final class StatementLocks {
     }
 
     /**
-     * Takes and keeps guards. Even NOWAIT waits for them, as they are no lock that the statement has asked for.
-     *
-     * @param cause follows "because"
+     * Like {@link #acquire}, but holds none of them while it waits for one. They may include a generated rowid, which the
+     * next INSERT would choose too.
      */
-    Optional<Outcome> guard(LockSet guards, String cause) {
-        locker.setGuardCause(cause);
-        LockTable.Answer<RowLocks.Locker> answer = ask(guards, LockTable.IfTaken.WAIT);
-        if (!(answer instanceof LockTable.Granted)) {
-            return Optional.of(new Outcome.Blocked(answer, new LockSet()));
+    Optional<Outcome> acquireAllOrNone(List<LockSet> wanted) {
+        int mark = locker.count();
+        for (LockSet locks : wanted) {
+            LockTable.Wait<RowLocks.Locker> taken = tryAcquire(locks).orElse(null);
+            if (taken != null) {
+                locker.releaseAfter(mark);
+                return acquire(locks.firstThatNeeds(taken.key(), taken.mode())).or(() -> acquireAllOrNone(wanted));
+            }
         }
-        hold(guards);
         return Optional.empty();
     }
 
     private LockTable.Answer<RowLocks.Locker> ask(LockSet wanted, LockTable.IfTaken ifTaken) {
         acquired += wanted.size();
-        return locker.acquire(wanted, record.ifTaken(ifTaken), request.text().withLocks());
+        return locker.acquire(wanted, ifTaken, request.text().withLocks());
     }
 
     /** Keeps acquired locks beyond the attempt, unless they are dropped. */
@@ -87,14 +84,6 @@ final class StatementLocks {
 
     void drop() {
         kept.clear();
-        forgetRows();
-    }
-
-    /** Removes the hashes that the attempt has added. */
-    void forgetRows() {
-        if (record.hashes().size() > hashesBefore) {
-            record.hashes().truncate(hashesBefore);
-        }
     }
 
     /** Releases what the statement has taken in any of its attempts, and doesn't keep. */

@@ -53,9 +53,6 @@ public abstract sealed class Workspace {
     /** Ends a write that has changed nothing. Unlike {@link #undoTrial}, it leaves the earlier steps on the connection. */
     abstract void forgetTrial() throws SQLException;
 
-    /** Forgets the rows that the steps have left, after they were changed. */
-    abstract void replayAnew(TransactionRecord record) throws SQLException, TransactionEndedException;
-
     /** Keeps the record's steps few. */
     abstract void mergeSteps(TransactionRecord record);
 
@@ -105,19 +102,15 @@ public abstract sealed class Workspace {
 
         @Override
         void undoTrial() throws SQLException {
-            connection.execute("ROLLBACK TO _lightraft_attempt");
-            keepWrite();
+            if (isInTrial) {
+                connection.execute("ROLLBACK TO _lightraft_attempt");
+                keepWrite();
+            }
         }
 
         @Override
         void forgetTrial() throws SQLException {
             undoTrial();
-        }
-
-        @Override
-        void replayAnew(TransactionRecord record) throws SQLException, TransactionEndedException {
-            connection.restart(record.session());
-            new Replayer(record, connection).replayAll();
         }
 
         @Override
@@ -171,7 +164,7 @@ public abstract sealed class Workspace {
 
         /** Recorded answers are all checked on a later state. Otherwise the transaction would see two states. */
         private void resume() throws SQLException, TransactionEndedException {
-            Replayer replayer = new Replayer(record, turn.begin(record.session()));
+            Replayer replayer = new Replayer(record, turn.begin(record.session(), record.locksRows()));
             if (record.recordsReads() && !replayer.isCurrent()) {
                 replayer.replayOnCommitted();
                 turn.setContents(new Contents(record, record.steps().all()));
@@ -190,7 +183,8 @@ public abstract sealed class Workspace {
                     && !record.budget().admitsReplay(record.steps().work(all))) {
                 throw TransactionConnection.interrupted();
             }
-            TransactionConnection connection = isEmpty ? turn.connection() : turn.begin(record.session());
+            TransactionConnection connection =
+                    isEmpty ? turn.connection() : turn.begin(record.session(), record.locksRows());
             connection
                     .limitWork(record.budget().limitOfReplay(/* isGenerous= */ false))
                     .orUntil(isCancelled);
@@ -213,7 +207,7 @@ public abstract sealed class Workspace {
 
         @Override
         void keepWrite() {
-            present().orElseThrow().set(record.steps().size() - 1);
+            present().ifPresent(steps -> steps.set(record.steps().size() - 1));
         }
 
         @Override
@@ -224,11 +218,6 @@ public abstract sealed class Workspace {
         @Override
         void forgetTrial() {
             // The connection is as it was.
-        }
-
-        @Override
-        void replayAnew(TransactionRecord own) {
-            turn.rollBack();
         }
 
         @Override

@@ -165,9 +165,7 @@ class LockTableTests {
                 switch (random.nextInt(10)) {
                     case 0 -> locks.releaseAll(who);
                     case 1 -> locks.releaseAfter(who, random.nextInt(locks.count(who) + 1));
-                    case 2 -> locks.suspendGuardsAfter(who, 0);
-                    case 3 -> ask(who, LockKey.ofContent("t"), random.nextBoolean() ? LockMode.SHARE : LockMode.COMMIT);
-                    case 4 -> ask(who, LockKey.ofTable("t"), LockMode.values()[random.nextInt(8)]);
+                    case 2, 3 -> ask(who, LockKey.ofTable("t"), LockMode.values()[random.nextInt(8)]);
                     default -> ask(who, LockKey.ofRow("t", random.nextInt(3)), LockMode.values()[random.nextInt(4)]);
                 }
                 assertThat(locks.waits())

@@ -1,0 +1,211 @@
+package io.lightraft.sql.transaction.capture;
+
+import io.lightraft.sql.analysis.TableSet;
+import io.lightraft.sql.analysis.WriteAccess;
+import io.lightraft.sql.apply.CommandExecutor.TransactionLost;
+import io.lightraft.sql.command.SqlErrors;
+import io.lightraft.sql.command.StatementResult;
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.feed.RawFunction;
+import io.lightraft.sql.rows.PrivateSchema;
+import io.lightraft.sql.rows.Spool;
+import io.lightraft.sql.rows.StoredTable;
+import io.lightraft.sql.schema.SchemaCatalog;
+import io.lightraft.sql.schema.SchemaEditor;
+import io.lightraft.sql.transaction.rewrite.WriteText;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.Function;
+
+/** The hooks of one connection, and the functions that they call. Confined to the connection's user. */
+public final class Capture {
+
+    /**
+     * What a statement needs to know of its transaction.
+     *
+     * @param highestAbsentRowid given a table as the schema spells it, returns the highest rowid of the uncommitted rows that
+     *     the connection doesn't have there. The smallest number if there are none
+     * @param drawsFrom whether it may make a {@link ChangedRows.Draw} from a sequence, whose name is in lower case
+     * @param maxLocks how many locks it may need
+     * @param maxBytes how large its old rows may be, and its changes
+     */
+    public record Context(
+            ToLongFunction<String> highestAbsentRowid,
+            Predicate<String> drawsFrom,
+            boolean locksParents,
+            int maxLocks,
+            long maxBytes) {}
+
+    public interface Write {
+        StatementResult run(String sql) throws SQLException, TransactionLost;
+    }
+
+    /** What has become of a statement. Unless it is {@link Captured}, the caller must undo it. */
+    public sealed interface Outcome {}
+
+    public record Captured(StatementResult result, ChangedRows rows) implements Outcome {}
+
+    public enum Missed implements Outcome {
+        /** It changes something that no hook reports. */
+        UNSUPPORTED,
+        TOO_LARGE
+    }
+
+    /** Ends a statement from within one of the functions. */
+    static final class Miss extends Exception {
+        final Missed why;
+
+        Miss(Missed why) {
+            super(why.name(), null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+            this.why = why;
+        }
+    }
+
+    private interface Call {
+        void on(TouchedRows touched, List<@Nullable Object> arguments) throws SQLException, IOException, Miss;
+    }
+
+    /** Only such a function may be in the condition of an index. */
+    private static final int DETERMINISTIC = Function.FLAG_DETERMINISTIC;
+
+    private final WriteConnection writer;
+    private final PrivateSchema schema;
+    private final Map<Long, StoredTable> tablesById = new HashMap<>();
+    private @Nullable HookSchema hooks;
+
+    /** Present while a statement runs. */
+    private Optional<TouchedRows> running = Optional.empty();
+
+    /** What has made a function fail. To SQLite that is an ordinary error. */
+    private @Nullable Throwable fault;
+
+    public Capture(WriteConnection writer, PrivateSchema schema) throws SQLException {
+        this.writer = writer;
+        this.schema = schema;
+        define(HookSchema.TOUCH, DETERMINISTIC, 0, (touched, call) -> touched.touch(tableOf(call), valuesOf(call)));
+        define(HookSchema.COMMAND, 0, 0, (touched, call) -> touched.command(tableOf(call), valuesOf(call)));
+        define(HookSchema.PLANT, 0, 0, (touched, call) -> touched.plantGhost(tableOf(call)));
+        define(HookSchema.LIFT, 0, 1, (touched, call) -> touched.liftGhost());
+        define(HookSchema.SEQUENCES, 0, 0, (touched, call) -> touched.saveSequences());
+        define(HookSchema.REFUSE, 0, 0, (touched, call) -> {
+            throw new Miss(Missed.UNSUPPORTED);
+        });
+        schema.use(this::hooksOn);
+    }
+
+    private SchemaEditor.Overlay hooksOn(
+            Map<String, StoredTable> tables, Set<String> others, SchemaCatalog catalog, int sparePage) {
+        HookSchema made = new HookSchema(tables, others, catalog, sparePage);
+        hooks = made;
+        tablesById.clear();
+        made.tables().forEach(table -> tablesById.put((long) table.id(), table));
+        return made.overlay();
+    }
+
+    private StoredTable tableOf(List<@Nullable Object> call) {
+        return Objects.requireNonNull(tablesById.get((Long) call.get(0)));
+    }
+
+    private static List<@Nullable Object> valuesOf(List<@Nullable Object> call) {
+        return call.subList(1, call.size());
+    }
+
+    private void define(String name, int flags, int answer, Call call) throws SQLException {
+        Function function = new RawFunction() {
+            @Override
+            protected void xFunc() throws SQLException {
+                try {
+                    if (running.isPresent()) {
+                        call.on(running.get(), arguments());
+                    }
+                    result(answer);
+                } catch (SQLException | IOException | Miss | RuntimeException | Error e) {
+                    fault = e;
+                    error("the statement's rows can't be captured");
+                }
+            }
+        };
+        Function.create(writer.connection(), name, function, /* nArgs= */ -1, flags);
+    }
+
+    /**
+     * Runs an INSERT, UPDATE or DELETE, and appends its changes.
+     *
+     * @param tables all that it may write
+     */
+    public Outcome run(WriteText text, String sql, TableSet tables, Context context, Spool out, Write write)
+            throws SQLException, TransactionLost {
+        Collection<String> names = tables.isAll() ? schema.allTables() : tables.names();
+        if (schema.mayBeListedBy(sql) || schema.load(names).isEmpty()) {
+            return Missed.UNSUPPORTED;
+        }
+        HookSchema loaded = Objects.requireNonNull(hooks);
+        if (loaded.escapesHooks(text)) {
+            return Missed.UNSUPPORTED;
+        }
+        try (TouchedRows touched = new TouchedRows(writer, text.table(), context, out)) {
+            if (text.table().equals(WriteAccess.SEQUENCES)) {
+                touched.saveSequences();
+            }
+            StatementResult result = runWith(touched, lockingMetRows(text, sql, loaded), write);
+            boolean hasFailed = result instanceof StatementResult.Failed;
+            if (!schema.isLoaded()) { // a rollback has dropped the hooks, and the statement may have run again
+                return hasFailed ? new Captured(result, ChangedRows.NONE) : Missed.UNSUPPORTED;
+            }
+            return new Captured(result, touched.compare(hasFailed));
+        } catch (Miss miss) {
+            return miss.why;
+        } catch (IOException e) {
+            return Missed.TOO_LARGE; // for the disk
+        } catch (SQLException e) {
+            if (!SqlErrors.isDeterministic(e)) {
+                throw e;
+            }
+            return Missed.UNSUPPORTED; // a row can't be read within the limits on lengths and columns
+        }
+    }
+
+    private static String lockingMetRows(WriteText text, String sql, HookSchema hooks) {
+        if (text.upsertConditions().isEmpty()) {
+            return sql;
+        }
+        StringBuilder edited = new StringBuilder(sql);
+        hooks.lockMetRows(text, edited, /* offset= */ 0);
+        return edited.toString();
+    }
+
+    private StatementResult runWith(TouchedRows touched, String sql, Write write)
+            throws SQLException, TransactionLost, IOException, Miss {
+        running = Optional.of(touched);
+        try {
+            return write.run(sql);
+        } finally {
+            running = Optional.empty();
+            throwFault(); // it is the cause of whatever the statement has answered
+        }
+    }
+
+    private void throwFault() throws SQLException, IOException, Miss {
+        Throwable thrown = fault;
+        fault = null;
+        if (thrown instanceof SQLException e) {
+            throw e;
+        } else if (thrown instanceof IOException e) {
+            throw e;
+        } else if (thrown instanceof Miss e) {
+            throw e;
+        } else if (thrown != null) {
+            throw new IllegalStateException("failed to capture a row", thrown);
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package io.lightraft.sql.transaction.capture;
+
+import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.feed.RawStatements;
+import io.lightraft.sql.feed.RowCodec;
+import io.lightraft.sql.feed.SavedRows;
+import io.lightraft.sql.rows.Spool;
+import io.lightraft.sql.rows.StoredTable;
+import io.lightraft.sql.transaction.capture.Capture.Miss;
+import io.lightraft.sql.transaction.capture.Capture.Missed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What the hooks report during one statement: above all each row that it touches, as it was before. */
+final class TouchedRows implements AutoCloseable {
+
+    /** Stands for a row that doesn't exist. No encoded row is empty. */
+    private static final byte[] ABSENT = {};
+
+    /** A row that only makes SQLite choose a higher rowid. No statement ever sees it. */
+    private record Ghost(String table, long rowid) {}
+
+    private final WriteConnection writer;
+    private final RawStatements statements;
+    private final Capture.Context context;
+    private final Differences differences;
+
+    /** By their table's position in {@link #tables}, followed by their key. */
+    private final SavedRows before = new SavedRows();
+
+    private final List<StoredTable> tables = new ArrayList<>(2);
+
+    /** The tables whose counters of AUTOINCREMENT may have advanced. */
+    private final Set<StoredTable> counted = new LinkedHashSet<>(2);
+
+    /** All of {@code sqlite_sequence}, once the statement is about to write that itself. */
+    private Optional<Map<String, Long>> sequences = Optional.empty();
+
+    private Optional<Ghost> ghost = Optional.empty();
+
+    TouchedRows(WriteConnection writer, String ownTable, Capture.Context context, Spool out) {
+        this.writer = writer;
+        this.context = context;
+        statements = new RawStatements(writer.cache());
+        differences = new Differences(statements, ownTable, context, out, new Spool(writer.file()));
+    }
+
+    /** The first call for a key comes before any change to its row. */
+    void touch(StoredTable table, List<@Nullable Object> key) throws SQLException, Miss {
+        if (!tables.contains(table)) {
+            tables.add(table);
+        }
+        byte[] name = nameOf(table, key);
+        if (!before.has(name)) {
+            List<@Nullable Object> row = read(table, key);
+            before.save(name, row.isEmpty() ? ABSENT : RowCodec.encode(row));
+            if (before.fileBytes() > context.maxBytes()) {
+                throw new Miss(Missed.TOO_LARGE);
+            }
+        }
+    }
+
+    private byte[] nameOf(StoredTable table, List<@Nullable Object> key) {
+        List<@Nullable Object> name = new ArrayList<>(1 + key.size());
+        name.add((long) tables.indexOf(table));
+        name.addAll(key);
+        return RowCodec.encode(name);
+    }
+
+    /** Returns the row with exactly this key: 'a' is not 'A', and 1 is not 1.0, even if the table takes them as one. */
+    private List<@Nullable Object> read(StoredTable table, List<@Nullable Object> key) throws SQLException {
+        List<@Nullable Object> row = table.read(statements, key);
+        for (int i = 0; i < key.size() && !row.isEmpty(); i++) {
+            if (!RowCodec.areSame(key.get(i), row.get(i))) {
+                return List.of();
+            }
+        }
+        return row;
+    }
+
+    void command(StoredTable index, List<@Nullable Object> values) throws IOException, Miss {
+        Object command = values.get(values.size() - 1);
+        boolean deletes = command instanceof RowCodec.Text text
+                && new String(text.bytes(), StandardCharsets.UTF_8).equalsIgnoreCase("delete");
+        if (!(values.get(0) instanceof Long) || (command != null && !deletes)) {
+            throw new Miss(Missed.UNSUPPORTED); // it depends on more than its values
+        }
+        differences.addCommand(index, values);
+    }
+
+    /** Comes right before SQLite chooses a rowid, which then lies above those of the rows that it doesn't see. */
+    void plantGhost(StoredTable table) throws SQLException, Miss {
+        if (ghost.isPresent()) {
+            throw new Miss(Missed.UNSUPPORTED); // its row was skipped before any CHECK
+        } else if (table.hasAutoincrement()) {
+            counted.add(table);
+        }
+        long highest = context.highestAbsentRowid().applyAsLong(table.name());
+        String ghosts = HookSchema.ghostsOf(table);
+        if (highest > Long.MIN_VALUE
+                && writer.number("SELECT coalesce(max(rowid) < ?, 1) FROM " + ghosts, highest) != 0) {
+            ghost = Optional.of(new Ghost(ghosts, highest));
+            writer.execute("INSERT INTO " + ghosts + "(rowid) VALUES(?)", highest);
+        }
+    }
+
+    void liftGhost() throws SQLException {
+        if (ghost.isPresent()) {
+            writer.execute("DELETE FROM " + ghost.get().table + " WHERE rowid = ?", ghost.get().rowid);
+            ghost = Optional.empty();
+        }
+    }
+
+    void saveSequences() throws SQLException, Miss {
+        if (sequences.isEmpty()) {
+            sequences = Optional.of(readSequences());
+        }
+    }
+
+    private Map<String, Long> readSequences() throws SQLException, Miss {
+        Map<String, Long> counters = new TreeMap<>();
+        for (List<@Nullable Object> row :
+                writer.cache().rows("SELECT name, seq FROM main.sqlite_sequence", Integer.MAX_VALUE)) {
+            if (!(row.get(0) instanceof String name && row.get(1) instanceof Long value)
+                    || counters.put(name, value) != null) {
+                throw new Miss(Missed.UNSUPPORTED);
+            }
+        }
+        return counters;
+    }
+
+    /** Compares each row with the present one, and appends the differences. Call it once, after the statement. */
+    ChangedRows compare(boolean hasFailed) throws SQLException, IOException, Miss {
+        if (ghost.isPresent() && !hasFailed) {
+            throw new Miss(Missed.UNSUPPORTED);
+        }
+        liftGhost();
+        try {
+            if (!before.forEach((name, old) -> compare(RowCodec.decode(name), RowCodec.decode(old), hasFailed))) {
+                throw new Miss(Missed.TOO_LARGE);
+            }
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        if (sequences.isPresent()) {
+            compareSequences(sequences.get());
+        }
+        if (hasFailed && !differences.hasRecords()) {
+            return ChangedRows.NONE; // SQLite has undone its commands too
+        }
+        boolean hasRecords = differences.hasRecords() || differences.hasCommands();
+        for (StoredTable table : hasRecords ? counted : Set.<StoredTable>of()) {
+            List<@Nullable Object> row =
+                    writer.cache().row("SELECT seq FROM main.sqlite_sequence WHERE name = ?", table.name());
+            if (!row.isEmpty() && row.get(0) instanceof Long value) {
+                differences.addSequence(table.name(), value);
+            }
+        }
+        return differences.finish(/* hasCounted= */ !counted.isEmpty());
+    }
+
+    /** Returns whether the changes are still within their limits. */
+    private boolean compare(List<@Nullable Object> name, List<@Nullable Object> old, boolean hasFailed)
+            throws SQLException {
+        StoredTable table = tables.get(((Long) Objects.requireNonNull(name.get(0))).intValue());
+        List<@Nullable Object> now = read(table, name.subList(1, name.size()));
+        if (old.isEmpty() && table.hasAutoincrement()) {
+            counted.add(table);
+        }
+        try {
+            differences.addRow(table, old, now, /* locksUnchanged= */ !hasFailed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return differences.fitLimits();
+    }
+
+    /** Counters are merged by their maximum, so only an increase can be logged. */
+    private void compareSequences(Map<String, Long> old) throws SQLException, IOException, Miss {
+        Map<String, Long> now = readSequences();
+        if (!now.keySet().containsAll(old.keySet())) {
+            throw new Miss(Missed.UNSUPPORTED);
+        }
+        for (Map.Entry<String, Long> counter : now.entrySet()) {
+            Long was = old.get(counter.getKey());
+            if (was != null && counter.getValue() < was) {
+                throw new Miss(Missed.UNSUPPORTED);
+            } else if (!counter.getValue().equals(was)) {
+                differences.addSequence(counter.getKey(), counter.getValue());
+            }
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        differences.close();
+        before.clear();
+    }
+}

@@ -1,0 +1,12 @@
+package io.lightraft.sql.transaction.replay;
+
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.IdempotencyKey;
+import java.io.InputStream;
+
+/** What a COMMIT appends. */
+public interface LogEntry {
+
+    /** @param base see {@link Command.Transaction} */
+    InputStream encode(IdempotencyKey key, long base);
+}
