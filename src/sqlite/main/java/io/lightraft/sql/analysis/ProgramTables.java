@@ -41,6 +41,7 @@ final class ProgramTables {
     private final Set<String> read = new HashSet<>();
     private final Set<String> written = new HashSet<>();
     private final WriteAccess.Builder access = new WriteAccess.Builder();
+    private final JsonFlow json = new JsonFlow();
     private boolean usesVirtualTables;
     private boolean writesVirtualTables;
     private boolean readsAll;
@@ -95,7 +96,8 @@ final class ProgramTables {
     }
 
     WriteAccess access(boolean inserts) {
-        return readsAll || writesAll ? WriteAccess.UNKNOWN : access.build(inserts);
+        WriteAccess tables = readsAll || writesAll ? WriteAccess.UNKNOWN : access.build(inserts);
+        return new WriteAccess(tables.used(), tables.searched(), tables.keyed(), json.passesJson());
     }
 
     Set<String> knownReads() {
@@ -118,6 +120,7 @@ final class ProgramTables {
         String opcode = instruction.getString(OPCODE);
         int p1 = instruction.getInt(P1);
         access.add(instruction.getInt(ADDRESS), opcode, p1);
+        json.add(instruction.getInt(ADDRESS), opcode, instruction.getInt(P2));
         switch (opcode) {
             case "OpenRead", "ReopenIdx" ->
                 addRead(instruction.getInt(P3), instruction.getInt(P2))
@@ -135,7 +138,10 @@ final class ProgramTables {
                 writesVirtualTables = true;
                 writesAll = true;
             }
-            case "Function", "PureFunc" -> readsAll |= READ_ANYTHING.contains(instruction.getString(P4));
+            case "Function", "PureFunc" -> {
+                readsAll |= READ_ANYTHING.contains(instruction.getString(P4));
+                json.addCall(instruction.getString(P4));
+            }
             default -> {}
         }
     }

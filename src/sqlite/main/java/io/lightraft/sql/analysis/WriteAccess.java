@@ -13,10 +13,12 @@ import java.util.Set;
  * @param used the tables that it opens. {@code sqlite_sequence} doesn't count if it is only opened for AUTOINCREMENT
  * @param searched those that it does more with than to add rows, apart from the keyed one
  * @param keyed the table of an UPDATE or DELETE that looks at only one row there
+ * @param passesJson whether a trigger on its table could change its values. See {@link JsonFlow}
  */
-public record WriteAccess(TableSet used, TableSet searched, Optional<String> keyed) {
+public record WriteAccess(TableSet used, TableSet searched, Optional<String> keyed, boolean passesJson) {
 
-    public static final WriteAccess UNKNOWN = new WriteAccess(TableSet.ALL, TableSet.ALL, Optional.empty());
+    public static final WriteAccess UNKNOWN =
+            new WriteAccess(TableSet.ALL, TableSet.ALL, Optional.empty(), /* passesJson= */ false);
 
     public static final String SEQUENCES = "sqlite_sequence";
 
@@ -100,7 +102,7 @@ public record WriteAccess(TableSet used, TableSet searched, Optional<String> key
                     .findAny()
                     .filter(table -> !inserts && !loops && targets.size() == 1 && !others.contains(table));
             keyed.ifPresent(searched::remove);
-            return new WriteAccess(TableSet.of(used), TableSet.of(searched), keyed);
+            return new WriteAccess(TableSet.of(used), TableSet.of(searched), keyed, /* passesJson= */ false);
         }
     }
 }

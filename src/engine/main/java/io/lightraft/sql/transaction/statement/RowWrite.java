@@ -67,6 +67,8 @@ final class RowWrite {
         try {
             if (record.fillsHeap()) {
                 throw new NotCaptured(Capture.Missed.TOO_LARGE);
+            } else if (analysis.access().passesJson()) {
+                throw new NotCaptured(Capture.Missed.UNSUPPORTED); // the hooks include a trigger
             }
             WriteText text = attempt.planner().write(statement.sql());
             Trial trial = tryWithFewSteps(text);
