@@ -3,15 +3,11 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.Seeds;
-import io.lightraft.sql.transaction.Script.Mode;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.UUID;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("thorough")
 class GeneratedTransactionTests {
 
-    private static final int TURNS = 150;
-
     @TempDir
     Path directory;
 
@@ -38,28 +32,32 @@ class GeneratedTransactionTests {
     @ParameterizedTest
     @MethodSource("subjects")
     void aloneATransactionEqualsPlainSqlite(Subject subject) throws SQLException {
-        List<Mode> modes =
-                List.of(Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.READ_COMMITTED, Mode.DEFERRED, Mode.IMMEDIATE);
-        playSeeds(subject, 20, seed -> List.of(modes.get((int) ((seed - 1) % modes.size()))));
+        playSeeds(subject, 20, Participants.ALONE);
     }
 
     @ParameterizedTest
     @MethodSource("subjects")
     void readCommittedTransactionsLoseNoUpdateAndNeverConflict(Subject subject) throws SQLException {
-        playSeeds(subject, 25, GeneratedTransactionTests::readCommittedSessions);
+        playSeeds(subject, 25, Participants.READ_COMMITTED);
     }
 
     @ParameterizedTest
     @MethodSource("subjects")
     void noUpdateIsLostBesideOtherModes(Subject subject) throws SQLException {
-        playSeeds(subject, 12, GeneratedTransactionTests::mixedSessions);
+        playSeeds(subject, 12, Participants.MIXED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("subjects")
+    void theSameHoldsUnderRulesWithoutWriteSets(Subject subject) throws SQLException {
+        playSeeds(subject, 10, Participants.BEFORE_WRITE_SETS);
     }
 
     @Test
     void theSameSeedGivesTheSameHistory() throws SQLException {
         for (long seed : Seeds.upTo(100)) {
             Subject subject = Subject.ALL.get((int) (seed % Subject.ALL.size()));
-            Script script = script(subject, seed % 3 == 0 ? mixedSessions(seed) : readCommittedSessions(seed), seed);
+            Script script = (seed % 3 == 0 ? Participants.MIXED : Participants.READ_COMMITTED).script(subject, seed);
 
             assertThat(historyOf(script)).as("%s, seed %d", subject, seed).isEqualTo(historyOf(script));
         }
@@ -73,22 +71,9 @@ class GeneratedTransactionTests {
         }
     }
 
-    static List<Mode> readCommittedSessions(long seed) {
-        return Collections.nCopies(3 + (int) (seed % 3), Mode.READ_COMMITTED);
-    }
-
-    private static List<Mode> mixedSessions(long seed) {
-        return List.of(Mode.READ_COMMITTED, Mode.READ_COMMITTED, Mode.CONCURRENT, Mode.values()[(int) (seed % 4)]);
-    }
-
-    static Script script(Subject subject, List<Mode> sessions, long seed) {
-        Random random = new Random(new Random(seed).nextLong() + subject.name().hashCode());
-        return Script.generate(subject, sessions, TURNS, random);
-    }
-
-    private void playSeeds(Subject subject, int count, LongFunction<List<Mode>> sessions) throws SQLException {
+    private void playSeeds(Subject subject, int count, Participants participants) throws SQLException {
         for (long seed : Seeds.upTo(count)) {
-            Optional<Failure> failure = play(script(subject, sessions.apply(seed), seed));
+            Optional<Failure> failure = play(participants.script(subject, seed));
             if (failure.isPresent()) {
                 Failure shown = Boolean.getBoolean("shrink") ? shrink(failure.get()) : failure.get();
                 System.out.printf(
@@ -117,7 +102,7 @@ class GeneratedTransactionTests {
 
     private Failure shrink(Failure first) throws SQLException {
         Failure shortest = first;
-        for (int size = TURNS / 2; size > 0; size /= 2) {
+        for (int size = first.script.turns().size() / 2; size > 0; size /= 2) {
             for (int end = shortest.script.turns().size(); end > 0; end -= size) {
                 shortest = play(shortest.script.without(Math.max(0, end - size), end))
                         .orElse(shortest);

@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
  *
  * <ul>
  * <li>Under READ COMMITTED, a statement answers as plain SQLite does on the committed rows and the transaction's own. COMMIT
- *     stores exactly those own rows, and must fail if anybody has changed one of them. After a soft lock has given
- *     way, it may instead answer as a serializable one.
+ *     stores exactly those own rows, its triggers' too, and must fail if anybody has changed one of them.
  * <li>A serializable transaction that writes answers as if all of it had run at its COMMIT.
  * </ul>
  */
@@ -29,7 +28,6 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     private static final Pattern ENDED =
             Pattern.compile("failed (DEADLOCK|SQLITE_BUSY_SNAPSHOT|(?!SQLITE_CONSTRAINT).*rolled back).*");
     private static final Pattern SAVEPOINT = Pattern.compile("(SAVEPOINT|ROLLBACK TO|RELEASE) s");
-    private static final Pattern NO_EFFECT = Pattern.compile("failed .*|changed 0|\\[]");
     private static final String VIOLATION = "failed SQLITE_CONSTRAINT_FOREIGNKEY";
 
     /** What stays the same during a script. */
@@ -99,14 +97,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         } else if (exchange.sql.plain().equals("ROLLBACK")) {
             return without(session);
         } else if (exchange.sql.plain().equals("COMMIT")) {
-            if (exchange.answer.equals(Answer.OK)
-                    && !isSerializable(session)
-                    && (hasNewChildren(transaction) || hasLostOnlyRowsWithoutHashes(transaction))) {
-                return repeatWrites(session).commit(session, exchange.answer);
-            }
-            boolean runsAtCommit = isSerializable(session)
-                    ? !transaction.isProtected
-                    : wasPassed(transaction) && exchange.answer.equals(Answer.OK);
+            boolean runsAtCommit = isSerializable(session) && !transaction.isProtected;
             return (runsAtCommit ? runAtCommit(session) : this).commit(session, exchange.answer);
         } else if (transaction.start == Start.AUTO_COMMIT) {
             return autoCommit(exchange);
@@ -115,17 +106,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
         if (isSerializable(session) && !transaction.isProtected) {
             return noted;
         }
-        try {
-            return noted.run(exchange);
-        } catch (AssertionError otherAnswer) {
-            if (!hasNewChildren(transaction)) {
-                throw otherAnswer;
-            }
-            Model repeated = repeatWrites(session);
-            Open cascaded = repeated.open.get(session);
-            return repeated.with(session, transaction.noting(exchange).with(cascaded.own, cascaded.savepoints))
-                    .run(exchange);
-        }
+        return noted.run(exchange);
     }
 
     boolean isAutoCommitWithRowLocks(int session) {
@@ -172,53 +153,6 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
             for (Exchange exchange : transaction.exchanges) {
                 model = model.run(exchange);
             }
-        }
-        return model;
-    }
-
-    /** Whether a soft lock has let another transaction change its rows. Triggers then build on those at COMMIT. */
-    private boolean wasPassed(Open transaction) {
-        return setting.script.isFreeOfConflicts() && !transaction.isProtected && !isIntact(transaction.own);
-    }
-
-    /** Whether another mode has referred to a key that it has removed. A cascade then reaches that row in a replay. */
-    private boolean hasNewChildren(Open transaction) {
-        return !setting.script.isFreeOfConflicts()
-                && isIntact(transaction.own)
-                && setting.reference.violatesForeignKeys(transaction.own.over(committed));
-    }
-
-    /**
-     * Whether another mode has only inserted the keys of its new rows, or changed rows that SQLite doesn't report of its
-     * triggers and cascades. Those then run on the new rows at COMMIT.
-     */
-    private boolean hasLostOnlyRowsWithoutHashes(Open transaction) {
-        List<RowId> lost = transaction.own.overwrittenIn(committed);
-        return !setting.script.isFreeOfConflicts()
-                && !lost.isEmpty()
-                && lost.stream()
-                        .allMatch(row -> transaction.own.rows().get(row).committed() == null || isUnreported(row));
-    }
-
-    private boolean isUnreported(RowId row) {
-        String table = row.table().replace("\"", "");
-        List<String> schema =
-                setting.script.schema().stream().map(one -> one.plain()).toList();
-        boolean isWrittenByTrigger = schema.stream()
-                .anyMatch(sql -> sql.startsWith("CREATE TRIGGER") && sql.contains("INTO " + table + " "));
-        return schema.stream()
-                .filter(sql -> sql.startsWith("CREATE TABLE " + table + "(") && sql.endsWith("WITHOUT ROWID"))
-                .anyMatch(sql -> isWrittenByTrigger || sql.contains(" CASCADE"));
-    }
-
-    /** Runs the statements again that have changed rows, which must give the same answers. */
-    private Model repeatWrites(int session) {
-        Open transaction = open.get(session);
-        Model model = with(session, new Open(transaction.start, false, OwnWrites.NONE, List.of(), List.of()));
-        for (Exchange exchange : transaction.exchanges) {
-            boolean hadNoEffect =
-                    exchange.sql.isQuery() || NO_EFFECT.matcher(exchange.answer).matches();
-            model = hadNoEffect ? model : model.run(exchange);
         }
         return model;
     }

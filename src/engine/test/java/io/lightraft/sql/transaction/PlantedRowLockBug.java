@@ -2,54 +2,114 @@ package io.lightraft.sql.transaction;
 
 /** A safety condition of READ COMMITTED, removed at one place, and the {@link Subject} whose scripts must notice. */
 enum PlantedRowLockBug {
-    OR_IS_READ_AS_AND("rewrite/SourceText.java", "\"OR\", \"BETWEEN\"", "\"BETWEEN\"", "conditions with OR"),
-    A_PARTIAL_INDEX_IDENTIFIES_A_ROW(
-            "rewrite/TableShape.java", "index -> index.where() == null", "index -> true", "partial indexes"),
-    A_CHANGED_PARENT_KEY_ADMITS_CHILDREN(
-            "rows/WriteLocks.java", "!before.isEmpty() && canBeReferredTo(index)", "false", "foreign keys"),
-    DEFERRED_KEYS_NEED_NO_CHECK(
-            "replay/TransactionRecord.java", "!own.has(Setting.DEFER_FOREIGN_KEYS)", "true", "deferred foreign keys"),
-    A_TRIGGER_EMPTIES_A_TABLE_WITHOUT_LOCKS(
-            "rewrite/WriteEffects.java", "write.where() == write.returning", "false", "triggers that empty a table"),
-    A_QUOTED_OUTER_COLUMN_IS_A_TEXT(
-            "rewrite/QueryPlanner.java", "query.charAt(token.start()) == '\"'", "false", "quoted names"),
+    // The private schema
+    DROPPED_HOOKS_ARE_NOT_LOADED_AGAIN(
+            "rows/PrivateSchema.java",
+            "!inUse.containsAll(names) || !isLoaded()",
+            "!inUse.containsAll(names)",
+            "accounts"),
+    A_TABLE_OF_A_TRIGGER_HAS_NO_HOOKS(
+            "transaction/capture/Capture.java",
+            "schema.allTables() : tables.names()",
+            "schema.allTables() : List.of(text.table())",
+            "triggers that count"),
+
+    // Aliases
+    APPLIED_ROWS_SET_OFF_TRIGGERS(
+            "rows/StoredTable.java",
+            "fullText.isPresent() ? Token.quoted(name) : TableAlias.nameOf(id)",
+            "Token.quoted(name)",
+            "triggers that count"),
+
+    // Capture
+    A_TABLE_IS_EMPTIED_UNNOTICED(
+            "transaction/capture/HookSchema.java",
+            "\"AFTER DELETE\"",
+            "\"AFTER UPDATE\"",
+            "triggers that empty a table"),
+    AN_IDLE_UPSERT_LOCKS_NOTHING(
+            "transaction/capture/Capture.java", "text.upsertConditions().isEmpty()", "true", "upserts"),
     SELECTED_JSON_BECOMES_TEXT(
-            "rewrite/InsertPlanner.java", "schema.mayMakeJson(tokens, 0, upsert)", "false", "values"),
-    A_COMPOUND_IS_READ_AS_A_SUBQUERY(
-            "rewrite/InsertPlanner.java",
-            "with.then(query).then(limit)",
-            "with.then(\"SELECT * FROM (\").then(query).then(\") \" + limit)",
-            "values"),
-    AN_UPSERT_MOVES_A_LOCKED_ROW(
-            "rewrite/InsertPlanner.java", "table.isKeyAmong(write.assigned())", "false", "upserts"),
-    AN_IDLE_UPSERT_LOCKS_NOTHING("rewrite/InsertPlanner.java", "= write.mayLeaveMetRow()", "= false", "upserts"),
-    ROWS_OF_VIRTUAL_TABLES_ARE_NOT_LOCKED(
-            "rows/WriteLocks.java",
-            "!table.reportsRows() || !touched.contains(",
-            "!table.isVirtual() && !touched.contains(",
-            "virtual tables"),
-    A_CASCADE_LOCKS_NO_ROWS_WITHOUT_ROWID(
-            "rows/CascadedRows.java",
-            "if (children.isEmpty()) {",
-            "if (isComplete) {",
-            "cascades into tables without rowid"),
-    A_KEY_OF_A_TRIGGER_CHANGES_AFTER_IT_WAS_READ(
-            "statement/Attempt.java", "record.unstable().isEmpty()", "true", "triggers that generate keys"),
-    PINNED_ROWIDS_LEAVE_NO_ROOM_FOR_FLOATING_ONES(
-            "statement/TriggerRowids.java", "? last + 1 - first : 0", "? 0 : 0", "triggers that generate keys"),
-    A_TRIGGER_DOES_NOT_LOCK_ITS_NEW_KEY(
-            "rows/WriteLocks.java", "!isOwn || !locksNewRowsLast", "isOwn && !locksNewRowsLast", "triggers that count"),
-    A_TRIGGER_REACHES_LATER_ROWS(
-            "replay/TriggerReach.java", "writes.put(position, reached);", "", "triggers that search"),
-    LISTED_ROWS_ARE_NOT_COMPARED(
-            "replay/RowListing.java", "unstable.ran(position, run.left)", "true", "triggers that see skipped rows"),
-    TRIGGERS_THAT_WERE_SEEN_RUN_AGAIN(
-            "replay/RowListing.java",
-            "record.replaceInLog(replacement.position, replacement.candidate.statement);",
+            "transaction/statement/RowWrite.java", "analysis.access().passesJson()", "false", "values"),
+
+    // The list of changes
+    A_KEY_IS_TAKEN_BEFORE_IT_IS_FREE(
+            "transaction/capture/Differences.java", "losesKey = true;", "", "unique keys that change places"),
+    ROLLBACK_TO_KEEPS_LATER_CHANGES(
+            "transaction/replay/TransactionRecord.java", "log.truncate(saved.end);", "", "accounts"),
+
+    // Locks
+    A_ROW_OF_A_TRIGGER_IS_NOT_LOCKED(
+            "transaction/capture/Differences.java",
+            "List.of(ownRows, otherRows)",
+            "List.of(ownRows)",
+            "triggers that count"),
+    A_NEW_UNIQUE_KEY_IS_NOT_LOCKED(
+            "transaction/capture/Differences.java",
+            "newKeys.add(LockKey.ofUniqueKey(nameOf(table), unique.index().name(), hash), LockMode.UPDATE);",
             "",
-            "triggers with queries"),
+            "upserts"),
+    A_PARENT_IS_NOT_LOCKED("transaction/capture/Differences.java", "context.locksParents()", "false", "foreign keys"),
+    A_CHANGED_PARENT_KEY_ADMITS_CHILDREN(
+            "transaction/capture/Differences.java", "|= canBeReferredTo(unique.index())", "|= false", "foreign keys"),
+    A_PARTIAL_INDEX_IDENTIFIES_A_ROW(
+            "transaction/rewrite/TableShape.java",
+            "index -> index.where() == null",
+            "index -> true",
+            "partial indexes"),
+    A_QUOTED_OUTER_COLUMN_IS_A_TEXT(
+            "transaction/rewrite/QueryPlanner.java", "query.charAt(token.start()) == '\"'", "false", "quoted names"),
+
+    // Generated keys
+    A_GHOST_STAYS(
+            "transaction/capture/TouchedRows.java", "\" WHERE rowid = ?\"", "\" WHERE rowid = -?\"", "generated keys"),
+
+    // The applier's checks
+    OLD_ROWS_ARE_NOT_COMPARED(
+            "rows/RowApplier.java",
+            " || StoredTable.hashOf(row, oldColumns) != change.oldHash()",
+            "",
+            "accounts",
+            Participants.MIXED),
+    FOREIGN_KEYS_ARE_NOT_CHECKED(
+            "rows/RowApplier.java",
+            "foreignKeys.isEmpty() || foreignKeys.get().holds()",
+            "true",
+            "deferred foreign keys"),
+
+    // Full text
+    A_FULL_TEXT_ROW_IS_NOT_LOCKED(
+            "transaction/capture/Differences.java", "boolean isUnchanged = !now.isEmpty() && changed.isEmpty();",
+            "boolean isUnchanged = !now.isEmpty() && changed.isEmpty(); locksUnchanged &= table.fullText().isEmpty();",
+                    "virtual tables"),
+
+    // Taking turns
+    WRITES_TO_THE_SAME_ROW_COMMUTE(
+            "transaction/replay/Steps.java", "get(i).footprint().keys.conflicts().test(locks)", "false", "accounts"),
+    A_SEARCH_MISSES_EARLIER_ROWS(
+            "transaction/replay/Steps.java",
+            "new HashSet<>(access.searched().names())",
+            "new HashSet<>()",
+            "triggers that search"),
+
+    // The fallback
+    A_LOGGED_STATEMENT_LOCKS_NO_TABLE(
+            "transaction/statement/StatementWrite.java",
+            "head().countsRows() || mayCopyRows",
+            "false",
+            "virtual tables"),
+
+    // Old rules
+    ROWS_BY_KEY_SET_OFF_TRIGGERS(
+            "transaction/replay/OldRules.java",
+            "writes.stream().allMatch(KeyedWrite::isPlain)",
+            "true",
+            "triggers that count",
+            Participants.BEFORE_WRITE_SETS),
+
+    // Waits
     A_DEADLOCK_ALSO_ENDS_THE_WAITER(
-            "leader/LockWaits.java",
+            "transaction/leader/LockWaits.java",
             "transaction.await(WaitReason.ROW_LOCK, transaction.locker().woken(), deadline.remaining());",
             """
             long before = leader.records().locks().deadlocks();
@@ -64,11 +124,17 @@ enum PlantedRowLockBug {
     final String original;
     final String replacement;
     final String subject;
+    final Participants participants;
 
     PlantedRowLockBug(String source, String original, String replacement, String subject) {
-        this.source = "sql/transaction/" + source;
+        this(source, original, replacement, subject, Participants.READ_COMMITTED);
+    }
+
+    PlantedRowLockBug(String source, String original, String replacement, String subject, Participants participants) {
+        this.source = "sql/" + source;
         this.original = original;
         this.replacement = replacement;
         this.subject = subject;
+        this.participants = participants;
     }
 }

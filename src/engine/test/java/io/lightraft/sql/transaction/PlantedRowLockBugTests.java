@@ -36,9 +36,9 @@ class PlantedRowLockBugTests {
 
         for (long seed = 1; seed <= MAX_SEEDS; seed++) {
             Optional<?> failure =
-                    (Optional<?>) play.invoke(null, bug.subject, seed, directory.resolve(seed + ".sqlite"));
+                    (Optional<?>) play.invoke(null, bug.name(), seed, directory.resolve(seed + ".sqlite"));
             if (failure.isPresent()) {
-                assertThat(Player.failureOf(bug.subject, seed, directory.resolve("sound.sqlite")))
+                assertThat(Player.failureOf(bug.name(), seed, directory.resolve("sound.sqlite")))
                         .as("seed %d without the bug", seed)
                         .isEmpty();
                 System.out.printf(
@@ -56,12 +56,12 @@ class PlantedRowLockBugTests {
         private Player() {}
 
         public static Optional<String> failureOf(String name, long seed, Path file) throws SQLException {
+            PlantedRowLockBug bug = PlantedRowLockBug.valueOf(name);
             Subject subject = Subject.ALL.stream()
-                    .filter(one -> one.name().equals(name))
+                    .filter(one -> one.name().equals(bug.subject))
                     .findFirst()
                     .orElseThrow();
-            Script script = GeneratedTransactionTests.script(
-                    subject, GeneratedTransactionTests.readCommittedSessions(seed), seed);
+            Script script = bug.participants.script(subject, seed);
             try (ScriptPlayer player = new ScriptPlayer(script, file)) {
                 player.play();
                 return Optional.empty();

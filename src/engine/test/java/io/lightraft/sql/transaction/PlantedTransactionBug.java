@@ -20,8 +20,8 @@ enum PlantedTransactionBug {
             "transaction.ResumeTests#valuesOfDifferentTypesAreDifferentAnswers"),
     READS_GO_INTO_THE_LOG(
             "transaction/statement/Attempt.java",
-            "return logsEverything()",
-            "return record.recordsReads()",
+            "if (!logsEverything()) {",
+            "if (!record.recordsReads()) {",
             "transaction.ResumeTests#readsStayOutOfTheLog"),
     A_READ_WITHOUT_REPLAY_IGNORES_APPLIED_ENTRIES(
             "transaction/replay/TableChanges.java",
@@ -133,36 +133,6 @@ enum PlantedTransactionBug {
             "withUnlogged(logged, trial) : applied;",
             "withUnlogged(logged, trial) : new WriteOutcome.Answered(trial);",
             "transaction.EveryWayTests#everyWayGivesTheAnswersAndRowsOfPlainSqlite"),
-    A_SEARCH_IS_REPLAYED(
-            "transaction/statement/RowWrite.java",
-            "searched.ofRows(rows, values)",
-            "statement",
-            "transaction.RowLockTests#replays"),
-    A_SUBQUERY_IN_SET_IS_REPLAYED(
-            "transaction/rewrite/WritePlanner.java",
-            "tokens.hasSubquery(set, where)",
-            "false",
-            "transaction.RowLockTests#replays"),
-    RETURNED_VALUES_ARE_NOT_RECORDED(
-            "transaction/statement/RowWrite.java",
-            "returned.ofRows(changed.rows(), values)",
-            "statement",
-            "transaction.RowLockTests#replays"),
-    A_TABLE_OF_TRIGGERS_IS_READ_WITHOUT_A_GUARD(
-            "transaction/statement/Attempt.java",
-            "record.unstable().isEmpty()",
-            "true",
-            "transaction.RowLockTests#replays"),
-    A_REPLAYED_TRIGGER_LOCKS_NOTHING(
-            "transaction/replay/Replayer.java",
-            "lockAgain(write.passesOn.get(), run.touched, write.sql);",
-            "return run.result;",
-            "transaction.RowLockTests#rowsThatOnlyAReplayFinds"),
-    A_WRITE_WITHOUT_EFFECT_IS_RECORDED(
-            "transaction/statement/RowWrite.java",
-            "trial.hasWritten() || attempt.logsEverything()",
-            "true",
-            "transaction.RowLockTests#replays"),
     ROWS_ARE_LOCKED_IN_ANOTHER_ORDER(
             "transaction/rewrite/QueryPlan.java",
             "for (List<@Nullable Object> row : result.rows()) {",
@@ -173,31 +143,11 @@ enum PlantedTransactionBug {
             "slot.free();",
             "slot.free(); locker.close();",
             "transaction.RowLockTests#aCommitKeepsItsLocksUntilItIsApplied"),
-    THE_OLD_ROWID_IS_NOT_LOCKED(
-            "transaction/rows/WriteLocks.java",
-            "!touched.contains(table, row.id())",
-            "false",
-            "transaction.RowLockTests#waitsAndLocks"),
     GENERATED_ROWIDS_ARE_LEFT_TO_SQLITE(
-            "transaction/statement/RowWrite.java",
-            "rowids.generates(values)",
+            "transaction/capture/TouchedRows.java",
+            "highest > Long.MIN_VALUE",
             "false",
             "transaction.RowLockTests#replays"),
-    AN_UPSERT_THAT_UPDATES_RESERVES_NO_ROWID(
-            "transaction/statement/RowWrite.java",
-            "insert.generated()",
-            "List.<Long>of()",
-            "transaction.RowLockTests#replays"),
-    LOCKED_ROWS_ARE_NOT_COMPARED(
-            "transaction/replay/Replayer.java",
-            "record.hashes().verify(RowSource.of(connection), (table, rowid) -> false);",
-            "",
-            "transaction.RowLockTests#lockedRowsAreComparedAfterTheEarlierMembersOfTheGroup"),
-    A_COMMIT_IGNORES_WRITES_WITHOUT_LOCKS(
-            "transaction/commit/LockCoverage.java",
-            "transaction.beginIndex() >= range.start",
-            "true",
-            "transaction.CommitWithoutReplayTests#aKeyThatWasTakenWithoutALockFailsItAlone"),
     A_ROW_IS_LOCKED_AFTER_A_STALE_READ(
             "transaction/leader/StatementLoop.java",
             "appliedIndex() == index",
@@ -233,18 +183,8 @@ enum PlantedTransactionBug {
             "giveBackWriteLock(queued.pending());",
             "",
             "transaction.RowLockTests#replays"),
-    A_GUARD_NEVER_GIVES_WAY(
+    A_SOFT_LOCK_NEVER_GIVES_WAY(
             "transaction/lock/LockTable.java", "!passSoftLock(cycle)", "true", "transaction.RowLockTests#replays"),
-    A_COMMIT_IGNORES_GUARDS(
-            "transaction/leader/LockWaits.java",
-            "record.commitLocks()",
-            "new LockSet()",
-            "transaction.RowLockTests#replays"),
-    WRITES_TO_THE_SAME_ROW_COMMUTE(
-            "transaction/replay/Steps.java",
-            "conflicts.get().test(locks)",
-            "false",
-            "transaction.ReadCommittedStatementsTests#randomTransactionsGiveTheAnswersAndRowsOfPlainSqlite"),
     A_FAILED_MEMBER_MOVES_THE_BASE(
             "apply/EntryRunner.java",
             "? after.ran()",
@@ -257,8 +197,8 @@ enum PlantedTransactionBug {
             "apply.GroupApplyTests#underVersion4AFailedTransactionStillMovesTheBase"),
     THE_CHECK_CONTINUES_WITHOUT_A_SQLITE_TRANSACTION(
             "transaction/commit/GroupCheck.java",
-            "return undo(shared);",
-            "return undo(shared) || true;",
+            "return false; // the member has ended the SQLite transaction",
+            "return true;",
             "transaction.GroupCommitTests#aMemberThatEndsTheSqliteTransactionFailsAlone"),
     A_COMMIT_THAT_TIMES_OUT_STAYS_QUEUED(
             "transaction/leader/TransactionCommit.java",
@@ -270,11 +210,6 @@ enum PlantedTransactionBug {
             "owner.lostIn = table;",
             "",
             "transaction.ResumeTests#autoincrementNeverHandsOutAKeyTwice"),
-    A_BEFORE_TRIGGER_SEES_THE_RESERVED_ROWID(
-            "transaction/rewrite/InsertPlanner.java",
-            "!effects.triggersAffectRowids()",
-            "true",
-            "transaction.LoneTransactionTests#everyFormOfInsertAnswersAsInSqlite"),
     A_READ_OF_A_VIRTUAL_TABLE_MAY_WRITE(
             "apply/StatementFacts.java", "\"VOpen\"", "\"\"", "transaction.ResumeTests#aReadCannotWrite"),
     A_PLAN_THAT_DEPENDS_ON_THE_CLOCK_IS_KEPT(

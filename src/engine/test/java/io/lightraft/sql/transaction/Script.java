@@ -1,5 +1,6 @@
 package io.lightraft.sql.transaction;
 
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.transaction.Subject.Definition;
 import io.lightraft.sql.transaction.Subject.Sql;
 import java.util.ArrayList;
@@ -11,8 +12,9 @@ import java.util.Random;
  *
  * @param sessions the mode of each
  * @param seed for the {@link Scheduler}
+ * @param rules those of the cluster
  */
-record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, long seed) {
+record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, long seed, Rules rules) {
 
     enum Mode {
         READ_COMMITTED("BEGIN ISOLATION LEVEL READ COMMITTED"),
@@ -80,7 +82,7 @@ record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, lo
                 turns.add(new Send(session, random.nextInt(4) == 0 ? Start.AUTO_COMMIT : start, sql));
             }
         }
-        return new Script(schema, sessions, turns, random.nextLong());
+        return new Script(schema, sessions, turns, random.nextLong(), Rules.NEWEST);
     }
 
     /** Whether nothing but a deadlock or a new term may end a transaction. Other modes ignore row locks. */
@@ -91,6 +93,10 @@ record Script(List<Definition> schema, List<Mode> sessions, List<Turn> turns, lo
     Script without(int from, int to) {
         List<Turn> rest = new ArrayList<>(turns);
         rest.subList(from, Math.min(to, rest.size())).clear();
-        return new Script(schema, sessions, rest, seed);
+        return new Script(schema, sessions, rest, seed, rules);
+    }
+
+    Script under(Rules other) {
+        return new Script(schema, sessions, turns, seed, other);
     }
 }

@@ -46,9 +46,6 @@ final class ScriptPlayer implements AutoCloseable {
     private final Map<Integer, Request> unanswered = new LinkedHashMap<>();
     private final Map<Integer, Run> uncommitted = new HashMap<>();
 
-    /** For the sessions that check what their write's triggers did: the rows that were committed at that write. */
-    private final Map<Integer, Map<RowId, String>> checking = new HashMap<>();
-
     private final List<String> history = new ArrayList<>();
     private Model model;
     private long passes;
@@ -63,7 +60,7 @@ final class ScriptPlayer implements AutoCloseable {
         reference =
                 new Reference(script.schema().stream().map(Definition::plain).toList());
         model = Model.of(script, reference);
-        leader = new ScriptedLeader(file);
+        leader = new ScriptedLeader(file, script.rules().version());
         script.schema().forEach(definition -> history.add("setup: " + definition.sent()));
         leader.client("BEGIN IMMEDIATE")
                 .run(script.schema().stream().map(Definition::sent).toArray(String[]::new))
@@ -96,6 +93,8 @@ final class ScriptPlayer implements AutoCloseable {
             send(idleTransactions().get(0), Sql.of("COMMIT"));
         }
         assertThat(unanswered.keySet()).as("sessions that wait for ever").isEmpty();
+        assertThat(leader.client().askBriefly("PRAGMA integrity_check")).isEqualTo("['ok']");
+        assertThat(leader.client().askBriefly("PRAGMA foreign_key_check")).isEqualTo("[]");
     }
 
     private List<Integer> idleTransactions() {
@@ -126,7 +125,7 @@ final class ScriptPlayer implements AutoCloseable {
             leader.log.propose(CommandCodec.encode(Command.Write.EMPTY), Duration.ZERO);
             settle();
         } else if (turn == Event.EMPTY_ENTRY && script.isFreeOfConflicts()) {
-            history.add("leader: .advance 0.1s"); // idle transactions then give up their guards
+            history.add("leader: .advance 0.1s"); // soft locks of idle transactions then give way
             leader.time.advance(Duration.ofMillis(100));
             scheduler.endOverdue();
             settle();
@@ -209,7 +208,7 @@ final class ScriptPlayer implements AutoCloseable {
         long passesNow = leader.server.rowLocks().passes();
         if (passesNow > passes) {
             passes = passesNow;
-            history.add("# a guard or a lock on unknown rows has given way");
+            history.add("# a soft lock has given way");
             model = model.allowingConflicts();
         }
     }
@@ -244,25 +243,12 @@ final class ScriptPlayer implements AutoCloseable {
         unanswered.remove(session);
         noteAnswer(exchange);
         Run run = uncommitted.remove(session);
-        Map<RowId, String> committedAtWrite = checking.remove(session);
-        // A COMMIT between a write and its check changes what its triggers do. The model doesn't follow that.
-        boolean isOvertaken = committedAtWrite != null && !committedAtWrite.equals(model.committed());
-        if (isOvertaken) {
-            model = model.after(new Exchange(session, Sql.of("ROLLBACK"), Answer.OK));
-        } else {
-            model = run == null ? model.after(exchange) : model.afterRunOn(run.state, exchange);
-        }
+        model = run == null ? model.after(exchange) : model.afterRunOn(run.state, exchange);
         if (!scheduler.isAnswerDue()) {
             compareContent();
         }
-        if (!clients.get(session).isInTransaction()) {
-            return;
-        }
-        if (isOvertaken || exchange.endsTransaction()) {
+        if (clients.get(session).isInTransaction() && exchange.endsTransaction()) {
             prepare(session, "ROLLBACK");
-        } else if (exchange.sql().next().isPresent()) {
-            checking.put(session, model.committed());
-            start(session, exchange.sql().next().get());
         }
     }
 

@@ -25,7 +25,6 @@ import org.springframework.core.io.ClassPathResource;
  * $KEY            the type of a column whose values are generated. The next column must tell the rows apart
  * $NEW            NULL, for which a virtual table generates a rowid
  * ~ t WHERE ...   after a statement: rows that it must lock although it may not change them
- * ; SELECT ...    after a write: a query of all that its triggers write, which would otherwise see the data at COMMIT
  * </pre>
  */
 record Subject(String name, List<String> schema, List<String> statements) {
@@ -44,18 +43,11 @@ record Subject(String name, List<String> schema, List<String> statements) {
      *
      * @param number differs between the statements of a script
      * @param locks a table and a WHERE clause
-     * @param check the query that has to follow it at once, or that it is itself
      */
-    record Sql(int number, Statement sent, String plain, Optional<String> locks, Optional<String> check) {
+    record Sql(int number, Statement sent, String plain, Optional<String> locks) {
 
         static Sql of(String text) {
-            return new Sql(0, Statement.of(text), text, Optional.empty(), Optional.empty());
-        }
-
-        /** Returns the {@link #check} of a write. */
-        Optional<Sql> next() {
-            return check.filter(query -> !isQuery())
-                    .map(query -> new Sql(0, Statement.of(query), query, Optional.empty(), check));
+            return new Sql(0, Statement.of(text), text, Optional.empty());
         }
 
         boolean isQuery() {
@@ -98,9 +90,8 @@ record Subject(String name, List<String> schema, List<String> statements) {
     }
 
     Sql statement(int number, Random random) {
-        String[] withCheck = choose(statements.get(random.nextInt(statements.size())), random)
-                .split(" ; ");
-        String[] parts = withCheck[0].split(" ~ ");
+        String[] parts = choose(statements.get(random.nextInt(statements.size())), random)
+                .split(" ~ ");
         Map<String, Long> numbers = Map.of(
                 "a", random.nextLong(1, 5), "b", random.nextLong(1, 5), "c", random.nextLong(1, 5), "n", 100L + number);
         String text = parts[0].replace("$NEW", "NULL");
@@ -109,12 +100,7 @@ record Subject(String name, List<String> schema, List<String> statements) {
                 .replaceAll("")
                 .replace("$NEW", Long.toString(GeneratedKeys.firstOf(number)));
         Optional<String> locks = Arrays.stream(parts).skip(1).findFirst();
-        return new Sql(
-                number,
-                sent,
-                plain,
-                locks.map(rows -> withLiterals(rows, numbers)),
-                Arrays.stream(withCheck).skip(1).findFirst());
+        return new Sql(number, sent, plain, locks.map(rows -> withLiterals(rows, numbers)));
     }
 
     private static String withLiterals(String text, Map<String, Long> numbers) {
