@@ -6,6 +6,7 @@ import java.util.Optional;
 /**
  * A statement of an interactive transaction, recorded with all that could differ between two runs on the same rows.
  *
+ * @param pins only in entries of earlier releases, as is the reach
  * @param reach for some tables, the only rows that it and its triggers may update or delete
  * @param rows if present, the statement is not run, and only tells operators what has caused these changes
  */
@@ -29,14 +30,6 @@ public record RecordedStatement(
     public record PinnedRowids(String table, long first, long last) {
         /** Far from the largest rowid, after which SQLite picks them at random. */
         public static final long MAX = Long.MAX_VALUE / 2;
-
-        public long size() {
-            return last - first + 1;
-        }
-
-        public PinnedRowids shiftedBy(long distance) {
-            return new PinnedRowids(table, first + distance, last + distance);
-        }
     }
 
     public RecordedStatement(Statement statement, Moment moment) {
@@ -58,10 +51,6 @@ public record RecordedStatement(
 
     public RecordedStatement(Statement statement, Moment moment, RowChanges rows) {
         this(statement, moment, List.of(), List.of(), Optional.empty(), Optional.of(rows));
-    }
-
-    public RecordedStatement with(List<PinnedRowids> otherPins) {
-        return new RecordedStatement(statement, moment, otherPins, reach, overlay);
     }
 
     public RecordedStatement with(Statement otherStatement, Moment otherMoment) {

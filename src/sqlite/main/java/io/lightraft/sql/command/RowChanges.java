@@ -13,10 +13,4 @@ import java.util.function.Supplier;
  * @param bytes the encoded changes. If they come from a log entry and exceed {@link Command#PART_BYTES}, they can be read
  *     only once, and only until the next statement is decoded
  */
-public record RowChanges(List<String> tables, StatementResult answer, long length, Supplier<InputStream> bytes) {
-
-    /** Returns the changes of a statement that has made none. */
-    public static RowChanges none(StatementResult answer) {
-        return new RowChanges(List.of(), answer, 0, InputStream::nullInputStream);
-    }
-}
+public record RowChanges(List<String> tables, StatementResult answer, long length, Supplier<InputStream> bytes) {}

@@ -254,16 +254,6 @@ public record Rules(int version) {
         return areAtLeast(8);
     }
 
-    /** Whether a recorded statement may have {@link RecordedStatement.PinnedRowids}. */
-    public boolean allowsPinnedRowids() {
-        return areAtLeast(8);
-    }
-
-    /** Whether a recorded statement may have {@link ReachedRows}. */
-    public boolean limitsReachOfTriggers() {
-        return areAtLeast(8);
-    }
-
     /** Whether a recorded statement may have a {@link SchemaOverlay}. */
     public boolean allowsSchemaOverlays() {
         return areAtLeast(8);

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Stores the parts of commands that are too long for one entry, until the command is run. A transaction also keeps
- * rows here, which one of its logged statements reads. A command's parts are dropped if no new part has arrived for an hour,
- * by the log's clock.
+ * Stores the parts of commands that are too long for one entry, until the command is run. A transaction of rules 8
+ * may also read rows from here. A command's parts are dropped if no new part has arrived for an hour, by the
+ * log's clock.
  */
 public final class CommandParts {
 

@@ -1,9 +1,7 @@
 package io.lightraft.sql.text;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The tokens of a statement, for finding its clauses. Ranges exclude their end. Immutable. */
@@ -34,14 +32,6 @@ public final class Tokens {
     /** Whether SQLite accepts the token where it expects a name. */
     public boolean isName(int at) {
         return get(at).isName() || get(at).kind() == Token.Kind.STRING;
-    }
-
-    /** Returns all that may be names in a range, in lower case. */
-    public Set<String> names(int from, int to) {
-        return IntStream.range(from, to)
-                .filter(this::isName)
-                .mapToObj(this::name)
-                .collect(Collectors.toSet());
     }
 
     /** Whether these keywords follow each other from a position on. */
@@ -129,14 +119,6 @@ public final class Tokens {
                 .map(at -> get(at + 1).isOther('(') ? after(at + 1) : at + 1)
                 .anyMatch(
                         as -> areAt(as, "AS") && (get(as + 1).isOther('(') || isAnyAt(as + 1, "MATERIALIZED", "NOT")));
-    }
-
-    /** Whether a token is in a place where a query could name a table of the main schema that it reads. */
-    public boolean mayBeTable(int at) {
-        Token before = get(at - 1);
-        boolean followsSchema = before.isOther('.') && name(at - 2).equals("main");
-        boolean beginsItem = isAnyAt(at - 1, "FROM", "JOIN", "IN") || before.isOther(',') || before.isOther('(');
-        return isName(at) && (followsSchema || beginsItem) && !get(at + 1).isOther('.');
     }
 
     /** Whether a range reads a table: with SELECT, or as in {@code x IN name}. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The leader's {@link LockTable}, with its limits and its totals since the node started. Thread-safe. */
 public final class RowLocks {
 
-    /** A million locks take about 30 MB with the hashes of their rows, and twice that while one statement takes them. */
+    /** A million locks take up to 30 MB, and twice that while one statement takes them. */
     private static final int HEAP_BYTES_PER_LOCK = 100;
 
     /** A transaction may have this many in any case, so that large ones don't make small ones lock tables. */

@@ -13,7 +13,6 @@ import io.lightraft.sql.text.TextCache;
 import io.lightraft.sql.transaction.lock.LockMode;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -162,10 +161,6 @@ public final class StatementPlanner {
     public Set<String> tablesNamedIn(String sql) {
         Set<String> known = cache.names.get(sql);
         return known != null ? known : cache.names.put(sql, tablesNamedIn(sql, cache.catalog));
-    }
-
-    public boolean namesTemporaryTable(String sql) {
-        return !Collections.disjoint(tablesNamedIn(sql), cache.temporary);
     }
 
     /** Like {@link #tablesNamedIn(String)}, without the TEMP tables. */
