@@ -1,6 +1,6 @@
 /**
- * Interactive transactions. Each runs on the leader, and is rolled back there in the end. Its
- * writes then go through the log as one command, which every node runs again. Start reading at {@link
+ * Interactive transactions. Each runs on the leader, and is rolled back there in the end. Its changed rows, or its
+ * statements, then go through the log as one command. Start reading at {@link
  * io.lightraft.sql.transaction.client.ClientTransaction}, on the session's node, and {@link
  * io.lightraft.sql.transaction.leader.TransactionState}, on the leader.
  *
@@ -9,27 +9,27 @@
  *                 ▲                            ├─► SharedWriter: one turn, after a replay ─┬─► Attempt
  *                 │                            └─► write lock: its own connection ─────────┘      │
  *                 └──────────── LockWaits ◄── LockTable: a row is taken ◄─────────────────────────┤
- * COMMIT ──► guards of others ─► GroupCommit, or its write lock ─► log ◄── TransactionRecord ◄────┘
+ * COMMIT ──► GroupCommit, or its write lock ─► log ◄────────────────────── TransactionRecord ◄────┘
  * </pre>
  *
  * <p>Take {@code UPDATE account SET money = 0 WHERE owner = ?} under READ COMMITTED. The policy sends it to the shared
- * writer. Its {@code Attempt} replays those earlier writes that it depends on, selects the rowids, and updates those rows.
- * It then asks for their locks. If one is taken, the write is undone, and the loop waits without the writer and attempts it
- * again. Otherwise it is recorded with its rowids. A serializable transaction skips the search and the locks, and records
- * its reads too.
+ * writer. Its {@code Attempt} puts back those earlier rows that it depends on, runs it as it is written, and captures the
+ * rows that it changes. It then asks for their locks. If one is taken, the write is undone, and the loop waits without the
+ * writer and attempts it again. Otherwise the rows are recorded. A serializable transaction takes no row locks, and records
+ * its statements instead, reads too.
  *
  * <ul>
- * <li><b>A transaction runs twice</b>: first on the leader, then on every node as one command, with the clocks and
- *     seeds of the first run. It is kept only if it starts after the same entry and gives the same digest of results.
- *     So a bug in the locking can't make nodes differ; it only causes a conflict. The write lock merely avoids such
- *     conflicts.
- * <li><b>A transaction can be moved to a later state</b> by replaying it there, reads included. If every answer is the
- *     same, it is equivalent to one that ran entirely there ({@code Replayer}). That is the whole argument for
- *     serializability, of a deferred transaction with a stale snapshot as of a concurrent one. Reads are checked on the
- *     leader only and never logged, as other nodes may have another build of SQLite.
- * <li><b>Concurrent transactions are committed in groups.</b> The members are ordinary entries, each based on the one
- *     before it. So keys, fates and skipped entries need nothing new, and a member that is not applied as it was
- *     checked takes the later ones with it.
+ * <li><b>Every node checks what it applies.</b> Rows are kept only if the old ones, their tables and their keys are as
+ *     the leader found them. Statements run again with the clocks and seeds of their first run, and are kept only if they
+ *     start after the same entry and give the same digest of results. So a bug in the locking can't make nodes differ; it
+ *     only causes a conflict. The write lock merely avoids such conflicts.
+ * <li><b>A serializable transaction can be moved to a later state</b> by replaying it there, reads included. If every
+ *     answer is the same, it is equivalent to one that ran entirely there ({@code Replayer}). That is the whole argument
+ *     for serializability, of a deferred transaction with a stale snapshot as of a concurrent one. Reads are checked on
+ *     the leader only and never logged, as other nodes may have another build of SQLite.
+ * <li><b>Concurrent transactions are committed in groups.</b> The members are ordinary entries, so keys, fates and
+ *     skipped entries need nothing new. A write set fits any state. A member that was replayed is based on the one before
+ *     it, and fails if that is not applied as it was checked.
  * <li><b>A transaction ends with the term of its first write</b>, whether it holds the lock or not. Otherwise a
  *     re-elected leader could commit what its client was told had failed.
  * <li><b>The leader appends the COMMIT itself</b>, in a turn of its loop in which the lock is still held. If its

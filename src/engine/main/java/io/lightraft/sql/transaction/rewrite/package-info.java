@@ -1,8 +1,7 @@
 /**
- * Plans the statements of transactions. A write is replayed on later states, where it must touch the same
- * rows, so its search is split off and it is given its rowids. A query with FOR UPDATE is made to return the rowids to
- * lock. Nothing here runs a client's statement. Start reading at {@link
- * io.lightraft.sql.transaction.rewrite.WritePlan} and {@link io.lightraft.sql.transaction.rewrite.QueryPlan}.
+ * Reads the statements of transactions, and rewrites two kinds. A query with FOR UPDATE is made to return the keys to lock
+ * ({@link io.lightraft.sql.transaction.rewrite.QueryPlan}), and a serializable INSERT is given its rowid ({@link
+ * io.lightraft.sql.transaction.rewrite.Numbering}). Nothing here runs a client's statement.
  */
 @NullMarked
 package io.lightraft.sql.transaction.rewrite;
