@@ -186,6 +186,8 @@ class ArchitectureTests {
                 .definedBy(ROOT + "sql.table")
                 .layer("feed")
                 .definedBy(ROOT + "sql.feed..")
+                .layer("rows")
+                .definedBy(ROOT + "sql.rows")
                 .layer("apply")
                 .definedBy(ROOT + "sql.apply")
                 .layer("transaction")
@@ -216,6 +218,8 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers("command", "connection", "schema")
                 .whereLayer("feed")
                 .mayOnlyAccessLayers("command", "text", "function", "connection", "schema", "guard", "table")
+                .whereLayer("rows")
+                .mayOnlyAccessLayers("command", "text", "connection", "schema", "analysis", "feed")
                 .whereLayer("apply")
                 .mayOnlyAccessLayers(
                         "command",
@@ -227,6 +231,7 @@ class ArchitectureTests {
                         "guard",
                         "table",
                         "feed",
+                        "rows",
                         "memory")
                 .whereLayer("watchdog")
                 .mayOnlyAccessLayers("command", "connection", "guard", "apply")
@@ -234,11 +239,14 @@ class ArchitectureTests {
                 .mayOnlyAccessLayers(
                         "command",
                         "text",
+                        "function",
                         "connection",
                         "schema",
                         "analysis",
                         "guard",
                         "table",
+                        "feed",
+                        "rows",
                         "apply",
                         "watchdog",
                         "stats",
@@ -254,6 +262,21 @@ class ArchitectureTests {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + "sql.transaction")
+                .check(CLASSES);
+    }
+
+    /** The hooks rely on an order of work that SQLite doesn't document, so no connection that commits may get them. */
+    @Test
+    void onlyTheConnectionsOfTransactionsGetHooks() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + "sql.transaction.connection")
+                .should()
+                .accessTargetWhere(describe(
+                        "its target installs the hooks",
+                        access -> access.getTarget()
+                                .getFullName()
+                                .startsWith(ROOT + "sql.transaction.capture.Capture.<init>(")))
                 .check(CLASSES);
     }
 
