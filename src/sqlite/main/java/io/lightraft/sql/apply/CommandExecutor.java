@@ -107,6 +107,10 @@ public final class CommandExecutor implements AutoCloseable {
         return privateSchema;
     }
 
+    Rules rules() {
+        return rules;
+    }
+
     ChangeRecorder feed() {
         return feed;
     }
@@ -378,6 +382,7 @@ public final class CommandExecutor implements AutoCloseable {
             prepareSchema(writer.cache().get(recorded.statement().sql()));
             return runStatement(recorded, shortcuts);
         }
+        runner.useClockOf(recorded.moment());
         try {
             return apply(recorded.rows().get(), allChecks());
         } catch (RowApplier.Mismatch e) {

@@ -54,7 +54,8 @@ public final class Replay {
             throws SQLException, CommandExecutor.TransactionLost {
         boolean quick = work.isQuick();
         Map<Integer, StatementResult.Failed> failing = work.lost();
-        if (!transaction.fits(from.lastSqlIndex())) {
+        boolean mayHaveRows = executor.rules().hasWriteSets();
+        if (mayHaveRows ? !transaction.fits(from.lastSqlIndex()) : transaction.base() != from.lastSqlIndex()) {
             return CommandOutcome.conflict(from);
         }
         executor.start(transaction.session(), from.lastInsertRowid());
@@ -67,7 +68,9 @@ public final class Replay {
             for (RecordedStatement recorded : transaction.statements()) {
                 long startNanos = System.nanoTime();
                 StatementResult result;
-                if (work.skipsStatements()) {
+                if (recorded.rows().isPresent() && !mayHaveRows) {
+                    return CommandOutcome.conflict(from);
+                } else if (work.skipsStatements()) {
                     result = executor.skipSchemaChange();
                 } else {
                     result = quick ? executor.redo(recorded) : executor.repeat(recorded, failing.get(number));

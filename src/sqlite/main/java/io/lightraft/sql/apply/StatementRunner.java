@@ -136,6 +136,11 @@ final class StatementRunner implements AutoCloseable {
         }
     }
 
+    /** Sets the clock for rows that are written without their statement. An index on {@code date(day)} may ask for it. */
+    void useClockOf(Moment moment) {
+        functions.use(moment.clockMillis(), moment.seed(), 0);
+    }
+
     /** Clears cached schema information after a rollback, which may have undone schema changes since {@link #begin}. */
     void undone() {
         if (command.changedSchema) {

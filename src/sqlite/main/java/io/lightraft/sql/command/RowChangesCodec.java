@@ -71,7 +71,12 @@ final class RowChangesCodec {
             Section section = new Section(in, length);
             if (length > Command.PART_BYTES) {
                 last = section;
-                return () -> section;
+                return () -> {
+                    if (section.left != length) { // an empty stream would pass for a statement without rows
+                        throw new IllegalStateException("the rows of a statement were already read or skipped");
+                    }
+                    return section;
+                };
             }
             byte[] all = new byte[(int) length];
             ValueCodec.reading(() -> section.readNBytes(all, 0, all.length));
@@ -93,8 +98,11 @@ final class RowChangesCodec {
     /** @param bytes gets their length, once the head is read */
     static RowChanges readHead(DataInputStream in, LongFunction<Supplier<InputStream>> bytes) throws IOException {
         List<String> tables = ValueCodec.readList(in, () -> ValueCodec.readText(in));
-        StatementResult answer = ResultCodec.decode(ValueCodec.readBytes(in)).get(0);
+        List<StatementResult> answers = ResultCodec.decode(ValueCodec.readBytes(in));
         long length = in.readLong();
-        return new RowChanges(tables, answer, length, bytes.apply(length));
+        if (answers.size() != 1 || length < 0) {
+            throw new IllegalArgumentException("invalid command: the rows of a statement are damaged");
+        }
+        return new RowChanges(tables, answers.get(0), length, bytes.apply(length));
     }
 }

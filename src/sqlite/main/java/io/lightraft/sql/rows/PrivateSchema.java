@@ -137,6 +137,10 @@ public final class PrivateSchema {
         if (!inUse.containsAll(names) || !isLoaded()) {
             inUse.addAll(names);
             reloading(this::loadAll);
+            // Which other tables are in use differs between nodes, so they must not decide about these.
+            if (loaded.isEmpty() && inUse.retainAll(names)) {
+                reloading(this::loadAll);
+            }
             if (loaded.isEmpty()) {
                 inUse.clear();
             }

@@ -69,17 +69,19 @@ public final class RowApplier implements AutoCloseable {
     }
 
     public void apply(RowChanges changes, Checks checks) throws SQLException, Mismatch {
-        Map<String, StoredTable> writable = changes.tables().isEmpty()
+        Map<String, StoredTable> loaded = changes.tables().isEmpty()
                 ? Map.of()
                 : schema.load(changes.tables()).orElse(Map.of());
-
         Optional<TableWriter> table = Optional.empty();
         try {
             for (RowChange change : RowChange.allIn(changes)) {
                 if (isStopped.getAsBoolean()) {
                     throw new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT);
                 } else if (change instanceof RowChange.Table named) {
-                    table = Optional.of(new TableWriter(named, writable, checks));
+                    String name = AsciiCase.lower(named.name());
+                    // Any other table is loaded only on the nodes that have written it since they started.
+                    boolean isLoaded = changes.tables().contains(name) && loaded.containsKey(name);
+                    table = Optional.of(new TableWriter(named, isLoaded, checks));
                 } else if (change instanceof RowChange.Sequence sequence) {
                     raise(sequence);
                 } else {
@@ -92,7 +94,13 @@ public final class RowApplier implements AutoCloseable {
             if (!SqlErrors.isDeterministic(e)) {
                 throw e;
             }
-            throw new Mismatch("another write has taken one of its new keys (" + SqlErrors.message(e) + ")");
+            // SQLite's message would name an alias.
+            String where = table.map(failed -> " in " + Token.quoted(failed.table.name()))
+                    .orElse("");
+            throw new Mismatch(
+                    SqlErrors.isPrimary(e, SqlErrors.CONSTRAINT)
+                            ? "another write has taken one of its new keys" + where
+                            : "its rows can no longer be written" + where + " (" + SqlErrors.message(e) + ")");
         }
     }
 
@@ -126,13 +134,12 @@ public final class RowApplier implements AutoCloseable {
 
         private String lastUpdate = "";
 
-        TableWriter(RowChange.Table named, Map<String, StoredTable> writable, Checks checks)
-                throws SQLException, Mismatch {
+        TableWriter(RowChange.Table named, boolean isLoaded, Checks checks) throws SQLException, Mismatch {
             String name = AsciiCase.lower(named.name());
             table = schema.describe(name).orElseThrow(() -> redefined(name));
             oldColumns = named.columns();
             this.checks = checks;
-            isWritable = writable.containsKey(name) && table.checksum() == named.checksum();
+            isWritable = isLoaded && table.checksum() == named.checksum();
             watched = feed.rowsOf(table.name());
             reportsRowids =
                     table.fullText().isEmpty() && table.definition().hasRowid() && writer.needsRowsOf(table.name());
