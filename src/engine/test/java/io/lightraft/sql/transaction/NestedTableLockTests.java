@@ -16,9 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NestedTableLockTests {
     private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
     private static final String NESTED = BEGIN + " /* nested */";
-    /** SQLite doesn't report the row that it replaces, so the table of its children is locked. */
-    private static final String CASCADE = "REPLACE INTO post VALUES(1)";
 
+    /** After a TEMP table, a write locks all the tables that it opens. */
+    private static final String TEMP = "CREATE TEMP TABLE IF NOT EXISTS scratch(a); ";
+
+    private static final String CASCADE = TEMP + "REPLACE INTO post VALUES(1)";
+    private static final String TRIGGER = TEMP + "INSERT INTO visit VALUES(1)";
     private static final String OWN_ROWS = "INSERT INTO tag VALUES(2, 'new', 0), (2, 'newer', 0)";
     private static final String TAGS = "SELECT group_concat(concat_ws(' ', post, name, n)) FROM tag";
 
@@ -43,20 +46,29 @@ class NestedTableLockTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {CASCADE, "INSERT INTO visit VALUES(1)"})
+    @ValueSource(strings = {CASCADE, TRIGGER})
     void theOuterOneHasLockedTheTable(String locksTable) {
         assertBothCommit(locksTable, OWN_ROWS);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {CASCADE, "INSERT INTO visit VALUES(1)"})
+    @ValueSource(strings = {CASCADE, TRIGGER})
     void theNestedOneLocksTheTable(String locksTable) {
         assertBothCommit(OWN_ROWS, locksTable);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"REPLACE INTO post VALUES(1)", "INSERT INTO visit VALUES(1)"})
+    void withoutATempTableCascadesAndTriggersLockOnlyTheirRows(String write) {
+        Client outer = client(BEGIN, write);
+
+        assertThat(leader.start(() -> commit(NESTED, OWN_ROWS))).isCompletedWithValue(Answer.OK);
+        outer.run("COMMIT");
+    }
+
     @Test
     void bothLockTheTable() {
-        assertBothCommit(CASCADE, "INSERT INTO visit VALUES(3)");
+        assertBothCommit(CASCADE, TEMP + "INSERT INTO visit VALUES(3)");
     }
 
     @Test
@@ -102,7 +114,7 @@ class NestedTableLockTests {
     @Test
     void aNestedOneThatChangesALockedRowUnnoticedLosesNoUpdate() {
         Client outer = client(BEGIN, "UPDATE tag SET n = 7 WHERE post = 1 AND name = 'a'");
-        CompletableFuture<String> nested = leader.start(() -> commit(NESTED, "INSERT INTO visit VALUES(1)"));
+        CompletableFuture<String> nested = leader.start(() -> commit(NESTED, TRIGGER));
 
         letOuterIdle();
 
@@ -112,7 +124,7 @@ class NestedTableLockTests {
     }
 
     private void assertBothCommit(String ofOuter, String ofNested) {
-        Client alone = client(BEGIN, ofOuter).run(ofNested);
+        Client alone = client(BEGIN, ofOuter).run(ofNested.split("; "));
         String expected = alone.rows(TAGS);
         alone.run("ROLLBACK");
         Client outer = client(BEGIN, ofOuter);
@@ -129,8 +141,11 @@ class NestedTableLockTests {
         leader.advance(Duration.ofMillis(TransactionLimits.DEFAULT.contendedIdleMillis() + 1));
     }
 
-    private Client client(String begin, String write) {
-        return leader.client("PRAGMA foreign_keys = ON", begin, write);
+    /** It gives up the write lock, as the driver does before a nested transaction. */
+    private Client client(String begin, String writes) {
+        return leader.client("PRAGMA foreign_keys = ON", begin)
+                .run(writes.split("; "))
+                .run("SET TRANSACTION CONCURRENT");
     }
 
     private String commit(String begin, String write) {

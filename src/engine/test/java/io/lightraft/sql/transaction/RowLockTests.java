@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +61,13 @@ class RowLockTests {
     }
 
     @Test
-    void rowsThatOnlyAReplayFinds() throws IOException {
-        play("rows-found-in-replays.txt");
+    void rowsThatAppearAfterATrigger() throws IOException {
+        play("rows-after-triggers.txt");
+    }
+
+    @Test
+    void whatWasSeenIsCommitted() throws IOException {
+        play("committed-rows.txt");
     }
 
     @Tag("thorough")
@@ -100,21 +107,40 @@ class RowLockTests {
     }
 
     @Test
-    void keysOfTriggersAreGuardedWhileANodeMayNotKnowPins() {
-        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 7)) {
+    void keysOfTriggersStayWhileANodeMayNotKnowWriteSets() {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 8)) {
             leader.create(
                     TABLE,
                     "CREATE TABLE audit(what)",
                     "CREATE TRIGGER logged AFTER INSERT ON item BEGIN INSERT INTO audit VALUES(new.stock); END");
             Client other = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(2)");
             Client reader = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(1)");
-            assertThat(reader.rows("SELECT rowid FROM audit")).isEqualTo("1");
+            assertThat(reader.rows("SELECT rowid FROM audit")).isEqualTo("2");
 
-            CompletableFuture<String> commit = leader.start(other::commit);
-            assertThat(commit).isNotDone();
             reader.run("COMMIT");
 
-            assertThat(commit.join()).isEqualTo(Answer.OK);
+            assertThat(other.run("COMMIT").rows("SELECT rowid, what FROM audit"))
+                    .isEqualTo("1:2 2:1");
+        }
+    }
+
+    @Test
+    void underEvenOlderRulesAWriteWithTriggersTakesTheWriteLock() {
+        try (ScriptedLeader leader = new ScriptedLeader(directory.resolve("leader.sqlite"), 7)) {
+            leader.create(
+                    TABLE,
+                    "CREATE TABLE audit(what)",
+                    "CREATE TRIGGER logged AFTER INSERT ON item BEGIN INSERT INTO audit VALUES(new.stock); END");
+            Client first = leader.client(BEGIN, "INSERT INTO item(stock) VALUES(2)");
+            assertThat(first.holdsLock()).isTrue();
+            Client second = leader.client(BEGIN);
+            CompletableFuture<String> waiting = leader.start(() -> second.ask("INSERT INTO item(stock) VALUES(1)"));
+
+            first.run("COMMIT");
+
+            assertThat(waiting.join()).startsWith("changed 1");
+            assertThat(second.run("COMMIT").rows("SELECT rowid, what FROM audit"))
+                    .isEqualTo("1:2 2:1");
         }
     }
 
@@ -197,14 +223,15 @@ class RowLockTests {
 
     /** If each round replayed the earlier ones, they would use up the budget for replays, and take the write lock. */
     @Test
-    void searchesAndReadsOfOtherColumnsReplayNothing() {
+    void writesByKeyAndReadsOfOtherTablesReplayNothing() {
         try (ScriptedLeader leader = leaderWith(150)) {
+            leader.create("CREATE TABLE other AS SELECT * FROM item");
             Client client = leader.client(BEGIN);
             for (int id = 1; id <= 150; id++) {
-                client.run("UPDATE item SET stock = 0 WHERE id IN (0, " + id + ")");
+                client.run("UPDATE item SET stock = 0 WHERE id = " + id);
                 assertThat(client.holdsLock()).isFalse();
                 leader.park();
-                assertThat(client.rows("SELECT count(*) FROM item")).isEqualTo("150");
+                assertThat(client.rows("SELECT count(*) FROM other")).isEqualTo("150");
             }
             assertThat(client.run("COMMIT").rows("SELECT sum(stock) FROM item")).isEqualTo("0");
         }
@@ -294,21 +321,22 @@ class RowLockTests {
     }
 
     @Test
-    void aWriteWithMoreKeysThanCanBeLockedIsCommittedAsItRanAfterAWait() {
+    void aWriteWithMoreKeysThanCanBeLockedWaitsForTheTableThatItReads() {
         int rows = 10_001;
         try (ScriptedLeader leader = leaderWith(rows)) {
             leader.server.rowLocks().setCapacity(3 * rows);
             leader.create("CREATE TABLE copy(a UNIQUE, b)");
             Client holder = leader.client(BEGIN, "DELETE FROM item WHERE id = 1", "INSERT INTO item VALUES(0, 0)");
-            Client batch = leader.client(BEGIN, "INSERT INTO copy SELECT * FROM item");
+            Client batch = leader.client(BEGIN);
+            CompletableFuture<String> waiting = leader.start(() -> batch.ask("INSERT INTO copy SELECT * FROM item"));
+            assertThat(waiting).isNotDone();
             assertThat(leader.server.rowLocks().escalations()).isOne();
-            CompletableFuture<String> waiting = leader.start(() -> batch.ask("DELETE FROM item WHERE id = 1"));
 
             holder.run("COMMIT");
 
-            assertThat(waiting.join()).startsWith("changed 0");
+            assertThat(waiting.join()).startsWith("changed " + rows);
             assertThat(batch.run("COMMIT").rows("SELECT min(a), sum(b) FROM copy"))
-                    .isEqualTo("1:" + 5 * rows);
+                    .isEqualTo("0:" + 5 * (rows - 1));
         }
     }
 
@@ -327,16 +355,25 @@ class RowLockTests {
     }
 
     @Test
-    void manySmallWritesKeepFewLocksAndPassTheHoldersOfOtherRows() {
+    void manySmallWritesWaitForTheTableOnceTheLocksRunOut() {
         try (ScriptedLeader leader = leaderWith(MANY)) {
             Client holder = leader.client(BEGIN, "UPDATE item SET stock = 9 WHERE id = 1");
             Client batch = leader.client(BEGIN);
-            for (int first = 2; first < MANY; first += 3_000) {
-                batch.run("DELETE FROM item WHERE id BETWEEN " + first + " AND " + (first + 2_999));
-            }
+            IntConsumer delete =
+                    first -> batch.run("DELETE FROM item WHERE id BETWEEN " + first + " AND " + (first + 2_999));
+            IntStream.of(2, 3_002, 6_002).forEach(delete);
+            CompletableFuture<String> rest = leader.start(() -> {
+                IntStream.iterate(9_002, first -> first < MANY, first -> first + 3_000)
+                        .forEach(delete);
+                return Answer.OK;
+            });
+            assertThat(rest).isNotDone();
+
+            holder.run("COMMIT");
+
+            rest.join();
             assertThat(leader.server.rowLocks().size()).isLessThan(MAX_LOCKS);
-            batch.run("COMMIT");
-            assertThat(holder.run("COMMIT").rows("SELECT stock FROM item")).isEqualTo("9");
+            assertThat(batch.run("COMMIT").rows("SELECT stock FROM item")).isEqualTo("9");
         }
     }
 

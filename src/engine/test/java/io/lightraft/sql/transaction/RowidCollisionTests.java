@@ -16,8 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A trigger writes a notice for each follower, and their number changes before its COMMIT. The {@link Model} has no such
- * triggers, as it expects a COMMIT to store what its statements wrote.
+ * A trigger writes a notice for each follower, and their number changes before its COMMIT. Others insert notices meanwhile.
  */
 class RowidCollisionTests {
 
@@ -49,7 +48,8 @@ class RowidCollisionTests {
         /** The keys of its own notices, by their numbers. */
         final Map<Integer, String> keys = new HashMap<>();
 
-        final List<Integer> posts = new ArrayList<>();
+        /** The followers at the time of each of its posts, by their numbers. */
+        final Map<Integer, String> posts = new HashMap<>();
 
         Writer(ScriptedLeader leader) {
             client = leader.client("BEGIN ISOLATION LEVEL READ COMMITTED");
@@ -85,14 +85,11 @@ class RowidCollisionTests {
         private void post(Writer writer, int number) {
             assertThat(answer(writer, "INSERT INTO post VALUES(" + number + ")"))
                     .startsWith("changed 1");
-            writer.posts.add(number);
+            writer.posts.put(number, other.ask("SELECT id AS follower FROM follower ORDER BY id"));
         }
 
-        /** After a post this would take a guard, for which others do wait. */
         private void notice(Writer writer, int number) {
-            if (writer.posts.isEmpty()) {
-                writer.keys.put(number, answer(writer, "INSERT INTO notice(post) VALUES(" + number + ") RETURNING id"));
-            }
+            writer.keys.put(number, answer(writer, "INSERT INTO notice(post) VALUES(" + number + ") RETURNING id"));
         }
 
         private String answer(Writer writer, String sql) {
@@ -110,13 +107,11 @@ class RowidCollisionTests {
             assertThat(leader.start(writer.client::commit)).isCompletedWithValue(Answer.OK);
             writer.keys.forEach((number, key) -> assertThat(other.ask("SELECT id FROM notice WHERE post = " + number))
                     .isEqualTo(key));
-            String followers = other.ask("SELECT id AS follower FROM follower ORDER BY id");
-            for (int post : writer.posts) {
-                assertThat(other.ask("SELECT follower FROM notice WHERE post = " + post + " ORDER BY follower"))
-                        .isEqualTo(followers);
-            }
+            writer.posts.forEach((post, followers) -> assertThat(
+                            other.ask("SELECT follower FROM notice WHERE post = " + post + " ORDER BY follower"))
+                    .isEqualTo(followers));
             String ofPosts = "SELECT post FROM notice WHERE post IN (%s) ORDER BY "
-                    .formatted(writer.posts.toString().replaceAll("[\\[\\]]", ""));
+                    .formatted(writer.posts.keySet().toString().replaceAll("[\\[\\]]", ""));
             assertThat(other.ask(ofPosts + "id"))
                     .as("the keys of a transaction's rows rise")
                     .isEqualTo(other.ask(ofPosts + "post"));

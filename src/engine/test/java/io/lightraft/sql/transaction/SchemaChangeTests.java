@@ -41,7 +41,7 @@ class SchemaChangeTests {
         "INSERT INTO price VALUES(1, 50)"
     };
 
-    /** The statement of an open transaction, and the tables and views that it uses. */
+    /** The statement of an open transaction, and the tables that it writes or locks. What it has only read may change. */
     private record Use(String sql, Set<String> tables) {
         Use(String sql, String... tables) {
             this(sql, Set.of(tables));
@@ -55,7 +55,7 @@ class SchemaChangeTests {
             new Use("INSERT INTO tag(item) VALUES(3)", "tag", "item"),
             new Use("UPDATE tag SET other = 'blue' WHERE id = 1", "tag"),
             new Use("INSERT INTO sale(amount) VALUES(1)", "sale", "audit"),
-            new Use("INSERT INTO offer(price) SELECT id FROM cheap", "offer", "cheap", "price"),
+            new Use("INSERT INTO offer(price) SELECT id FROM cheap", "offer"),
             new Use("SELECT count(*) FROM other"));
 
     /** Statements, and the tables and views that they have to wait for. */
@@ -82,10 +82,10 @@ class SchemaChangeTests {
             new Change("DROP TABLE item", "item", "tag"),
             new Change("DROP TABLE tag", "tag"),
             new Change("ALTER TABLE audit RENAME COLUMN amount TO total", "audit", "sale"),
-            new Change("ALTER TABLE price ADD COLUMN currency", "price"),
+            new Change("ALTER TABLE price ADD COLUMN currency"),
             new Change("CREATE TRIGGER fresh AFTER INSERT ON offer BEGIN DELETE FROM item; END", "offer"),
             new Change("DROP TRIGGER log_sale", "sale"),
-            new Change("DROP VIEW cheap", "cheap"),
+            new Change("DROP VIEW cheap"),
             new Change("""
                     ALTER TABLE other ADD COLUMN b
                     INSERT INTO other VALUES(1, 2)

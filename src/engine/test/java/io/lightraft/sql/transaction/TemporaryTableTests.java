@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Under READ COMMITTED, TEMP tables behave as in plain SQLite, whatever others commit to the tables that they copy. */
+/** Under READ COMMITTED, TEMP tables behave as in plain SQLite, whatever others write to the tables that they copy. */
 class TemporaryTableTests {
 
     private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
@@ -137,19 +138,21 @@ class TemporaryTableTests {
     }
 
     @Test
-    void randomJobsKeepTheirRowsWhileOthersCommitBetweenTheirStatements() {
-        Client other = leader.client("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED");
+    void randomJobsKeepTheirRowsWhileOthersWriteBetweenTheirStatements() {
+        Client other = leader.client("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED")
+                .waitAtMost(Duration.ofMinutes(10));
         for (long seed : Seeds.upTo(30)) {
             Random random = new Random(seed);
             List<String> sent = new ArrayList<>();
+            Optional<Waiter> waiter = Optional.empty();
             both(BEGIN);
             FIRST_STATEMENTS.forEach(this::both);
             for (int turn = 0; turn < 25; turn++) {
-                boolean isOthersTurn = random.nextInt(4) == 0;
+                boolean isOthersTurn = random.nextInt(4) == 0 && waiter.isEmpty();
                 String sql = choose(isOthersTurn ? OTHERS_WRITES : STATEMENTS, random);
                 sent.add(sql);
                 if (isOthersTurn) {
-                    commitMeanwhile(other, sql, "seed " + seed + ": " + sent);
+                    waiter = writeMeanwhile(other, sql, "seed " + seed + ": " + sent);
                 } else {
                     compare(sql, "seed " + seed + ": " + sent);
                 }
@@ -158,20 +161,32 @@ class TemporaryTableTests {
                 compare("SELECT * FROM " + table + " ORDER BY 1, 2", "seed " + seed + ": " + sent);
             }
             compare("COMMIT", "seed " + seed + ": " + sent);
+            waiter.ifPresent(write -> finish(write, "seed " + seed + ": " + sent));
             compare("SELECT * FROM target", "seed " + seed + ": " + sent);
             List.of("child", "loose", "keyed", "clustered", "copy")
                     .forEach(table -> plain.ask("DROP TABLE IF EXISTS " + table));
         }
     }
 
-    /** The job is idle, so it lends its write lock after a while, and then gives up its guards. */
-    private void commitMeanwhile(Client other, String write, String context) {
-        CompletableFuture<String> answer = leader.start(() -> other.ask(write));
-        for (int second = 0; second < 20 && !answer.isDone(); second++) {
+    private record Waiter(String write, CompletableFuture<String> answer) {}
+
+    /** The job is idle, so it lends its write lock after a while. Returns the write if it waits for a table of the job. */
+    private Optional<Waiter> writeMeanwhile(Client other, String write, String context) {
+        Waiter started = new Waiter(write, leader.start(() -> other.ask(write)));
+        for (int second = 0; second < 4 && !started.answer.isDone(); second++) {
             leader.advance(Duration.ofSeconds(1));
         }
-        assertThat(answer.getNow("no answer")).as(context).startsWith("changed");
-        plain.ask(write);
+        if (leader.server.rowLocks().waiterCount() > 0) {
+            return Optional.of(started);
+        }
+        finish(started, context);
+        return Optional.empty();
+    }
+
+    private void finish(Waiter waiter, String context) {
+        leader.settle();
+        assertThat(waiter.answer.getNow("no answer")).as(context).startsWith("changed");
+        plain.ask(waiter.write);
     }
 
     private static String choose(List<String> forms, Random random) {

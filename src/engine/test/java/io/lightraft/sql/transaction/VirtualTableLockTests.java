@@ -3,6 +3,7 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -11,10 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** READ COMMITTED transactions that write different rows of a virtual table neither wait for each other nor fail. */
+/** READ COMMITTED transactions lock rows of FTS5 tables, and other virtual tables as a whole. None of them fails. */
 class VirtualTableLockTests {
 
     private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+    private static final String GIVE_UP_WRITE_LOCK = "SET TRANSACTION CONCURRENT";
+    private static final String SEARCH = "SELECT rowid FROM t WHERE t MATCH 'word' ORDER BY rowid";
 
     @TempDir
     Path directory;
@@ -32,22 +35,37 @@ class VirtualTableLockTests {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            fts5(v)                | INSERT INTO t VALUES(?)
-            fts5(v)                | INSERT INTO t(rowid, v) VALUES(NULL, ?)
-            fts4(v)                | INSERT INTO t(v) VALUES(?)
-            fts3(v)                | INSERT INTO t(docid, v) VALUES(NULL, ?)
-            rtree_i32(id, v, high) | INSERT INTO t VALUES(NULL, ?, 99)
-            rtree_i32(id, v, high) | INSERT INTO t(v, high) VALUES(?, 99)
-            """)
-    void eachInsertKeepsItsGeneratedRowidWhoeverCommitsFirst(String module, String insert) {
-        leader.create("CREATE VIRTUAL TABLE t USING " + module, insert.replace("?", "10"));
+    @ValueSource(strings = {"INSERT INTO t VALUES(?)", "INSERT INTO t(rowid, v) VALUES(NULL, ?)"})
+    void eachInsertKeepsItsGeneratedRowidWhoeverCommitsFirst(String insert) {
+        leader.create("CREATE VIRTUAL TABLE t USING fts5(v)", insert.replace("?", "10"));
         Client first = leader.client(BEGIN, insert.replace("?", "20"));
         Client second = leader.client(BEGIN, insert.replace("?", "30"));
 
         assertThat(second.rows("SELECT last_insert_rowid()")).isEqualTo("3");
         assertThat(second.commit()).isEqualTo(Answer.OK);
         assertThat(first.commit()).isEqualTo(Answer.OK);
+        assertThat(first.rows("SELECT rowid FROM t ORDER BY v")).isEqualTo("1 2 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            fts4(v)                | INSERT INTO t(v) VALUES(?)
+            fts3(v)                | INSERT INTO t(docid, v) VALUES(NULL, ?)
+            rtree_i32(id, v, high) | INSERT INTO t VALUES(NULL, ?, 99)
+            rtree_i32(id, v, high) | INSERT INTO t(v, high) VALUES(?, 99)
+            """)
+    void withOtherModulesAnInsertWaitsForTheTable(String module, String insert) {
+        leader.create("CREATE VIRTUAL TABLE t USING " + module, insert.replace("?", "10"));
+        Client first = leader.client(BEGIN, insert.replace("?", "20"), GIVE_UP_WRITE_LOCK);
+        Client second = leader.client(BEGIN);
+        CompletableFuture<String> waiting = leader.start(() -> second.ask(insert.replace("?", "30")));
+        assertThat(waiting).isNotDone();
+
+        assertThat(first.commit()).isEqualTo(Answer.OK);
+
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(second.rows("SELECT last_insert_rowid()")).isEqualTo("3");
+        assertThat(second.commit()).isEqualTo(Answer.OK);
         assertThat(first.rows("SELECT rowid FROM t ORDER BY v")).isEqualTo("1 2 3");
     }
 
@@ -60,36 +78,49 @@ class VirtualTableLockTests {
         assertThat(client.rows("SELECT rowid FROM t")).isEqualTo("1 2");
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            fts5(v, content=note, content_rowid=id) | rowid
-            fts4(content=note, v)                   | docid
-            """)
-    void aSearchInAnIndexThatATriggerKeepsHoldsNobodyUp(String module, String rowid) {
+    private void createIndexThatATriggerKeeps(String module, String rowid) {
         leader.create(
                 "CREATE TABLE note(id INTEGER PRIMARY KEY, v)",
                 "CREATE VIRTUAL TABLE t USING " + module,
                 "CREATE TRIGGER added AFTER INSERT ON note BEGIN INSERT INTO t(" + rowid
                         + ", v) VALUES(new.id, new.v); END");
-        String search = "SELECT rowid FROM t WHERE t MATCH 'word' ORDER BY rowid";
+    }
+
+    @Test
+    void aTriggerThatKeepsAnFts4IndexWaitsForIt() {
+        createIndexThatATriggerKeeps("fts4(content=note, v)", "docid");
+        Client first = leader.client(BEGIN, "INSERT INTO note(v) VALUES('word')", GIVE_UP_WRITE_LOCK);
+        Client second = leader.client(BEGIN);
+        CompletableFuture<String> waiting = leader.start(() -> second.ask("INSERT INTO note(v) VALUES('word')"));
+
+        assertThat(waiting).isNotDone();
+        assertThat(first.rows(SEARCH)).isEqualTo("1");
+        assertThat(first.commit()).isEqualTo(Answer.OK);
+        assertThat(waiting.join()).startsWith("changed 1");
+        assertThat(second.rows(SEARCH)).isEqualTo("1 2");
+        assertThat(second.commit()).isEqualTo(Answer.OK);
+    }
+
+    @Test
+    void aSearchInAnFts5IndexThatATriggerKeepsHoldsNobodyUp() {
+        createIndexThatATriggerKeeps("fts5(v, content=note, content_rowid=id)", "rowid");
         Client first = leader.client(BEGIN, "INSERT INTO note(v) VALUES('word')");
         Client second = leader.client(BEGIN, "INSERT INTO note(v) VALUES('word')");
 
-        assertThat(first.rows(search)).isEqualTo("1");
-        assertThat(second.rows(search)).isEqualTo("2");
+        assertThat(first.rows(SEARCH)).isEqualTo("1");
+        assertThat(second.rows(SEARCH)).isEqualTo("2");
         assertThat(second.commit()).isEqualTo(Answer.OK);
-        assertThat(first.rows(search)).isEqualTo("1 2");
+        assertThat(first.rows(SEARCH)).isEqualTo("1 2");
         assertThat(first.commit()).isEqualTo(Answer.OK);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            UPDATE t SET v = new.v WHERE rowid = new.id | false
-            UPDATE t SET v = v + 1 WHERE rowid = 1      | true
-            UPDATE t SET v = t.v + 1 WHERE rowid = 1    | true
-            INSERT INTO t(v) VALUES(new.v)              | true
+            UPDATE t SET v = new.v WHERE rowid = new.id | 7
+            UPDATE t SET v = v + 1 WHERE rowid = 1      | 1
+            INSERT INTO t(v) VALUES(new.v)              | 0 7
             """)
-    void aReadTakesAGuardOnlyIfATriggerHasBuiltOnOtherRows(String trigger, boolean guards) {
+    void whatATriggerHasWrittenIsReadWithoutLocksAndCommitted(String trigger, String values) {
         leader.create(
                 "CREATE TABLE note(id INTEGER PRIMARY KEY, v)",
                 "CREATE VIRTUAL TABLE t USING fts5(v)",
@@ -98,16 +129,17 @@ class VirtualTableLockTests {
         Client client = leader.client(BEGIN, "INSERT INTO note(v) VALUES(7)");
         int locks = leader.server.rowLocks().size();
 
-        client.rows("SELECT v FROM t");
+        assertThat(client.rows("SELECT v FROM t")).isEqualTo(values);
 
-        assertThat(leader.server.rowLocks().size() > locks).isEqualTo(guards);
+        assertThat(leader.server.rowLocks().size()).isEqualTo(locks);
+        assertThat(client.run("COMMIT").rows("SELECT v FROM t")).isEqualTo(values);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"fts3", "fts4", "fts5"})
     void aSavepointAfterAFullTextWriteIsNoConflict(String module) {
         leader.create("CREATE VIRTUAL TABLE t USING " + module + "(v)", "CREATE TABLE n(v)", "INSERT INTO n VALUES(0)");
-        Client client = leader.client(BEGIN, "INSERT INTO t(rowid, v) VALUES(301, 'word')");
+        Client client = leader.client(BEGIN, "INSERT INTO t(rowid, v) VALUES(301, 'word')", GIVE_UP_WRITE_LOCK);
         leader.client("INSERT INTO n VALUES(5)");
 
         client.run("SAVEPOINT s", "UPDATE n SET v = v + 1 WHERE rowid = 1");
