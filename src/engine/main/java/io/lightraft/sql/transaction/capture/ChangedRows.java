@@ -2,11 +2,11 @@ package io.lightraft.sql.transaction.capture;
 
 import io.lightraft.sql.command.RowChanges;
 import io.lightraft.sql.transaction.lock.LockSet;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the leader keeps in memory of a statement's changes. Names are in lower case.
@@ -14,15 +14,17 @@ import java.util.Set;
  * @param tables those whose rows or counters it has changed
  * @param withRemovals those from which it has removed a row or a key
  * @param highestRowids of its new rows and counters, by their tables as the schema spells them
- * @param oldRows the locks on rows that it has found: first in its own table, then in others
- * @param newKeys the locks on its new rows and unique keys, and on their parents
+ * @param own the locks in the table that it names
+ * @param otherRows the locks on rows that it has found in other tables
+ * @param newKeys the locks on its remaining new rows and unique keys, and on their parents
  * @param hasCounted whether a counter of AUTOINCREMENT may have advanced, even if nothing is logged
  */
 public record ChangedRows(
         Set<String> tables,
         Set<String> withRemovals,
         Map<String, Long> highestRowids,
-        List<LockSet> oldRows,
+        OwnLocks own,
+        LockSet otherRows,
         LockSet newKeys,
         boolean hasCounted,
         Optional<Draw> draw) {
@@ -35,17 +37,17 @@ public record ChangedRows(
      */
     public record Draw(RowChanges changes, LockSet locks) {}
 
-    static final ChangedRows NONE =
-            new ChangedRows(Set.of(), Set.of(), Map.of(), List.of(), new LockSet(), false, Optional.empty());
+    static final ChangedRows NONE = new ChangedRows(
+            Set.of(), Set.of(), Map.of(), new OwnLocks(), new LockSet(), new LockSet(), false, Optional.empty());
 
     /** Whether it has neither changed nor met a row. */
     public boolean isEmpty() {
-        return tables.isEmpty() && oldRows.isEmpty();
+        return tables.isEmpty() && own.found().isEmpty() && otherRows.isEmpty();
     }
 
     public List<LockSet> locks() {
-        List<LockSet> all = new ArrayList<>(oldRows);
-        all.add(newKeys);
-        return all;
+        return Stream.of(own.found(), own.keys(), otherRows, newKeys)
+                .filter(locks -> !locks.isEmpty())
+                .toList();
     }
 }

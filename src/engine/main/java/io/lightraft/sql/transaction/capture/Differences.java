@@ -54,7 +54,7 @@ final class Differences implements AutoCloseable {
     private final Set<String> tables = new TreeSet<>();
     private final Set<String> withRemovals = new TreeSet<>();
     private final Map<String, Long> highestRowids = new HashMap<>(2);
-    private final LockSet ownRows = new LockSet();
+    private final OwnLocks own = new OwnLocks();
     private final LockSet otherRows = new LockSet();
     private final LockSet newKeys = new LockSet();
     private final ByteArrayOutputStream drawn = new ByteArrayOutputStream(0);
@@ -62,6 +62,7 @@ final class Differences implements AutoCloseable {
     private final LockSet drawnRows = new LockSet();
     private boolean hasRecords;
     private boolean hasCommands;
+    private boolean generatesOwnRowids;
 
     /** @param later is closed with this */
     Differences(RawStatements statements, String ownTable, Capture.Context context, Spool out, Spool later) {
@@ -75,6 +76,15 @@ final class Differences implements AutoCloseable {
         insertions = new ChangeWriter(later);
     }
 
+    /** Notes that SQLite chooses a rowid. */
+    void noteGeneratedRowid(StoredTable table) {
+        generatesOwnRowids |= isOwn(table);
+    }
+
+    private boolean isOwn(StoredTable table) {
+        return nameOf(table).equals(ownTable);
+    }
+
     /** A row is empty on the side where it is absent. */
     void addRow(StoredTable table, List<@Nullable Object> old, List<@Nullable Object> now, boolean locksUnchanged)
             throws SQLException, IOException {
@@ -82,12 +92,21 @@ final class Differences implements AutoCloseable {
             addOldRow(table, old, now, locksUnchanged);
         } else if (!now.isEmpty()) {
             insert(table, now, NO_COLUMNS);
-            newKeys.add(lockOf(table, now), LockMode.UPDATE);
-            lockKeys(table, old, now);
+            lockNewRow(table, now);
             if (table.definition().hasRowid()) {
                 reserve(table.name(), (Long) Objects.requireNonNull(now.get(0)));
             }
         }
+    }
+
+    private void lockNewRow(StoredTable table, List<@Nullable Object> row) throws SQLException {
+        LockSet keys = newKeys;
+        if (isOwn(table)) {
+            own.beginRow();
+            keys = own.keys();
+        }
+        (generatesOwnRowids ? newKeys : keys).add(lockOf(table, row), LockMode.UPDATE);
+        lockKeys(table, List.of(), row, keys);
     }
 
     private void addOldRow(
@@ -117,15 +136,19 @@ final class Differences implements AutoCloseable {
         if (!losesKey
                 && !isUnchanged
                 && table.isSequence()
-                && !nameOf(table).equals(ownTable)
+                && !isOwn(table)
                 && context.drawsFrom().test(nameOf(table))) {
             new ChangeWriter(drawn).write(table, new RowChange.Update(key, table.hashOf(old), changed, values));
             sequences.add(nameOf(table));
             drawnRows.add(lockOf(table, old), LockMode.NO_KEY_UPDATE);
             return;
         }
-        (nameOf(table).equals(ownTable) ? ownRows : otherRows)
-                .add(lockOf(table, old), losesReferableKey ? LockMode.UPDATE : LockMode.NO_KEY_UPDATE);
+        LockMode mode = losesReferableKey ? LockMode.UPDATE : LockMode.NO_KEY_UPDATE;
+        if (isOwn(table)) {
+            own.addFound(lockOf(table, old), mode, /* isRemoved= */ now.isEmpty());
+        } else {
+            otherRows.add(lockOf(table, old), mode);
+        }
         hasRecords = true;
         if (isUnchanged) {
             changes.write(table, new RowChange.Lock(key, table.hashOf(old)));
@@ -139,7 +162,7 @@ final class Differences implements AutoCloseable {
             changes.write(table, new RowChange.Update(key, table.hashOf(old), changed, values));
         }
         if (!now.isEmpty()) {
-            lockKeys(table, old, now);
+            lockKeys(table, old, now, newKeys);
             if (losesKey) {
                 changed.flip(0, table.columns().size());
                 insert(table, now, /* kept= */ changed);
@@ -158,13 +181,13 @@ final class Differences implements AutoCloseable {
         hasRecords = true;
     }
 
-    private void lockKeys(StoredTable table, List<@Nullable Object> old, List<@Nullable Object> now)
+    private void lockKeys(StoredTable table, List<@Nullable Object> old, List<@Nullable Object> now, LockSet uniqueKeys)
             throws SQLException {
         for (StoredTable.UniqueKey unique : table.uniqueKeys()) {
             List<@Nullable Object> key = StoredTable.keyOnlyIn(now, old, unique.positions());
             if (!key.isEmpty()) {
                 long hash = ValueHashes.ofKey(unique.index(), key);
-                newKeys.add(LockKey.ofUniqueKey(nameOf(table), unique.index().name(), hash), LockMode.UPDATE);
+                uniqueKeys.add(LockKey.ofUniqueKey(nameOf(table), unique.index().name(), hash), LockMode.UPDATE);
             }
         }
         for (StoredTable.Link parent : context.locksParents() ? table.parents() : List.<StoredTable.Link>of()) {
@@ -233,15 +256,13 @@ final class Differences implements AutoCloseable {
     }
 
     boolean fitLimits() {
-        return ownRows.size() + otherRows.size() + newKeys.size() <= context.maxLocks()
+        return own.found().size() + own.keys().size() + otherRows.size() + newKeys.size() <= context.maxLocks()
                 && out.size() - start + later.size() <= context.maxBytes();
     }
 
     ChangedRows finish(boolean hasCounted) throws IOException {
         later.read(0, later.size()).transferTo(out);
-        List<LockSet> oldRows = new ArrayList<>(List.of(ownRows, otherRows));
-        oldRows.removeIf(LockSet::isEmpty);
-        return new ChangedRows(tables, withRemovals, highestRowids, oldRows, newKeys, hasCounted, draw());
+        return new ChangedRows(tables, withRemovals, highestRowids, own, otherRows, newKeys, hasCounted, draw());
     }
 
     private Optional<ChangedRows.Draw> draw() {

@@ -106,6 +106,7 @@ final class TouchedRows implements AutoCloseable {
         } else if (table.hasAutoincrement()) {
             counted.add(table);
         }
+        differences.noteGeneratedRowid(table);
         long highest = context.highestAbsentRowid().applyAsLong(table.name());
         String ghosts = HookSchema.ghostsOf(table);
         if (highest > Long.MIN_VALUE

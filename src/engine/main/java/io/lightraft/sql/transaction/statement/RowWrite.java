@@ -10,10 +10,13 @@ import io.lightraft.sql.text.AsciiCase;
 import io.lightraft.sql.text.LockingClause;
 import io.lightraft.sql.transaction.capture.Capture;
 import io.lightraft.sql.transaction.capture.ChangedRows;
+import io.lightraft.sql.transaction.capture.OwnLocks;
 import io.lightraft.sql.transaction.connection.TransactionConnection;
 import io.lightraft.sql.transaction.lock.LockKey;
 import io.lightraft.sql.transaction.lock.LockMode;
 import io.lightraft.sql.transaction.lock.LockSet;
+import io.lightraft.sql.transaction.lock.LockTable;
+import io.lightraft.sql.transaction.lock.RowLocks;
 import io.lightraft.sql.transaction.outcome.TransactionEndedException;
 import io.lightraft.sql.transaction.replay.Execution;
 import io.lightraft.sql.transaction.replay.OldRules;
@@ -186,14 +189,30 @@ final class RowWrite {
 
     /** As in PostgreSQL, it keeps the earlier rows while it waits for a later one. */
     private Optional<Outcome> lock(ChangedRows rows) {
-        for (LockSet found : rows.oldRows()) {
+        OwnLocks own = rows.own();
+        if (own.hasKeysAmongRows() && rows.draw().isEmpty()) { // the next INSERT would draw the same keys
+            LockTable.Wait<RowLocks.Locker> taken =
+                    locks.tryAcquireAll(rows.locks()).orElse(null);
+            if (taken == null) {
+                return Optional.empty();
+            } else if (own.includes(taken.key(), taken.mode())) {
+                rows.highestRowids().forEach(record.rowids()::reserve); // its keys may be computed from them
+                Optional<Outcome> blocked = locks.acquire(own.inOrder());
+                if (blocked.isPresent()) {
+                    return blocked;
+                }
+            }
+        }
+        for (LockSet found : List.of(own.found(), rows.otherRows())) {
             Optional<Outcome> blocked =
                     workspace.hasWriteLock() ? locks.acquireBeforeRetry(found) : locks.acquire(found);
             if (blocked.isPresent()) {
                 return blocked;
             }
         }
-        return locks.acquireAllOrNone(
-                rows.draw().map(draw -> List.of(rows.newKeys(), draw.locks())).orElse(List.of(rows.newKeys())));
+        return locks.acquireAllOrNone(List.of(
+                own.keys(),
+                rows.newKeys(),
+                rows.draw().map(ChangedRows.Draw::locks).orElseGet(LockSet::new)));
     }
 }

@@ -62,7 +62,23 @@ final class StatementLocks {
         return Optional.empty();
     }
 
+    /** Like {@link #tryAcquire}, but it takes all of them or none. */
+    Optional<LockTable.Wait<RowLocks.Locker>> tryAcquireAll(List<LockSet> wanted) {
+        int mark = locker.count();
+        for (LockSet locks : wanted) {
+            Optional<LockTable.Wait<RowLocks.Locker>> taken = tryAcquire(locks);
+            if (taken.isPresent()) {
+                locker.releaseAfter(mark);
+                return taken;
+            }
+        }
+        return Optional.empty();
+    }
+
     private LockTable.Answer<RowLocks.Locker> ask(LockSet wanted, LockTable.IfTaken ifTaken) {
+        if (wanted.isEmpty()) {
+            return new LockTable.Granted<>();
+        }
         acquired += wanted.size();
         return locker.acquire(wanted, ifTaken, request.text().withLocks());
     }
