@@ -89,6 +89,7 @@ record Model(Setting setting, Map<RowId, String> committed, Map<Integer, Open> o
     Model after(Exchange exchange) {
         int session = exchange.session;
         Open transaction = open.get(session);
+        assertThat(exchange.answer).doesNotContain("the leader failed");
         if (ENDED.matcher(exchange.answer).matches()) {
             assertThat(transaction.isProtected && !exchange.isDeadlock())
                     .as("session %d has no reason to fail, but got: %s", session, exchange.answer)

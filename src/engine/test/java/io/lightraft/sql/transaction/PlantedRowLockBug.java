@@ -41,12 +41,12 @@ enum PlantedRowLockBug {
     // Locks
     A_ROW_OF_A_TRIGGER_IS_NOT_LOCKED(
             "transaction/capture/Differences.java",
-            "List.of(ownRows, otherRows)",
-            "List.of(ownRows)",
+            "otherRows.add(lockOf(table, old), mode);",
+            "",
             "triggers that count"),
     A_NEW_UNIQUE_KEY_IS_NOT_LOCKED(
             "transaction/capture/Differences.java",
-            "newKeys.add(LockKey.ofUniqueKey(nameOf(table), unique.index().name(), hash), LockMode.UPDATE);",
+            "uniqueKeys.add(LockKey.ofUniqueKey(nameOf(table), unique.index().name(), hash), LockMode.UPDATE);",
             "",
             "upserts"),
     A_PARENT_IS_NOT_LOCKED("transaction/capture/Differences.java", "context.locksParents()", "false", "foreign keys"),
@@ -73,8 +73,8 @@ enum PlantedRowLockBug {
             Participants.MIXED),
     FOREIGN_KEYS_ARE_NOT_CHECKED(
             "rows/RowApplier.java",
-            "foreignKeys.isEmpty() || foreignKeys.get().holds()",
-            "true",
+            "foreignKeys.get().holds()",
+            "foreignKeys.get().holds() || true",
             "deferred foreign keys"),
 
     // Full text

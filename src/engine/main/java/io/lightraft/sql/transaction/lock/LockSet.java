@@ -103,14 +103,17 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         return own != null && own.includes(mode);
     }
 
-    /** Returns a set with only that lock. For a whole table, that is its first lock there in this mode. */
-    public LockSet firstThatNeeds(LockKey key, LockMode mode) {
-        for (Lock lock : this) {
-            if (lock.mode == mode && (key.isTable() ? lock.key.table().equals(key.table()) : lock.key.equals(key))) {
-                return new LockSet().add(lock.key, mode);
+    /** Returns a set with only that lock. For a whole table, that is their first lock there in this mode. */
+    public static LockSet firstThatNeeds(List<LockSet> sets, LockKey key, LockMode mode) {
+        for (LockSet locks : sets) {
+            for (Lock lock : locks) {
+                if (lock.mode == mode
+                        && (key.isTable() ? lock.key.table().equals(key.table()) : lock.key.equals(key))) {
+                    return new LockSet().add(lock.key, mode);
+                }
             }
         }
-        throw new IllegalArgumentException("it doesn't need " + key);
+        throw new IllegalArgumentException("none of them needs " + key);
     }
 
     private @Nullable LockMode modeOf(LockKey key) {

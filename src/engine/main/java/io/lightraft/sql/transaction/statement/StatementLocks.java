@@ -51,15 +51,16 @@ final class StatementLocks {
      * next INSERT would choose too.
      */
     Optional<Outcome> acquireAllOrNone(List<LockSet> wanted) {
-        int mark = locker.count();
-        for (LockSet locks : wanted) {
-            LockTable.Wait<RowLocks.Locker> taken = tryAcquire(locks).orElse(null);
-            if (taken != null) {
-                locker.releaseAfter(mark);
-                return acquire(locks.firstThatNeeds(taken.key(), taken.mode())).or(() -> acquireAllOrNone(wanted));
-            }
+        LockTable.Wait<RowLocks.Locker> taken = tryAcquireAll(wanted).orElse(null);
+        if (taken == null) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        // That request may be granted at once, by passing a soft lock. Only a request that may wait passes it again.
+        Optional<Outcome> blocked = acquire(LockSet.firstThatNeeds(wanted, taken.key(), taken.mode()));
+        for (LockSet locks : wanted) {
+            blocked = blocked.or(() -> acquire(locks));
+        }
+        return blocked;
     }
 
     /** Like {@link #tryAcquire}, but it takes all of them or none. */
