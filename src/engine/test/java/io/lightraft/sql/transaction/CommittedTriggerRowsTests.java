@@ -3,8 +3,6 @@ package io.lightraft.sql.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.lightraft.LongRunning;
-import io.lightraft.sql.command.Command;
-import io.lightraft.sql.command.CommandCodec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -13,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a transaction has seen of its triggers' rows is committed, although others change what those have read. */
+/** The rows that a transaction's triggers have produced are committed, although others change what those have read. */
 @LongRunning
-class RedoLogTests {
+class CommittedTriggerRowsTests {
     private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
     private static final String POST = "INSERT INTO post(author, body) VALUES(1, 'news')";
     private static final String INBOX = "CREATE TABLE inbox(id INTEGER PRIMARY KEY, who, post)";
@@ -284,17 +281,16 @@ class RedoLogTests {
 
     @Test
     void theTriggersRunAgainForLaterStatements() {
-        Client author = redone(post("", "SELECT * FROM inbox", INBOX, FAN_OUT));
+        Client author = afterNewFollower(post("", "SELECT * FROM inbox", INBOX, FAN_OUT));
 
         author.run(POST, "COMMIT", POST);
 
         assertThat(author.rows("SELECT post, count(*) FROM inbox GROUP BY 1")).isEqualTo("3:2 4:3 5:3");
-        assertThat(redoLogs()).isEqualTo(1);
     }
 
     @Test
-    void keysThatNobodyHasSeenStillFollowTheOrderOfCommits() {
-        Client author = redone(post(
+    void keysThatNobodyHasSeenAreReservedToo() {
+        Client author = afterNewFollower(post(
                 "",
                 "SELECT * FROM post",
                 INBOX,
@@ -304,7 +300,7 @@ class RedoLogTests {
         leader.client("INSERT INTO inbox(who) VALUES(99)");
 
         assertThat(author.run("COMMIT").rows("SELECT id, who, post FROM inbox"))
-                .isEqualTo("1:99:null 2:10:10 3:11:null");
+                .isEqualTo("1:10:10 2:11:null 3:99:null");
     }
 
     @Test
@@ -321,7 +317,7 @@ class RedoLogTests {
 
     @Test
     void anUpdateByAnotherModeIsNotLost() {
-        Client author = redone(post(
+        Client author = afterNewFollower(post(
                 "",
                 "SELECT * FROM score",
                 "CREATE TABLE score(k PRIMARY KEY, n) WITHOUT ROWID",
@@ -342,7 +338,7 @@ class RedoLogTests {
                 "REPLACE INTO inbox SELECT who - 9, who, 0 FROM follower WHERE 1 ON CONFLICT DO UPDATE SET post = 1"
             })
     void aRowOfAnotherTransactionIsNotReplacedByMistake(String trigger) {
-        Client author = redone(post("", "SELECT * FROM inbox", INBOX, onPost(trigger)));
+        Client author = afterNewFollower(post("", "SELECT * FROM inbox", INBOX, onPost(trigger)));
 
         leader.client("INSERT INTO inbox(who) VALUES(99)");
         author.ask("COMMIT");
@@ -360,7 +356,7 @@ class RedoLogTests {
                 "nullif(new.body, 'NEWS') IS NULL",
                 "new.id = '3'"
             })
-    void aFullTextIndexGetsTheValuesOfTheFirstRun(String condition) {
+    void aFullTextIndexGetsTheValuesThatTheTriggerHasComputed(String condition) {
         Client other = addFollower(post(
                 "",
                 "",
@@ -376,8 +372,8 @@ class RedoLogTests {
     }
 
     @Test
-    void noValueIsStoredThatWasCopiedFromRowsWhichMayStillChange() {
-        Client author = redone(new Case(
+    void aValueThatOneTriggerHasCopiedFromAnothersRowIsCommitted() {
+        Client author = afterNewFollower(new Case(
                 "",
                 List.of(
                         "CREATE TABLE cache(n)",
@@ -389,7 +385,7 @@ class RedoLogTests {
                 List.of(POST, "SELECT k FROM score", "INSERT INTO mail VALUES(1)"),
                 "SELECT * FROM sent"));
 
-        assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
+        assertThat(author.run("COMMIT").rows("SELECT sent.n, score.n FROM sent, score")).isEqualTo("2:2");
     }
 
     @ParameterizedTest
@@ -400,7 +396,7 @@ class RedoLogTests {
                 "DELETE FROM member WHERE who = 5",
                 "INSERT INTO badge VALUES(10)"
             })
-    void aWriteWithoutEffectOrAForeignKeyAlsoUsesTheRows(String use) {
+    void theRowsStayIfALaterWriteHasReliedOnThem(String use) {
         Client other = addFollower(post(
                         "",
                         "",
@@ -420,7 +416,7 @@ class RedoLogTests {
     @Tag("thorough")
     @Test
     void aChildThatAnotherModeAddsIsNotDeletedWithoutItsTriggers() {
-        Client author = redone(
+        Client author = afterNewFollower(
                 cases().filter(one -> one.name.contains("cascades")).findFirst().orElseThrow());
 
         leader.client("INSERT INTO reply VALUES(4, 1)");
@@ -431,7 +427,7 @@ class RedoLogTests {
     @Test
     void aFullTextIndexIsIntactAfterARollback() {
         Case indexed = withFullTextIndex("fts5(body)");
-        Client author = redone(indexed).run(indexed.shown, "ROLLBACK");
+        Client author = afterNewFollower(indexed).run(indexed.shown, "ROLLBACK");
 
         author.run(BEGIN, POST);
 
@@ -439,40 +435,21 @@ class RedoLogTests {
     }
 
     @Test
-    void aWriteThatNobodyWaitsForStaysAsItIs() {
-        leader.client(INBOX, FAN_OUT);
-
-        leader.client(BEGIN, POST, "SELECT * FROM inbox", "COMMIT");
-
-        assertThat(redoLogs()).isZero();
-    }
-
-    @Test
-    void writesThatWouldReadTooMuchOfTheSchemaKeepTheirGuards() {
+    void theSizeOfTheSchemaDoesNotMatter() {
         String longView = "CREATE VIEW long AS SELECT '" + "x".repeat(500_000) + "'";
-        Client author = redone(
+        Client author = afterNewFollower(
                 new Case("", List.of(INBOX, FAN_OUT, longView), Collections.nCopies(8, POST), "SELECT * FROM inbox"));
 
-        assertThat(author.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
+        assertThat(author.run("COMMIT").rows("SELECT who, count(*) FROM inbox GROUP BY 1")).isEqualTo("10:8 11:8");
     }
 
     /** Returns a transaction that has waited for the one that adds a follower. */
-    private Client redone(Case writes) {
+    private Client afterNewFollower(Case writes) {
         Client other = addFollower(writes);
         Client author = begin(writes).run(writes.shown);
         CompletableFuture<String> waiting = leader.start(() -> author.ask("DELETE FROM gate"));
         other.run("COMMIT");
         waiting.join();
         return author;
-    }
-
-    private long redoLogs() {
-        return leader.log.entries().stream()
-                .map(entry -> CommandCodec.decode(entry.command()))
-                .filter(Command.Transaction.class::isInstance)
-                .flatMap(command -> StreamSupport.stream(
-                        ((Command.Transaction) command).statements().spliterator(), false))
-                .filter(statement -> statement.overlay().isPresent())
-                .count();
     }
 }

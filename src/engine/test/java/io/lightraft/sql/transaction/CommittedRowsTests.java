@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A write that takes guards is committed as it ran, although others change its tables before that. */
+/** A write commits the rows that it has produced, although others change what it has read before that. */
 @LongRunning
-class GuardedWriteTests {
+class CommittedRowsTests {
     private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
     private static final int ROWS = 10_500;
 
@@ -113,6 +113,9 @@ class GuardedWriteTests {
                         "INSERT INTO words(rowid, body) SELECT id, 'item' FROM item WHERE n < 99999",
                         "INSERT INTO words SELECT 'item' FROM item WHERE n < 99999",
                         "INSERT INTO sale SELECT n FROM item",
+                        "REPLACE INTO copy SELECT id % 50 + 1, 'new', n FROM item ORDER BY id DESC",
+                        "UPDATE priced SET n = n + price",
+                        "DELETE FROM priced WHERE k = price",
                         "INSERT INTO note SELECT 'item ' || n FROM item WHERE n < 99999")
                 .map(sql -> Named.of(sql.substring(0, Math.min(sql.length(), 120)), sql));
     }
@@ -146,18 +149,6 @@ class GuardedWriteTests {
 
         assertThat(nested).isCompletedWithValue(Answer.OK);
         assertThat(outer.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
-    }
-
-    @Tag("thorough")
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "REPLACE INTO copy SELECT id % 50 + 1, 'new', n FROM item ORDER BY id DESC",
-                "UPDATE priced SET n = n + price",
-                "DELETE FROM priced WHERE k = price"
-            })
-    void afterAWaitThatItsTableLockOrGuardGivesWayTo(String write) {
-        afterAWaitForTheTransactionThatChangesThem(write);
     }
 
     @Test
@@ -205,7 +196,7 @@ class GuardedWriteTests {
 
     @Tag("thorough")
     @Test
-    void anIdleHolderOfTheWriteLockLetsAWaitingCommitPassItsGuard() {
+    void anIdleHolderOfTheWriteLockLetsAWaitingCommitChangeWhatItHasRead() {
         Client other = leader.client(BEGIN, "UPDATE item SET n = 0 WHERE id = 1");
         Client batch = leader.client(BEGIN, "INSERT INTO audit SELECT a.n FROM item a, item b WHERE b.id <= 20");
         assertThat(batch.holdsLock()).isTrue();
@@ -232,7 +223,7 @@ class GuardedWriteTests {
     }
 
     @Test
-    void aWriteOfManyColumnsIsListedToo() {
+    void aRowOfManyColumnsIsCommitted() {
         String columns =
                 IntStream.range(0, 300).mapToObj(i -> "c" + i + " DEFAULT " + i).collect(Collectors.joining(", "));
         leader.client("CREATE TABLE wide(k UNIQUE, " + columns + ")");
@@ -247,7 +238,7 @@ class GuardedWriteTests {
     }
 
     @Test
-    void aRowThatIsTooLargeToListKeepsItsGuardAndItsTransaction() {
+    void aVeryLargeRowIsCommittedAfterAWait() {
         Client other = leader.client(BEGIN, "INSERT INTO stamped(k) VALUES(3)");
         Client batch = leader.client(
                 BEGIN, "INSERT INTO copy(k, v) VALUES(3, zeroblob(17000000)) ON CONFLICT DO UPDATE SET n = 1");
