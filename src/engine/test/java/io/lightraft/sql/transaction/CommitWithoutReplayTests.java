@@ -91,27 +91,31 @@ class CommitWithoutReplayTests {
     @CsvSource(delimiter = '|', textBlock = """
             SELECT n FROM parent WHERE id = 1 FOR UPDATE | UPDATE parent SET n = 9 WHERE id = 1
             UPDATE parent SET n = 1 WHERE id = 1         | BEGIN CONCURRENT; UPDATE parent SET n = 9; COMMIT
+            INSERT INTO child(parent) VALUES(1)          | BEGIN IMMEDIATE; DELETE FROM parent WHERE id = 1; COMMIT
             UPDATE parent SET n = 1 WHERE id = 1         | BEGIN IMMEDIATE; ANALYZE; ALTER TABLE parent ADD COLUMN c; COMMIT
+            DELETE FROM parent WHERE id = 1              | PRAGMA foreign_keys = 0; %s; INSERT INTO child VALUES(1, 1); COMMIT
             """)
     void aWriteThatIgnoresItsLocksFailsItAlone(String statement, String others) {
-        assertThat(commitAfter(statement, others)).startsWith(Answer.CONFLICT);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            INSERT INTO child(parent) VALUES(1) | BEGIN IMMEDIATE; DELETE FROM parent WHERE id = 1; COMMIT
-            DELETE FROM parent WHERE id = 1     | PRAGMA foreign_keys = 0; %s; INSERT INTO child VALUES(1, 1); COMMIT
-            """)
-    void aForeignKeyThatWasBrokenWithoutALockFailsItAlone(String statement, String others) {
-        assertThat(commitAfter(statement, others)).contains("FOREIGN KEY constraint failed", "rolled back");
-    }
-
-    private String commitAfter(String statement, String others) {
         try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
             Client overtaken = leader.client(BEGIN, statement);
             leader.client(others.formatted(BEGIN).split("; "));
             leader.client(BEGIN, "DELETE FROM parent WHERE id = 2", "COMMIT");
-            return commitBeforeAnother(leader, overtaken, "jdbc:1");
+            assertThat(commitBeforeAnother(leader, overtaken, "jdbc:1")).startsWith(Answer.CONFLICT);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DEFERRABLE INITIALLY DEFERRED, 0", "'', 1"})
+    void aDeferredKeyThatItHasBrokenItselfIsNoConflict(String clause, int defersAll) {
+        try (ScriptedLeader leader = RandomSchedule.newLeader(directory)) {
+            leader.client("CREATE TABLE late(parent REFERENCES parent " + clause + ")");
+            String[] orphan = {BEGIN, "PRAGMA defer_foreign_keys = " + defersAll, "INSERT INTO late VALUES(9)"};
+
+            assertThat(leader.client(orphan).ask("COMMIT")).contains("FOREIGN KEY constraint failed");
+            assertThat(leader.client(orphan)
+                            .run("INSERT INTO parent(id) VALUES(9)")
+                            .ask("COMMIT"))
+                    .isEqualTo(Answer.OK);
         }
     }
 
@@ -137,7 +141,8 @@ class CommitWithoutReplayTests {
                     "INSERT INTO parent(id, code) VALUES(1, 8), (1, 9) ON CONFLICT(id) DO UPDATE SET code = excluded.code");
             leader.client(BEGIN, "UPDATE parent SET code = 8 WHERE id = 2", "COMMIT");
             assertThat(commitBeforeAnother(leader, upsert, "jdbc:1")).isEqualTo(Answer.OK);
-            assertThat(leader.client().rows("SELECT code FROM parent WHERE id <= 2 ORDER BY id")).isEqualTo("9 8");
+            assertThat(leader.client().rows("SELECT code FROM parent WHERE id <= 2 ORDER BY id"))
+                    .isEqualTo("9 8");
         }
     }
 

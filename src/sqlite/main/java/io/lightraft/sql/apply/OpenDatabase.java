@@ -12,6 +12,7 @@ import io.lightraft.sql.connection.FileUser;
 import io.lightraft.sql.connection.NodeFault;
 import io.lightraft.sql.connection.WriteAheadLog;
 import io.lightraft.sql.connection.WriteConnection;
+import io.lightraft.sql.schema.ForeignKey;
 import io.lightraft.sql.schema.SchemaObject;
 import io.lightraft.sql.schema.SchemaReader;
 import io.lightraft.sql.table.AppliedState;
@@ -19,9 +20,6 @@ import io.lightraft.sql.table.IdempotencyStore;
 import io.lightraft.sql.table.InternalTables;
 import io.lightraft.sql.table.LineageTable;
 import io.lightraft.sql.table.RunningHash;
-import io.lightraft.sql.text.AsciiCase;
-import io.lightraft.sql.text.SqlLexer;
-import io.lightraft.sql.text.Token;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +37,6 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.support.JdbcUtils;
@@ -271,18 +268,8 @@ final class OpenDatabase {
         writer.use(limits); // the limits depend on the longest definition
         schemaVersion = writer.number("PRAGMA main.schema_version");
         List<SchemaObject> objects = SchemaReader.of(writer.connection()).objects();
-        deferredKeys = objects.stream().anyMatch(OpenDatabase::definesDeferredKey);
+        deferredKeys = objects.stream().map(SchemaObject::sql).anyMatch(ForeignKey::anyIsDeferredIn);
         virtualTables = objects.stream().anyMatch(SchemaObject::isVirtualTable);
-    }
-
-    private static boolean definesDeferredKey(SchemaObject object) {
-        if (!AsciiCase.contains(object.sql(), "deferred")) {
-            return false;
-        }
-        List<Token> tokens = SqlLexer.tokens(object.sql());
-        return IntStream.range(1, tokens.size())
-                .anyMatch(i ->
-                        tokens.get(i - 1).isWord("INITIALLY") && tokens.get(i).isWord("DEFERRED"));
     }
 
     void onRowWritten(Predicate<String> tables, ObjLongConsumer<String> listener) {

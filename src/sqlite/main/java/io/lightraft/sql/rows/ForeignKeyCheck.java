@@ -4,6 +4,7 @@ import io.lightraft.sql.command.ValueCodec;
 import io.lightraft.sql.connection.WriteConnection;
 import io.lightraft.sql.feed.RawStatements;
 import io.lightraft.sql.feed.RowCodec;
+import io.lightraft.sql.text.Token;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -11,21 +12,29 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the foreign keys that one transaction's rows have changed. SQLite doesn't, as they are written through aliases. A
- * violation counts only if it is still there in the end.
+ * violation counts only if it is still there at the end of its statement or, if it is deferred, of the transaction.
  */
 final class ForeignKeyCheck implements AutoCloseable {
 
+    /** A place among the violations. */
+    private record Position(long count, long offset) {
+        static final Position FIRST = new Position(0, 0);
+    }
+
     private final RawStatements statements;
 
-    /** For each violation so far, the position of its query and its values. */
+    /** For each violation so far, the position of its key and its values. */
     private final Spool violations;
 
-    private final List<String> queries = new ArrayList<>();
+    private final List<ForeignKeyQueries> keys = new ArrayList<>();
     private long count;
+    private Position statementStart = Position.FIRST;
     private boolean checksAll;
 
     ForeignKeyCheck(WriteConnection writer) {
@@ -61,14 +70,23 @@ final class ForeignKeyCheck implements AutoCloseable {
     }
 
     private void note(StoredTable.Link link, List<@Nullable Object> values) throws IOException {
-        String query = link.queries().findOrphan();
-        if (!queries.contains(query)) {
-            queries.add(query);
+        if (!keys.contains(link.queries())) {
+            keys.add(link.queries());
         }
         DataOutputStream out = new DataOutputStream(violations);
-        out.writeInt(queries.indexOf(query));
+        out.writeInt(keys.indexOf(link.queries()));
         ValueCodec.writeBytes(out, RowCodec.encode(values));
         count++;
+    }
+
+    /** Call it after a statement's rows. SQLite has checked its immediate keys on the leader, so a retry may succeed. */
+    void afterRows() throws SQLException, IOException, RowApplier.Mismatch {
+        Optional<ForeignKeyQueries> broken = findViolated(statementStart, key -> !key.mayBeDeferred());
+        statementStart = new Position(count, violations.size());
+        if (broken.isPresent() && List.of(0L).equals(statements.run("PRAGMA defer_foreign_keys"))) {
+            throw new RowApplier.Mismatch("its rows no longer fit a foreign key that refers to "
+                    + Token.quoted(broken.get().parent().name()));
+        }
     }
 
     /**
@@ -79,6 +97,7 @@ final class ForeignKeyCheck implements AutoCloseable {
         checksAll |= remainsViolated();
         violations.truncate(0);
         count = 0;
+        statementStart = Position.FIRST;
     }
 
     boolean holds() throws SQLException, IOException {
@@ -86,14 +105,20 @@ final class ForeignKeyCheck implements AutoCloseable {
     }
 
     private boolean remainsViolated() throws SQLException, IOException {
-        DataInputStream in = new DataInputStream(violations.read(0, violations.size()));
-        for (long i = 0; i < count; i++) {
-            String query = queries.get(in.readInt());
-            if (finds(query, RowCodec.decode(ValueCodec.readBytes(in)))) {
-                return true;
+        return findViolated(Position.FIRST, key -> true).isPresent();
+    }
+
+    private Optional<ForeignKeyQueries> findViolated(Position start, Predicate<ForeignKeyQueries> counts)
+            throws SQLException, IOException {
+        DataInputStream in = new DataInputStream(violations.read(start.offset, violations.size() - start.offset));
+        for (long i = start.count; i < count; i++) {
+            ForeignKeyQueries key = keys.get(in.readInt());
+            byte[] values = ValueCodec.readBytes(in);
+            if (counts.test(key) && finds(key.findOrphan(), RowCodec.decode(values))) {
+                return Optional.of(key);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     @Override

@@ -26,7 +26,8 @@ public record ForeignKeyQueries(
         List<String> childColumns,
         List<String> parentColumns,
         String findParent,
-        String findOrphan) {
+        String findOrphan,
+        boolean mayBeDeferred) {
 
     /** Empty if the key doesn't fit its parent. SQLite then refuses the writes that would need it. */
     static Optional<ForeignKeyQueries> of(TableDefinition child, ForeignKey key, TableDefinition parent) {
@@ -60,7 +61,8 @@ public record ForeignKeyQueries(
                 to.stream().map(TableColumn::name).toList(),
                 "SELECT " + keyOf(parent) + parents + String.join(" AND ", isParent),
                 "SELECT 1 FROM main." + Token.quoted(child.name()) + " AS child WHERE " + String.join(" AND ", isChild)
-                        + " AND NOT EXISTS (SELECT 1" + parents + String.join(" AND ", belongTogether) + ")"));
+                        + " AND NOT EXISTS (SELECT 1" + parents + String.join(" AND ", belongTogether) + ")",
+                ForeignKey.anyIsDeferredIn(child.sql())));
     }
 
     /** Whether it refers to the parent's rowid. */

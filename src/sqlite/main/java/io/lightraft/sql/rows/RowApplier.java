@@ -88,6 +88,9 @@ public final class RowApplier implements AutoCloseable {
                     table.orElseThrow().apply(change);
                 }
             }
+            if (foreignKeys.isPresent()) {
+                foreignKeys.get().afterRows();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (SQLException e) {
