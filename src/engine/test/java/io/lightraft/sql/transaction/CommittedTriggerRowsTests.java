@@ -385,7 +385,8 @@ class CommittedTriggerRowsTests {
                 List.of(POST, "SELECT k FROM score", "INSERT INTO mail VALUES(1)"),
                 "SELECT * FROM sent"));
 
-        assertThat(author.run("COMMIT").rows("SELECT sent.n, score.n FROM sent, score")).isEqualTo("2:2");
+        assertThat(author.run("COMMIT").rows("SELECT sent.n, score.n FROM sent, score"))
+                .isEqualTo("2:2");
     }
 
     @ParameterizedTest
@@ -440,7 +441,8 @@ class CommittedTriggerRowsTests {
         Client author = afterNewFollower(
                 new Case("", List.of(INBOX, FAN_OUT, longView), Collections.nCopies(8, POST), "SELECT * FROM inbox"));
 
-        assertThat(author.run("COMMIT").rows("SELECT who, count(*) FROM inbox GROUP BY 1")).isEqualTo("10:8 11:8");
+        assertThat(author.run("COMMIT").rows("SELECT who, count(*) FROM inbox GROUP BY 1"))
+                .isEqualTo("10:8 11:8");
     }
 
     /** Returns a transaction that has waited for the one that adds a follower. */

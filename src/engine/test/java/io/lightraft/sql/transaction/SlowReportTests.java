@@ -60,6 +60,7 @@ class SlowReportTests {
             UNION ALL SELECT 'player', rowid, hex(name) || twice, extra FROM player
             UNION ALL SELECT 'pair', * FROM pair
             UNION ALL SELECT 'audit', oid, what, "no column" FROM audit
+            UNION ALL SELECT 'latest', rowid, kind, body FROM latest
             UNION ALL SELECT 'view', hex(who), code, NULL FROM outer_roster
             UNION ALL SELECT 'compared', id, code = 'C2', score = '20' FROM "TEAM"
             UNION ALL SELECT 'index', team, count(*), NULL FROM player INDEXED BY by_team GROUP BY team
@@ -114,6 +115,7 @@ class SlowReportTests {
                 "UPDATE player SET rowid = 1 WHERE name = 'bob'",
                 "INSERT INTO pair VALUES(0, 'z', '07'); UPDATE pair SET b = 'a' WHERE b = 'y'; DELETE FROM pair WHERE b = 'x'",
                 "UPDATE note SET body = 'z'",
+                "DELETE FROM note WHERE id = 1",
                 "DELETE FROM player",
                 "UPDATE team SET score = 1 WHERE id = 1; SAVEPOINT s; DELETE FROM team WHERE id = 2; ROLLBACK TO s"
             })
@@ -145,7 +147,6 @@ class SlowReportTests {
                 "UPDATE team SET score = 1 => qualified",
                 "INSERT INTO team(code) VALUES('c4') => sqlite_sequence",
                 "INSERT INTO search VALUES('word') => search",
-                "DELETE FROM note WHERE id = 1 => latest",
                 "UPDATE player SET extra = 1 WHERE team = 3 => (SELECT hex(name), extra FROM player)",
                 "INSERT INTO other VALUES(zeroblob(5000000)) => (SELECT length(n) FROM other)",
                 "UPDATE team SET score = 1; PRAGMA case_sensitive_like = ON => (SELECT score, code LIKE 'C%' FROM team)"
