@@ -18,12 +18,16 @@ import io.lightraft.sql.SingleNode;
 import io.lightraft.sql.SqlSession;
 import io.lightraft.sql.api.ReadOptions;
 import io.lightraft.sql.apply.SqliteStateMachine;
+import io.lightraft.sql.command.Command;
+import io.lightraft.sql.command.CommandCodec;
+import io.lightraft.sql.command.Rules;
 import io.lightraft.sql.connection.ClusterLimits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +54,11 @@ final class UndoFixture implements AutoCloseable {
         sql = new SqlSession(node.database, ReadOptions.DEFAULT);
         run("PRAGMA foreign_keys=ON", "CREATE TABLE unrelated(a)");
         log();
+    }
+
+    void useNewestRules() {
+        node.propose(CommandCodec.encode(new Command.RaiseRules(Rules.NEWEST.version())), Duration.ZERO)
+                .join();
     }
 
     /** Runs each statement by itself, and returns the index of the last entry. */
