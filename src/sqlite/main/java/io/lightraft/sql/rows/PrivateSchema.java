@@ -35,6 +35,8 @@ public final class PrivateSchema {
     /** Further definitions, for a connection that never commits. */
     public interface Hooks {
         /**
+         * Returns the definitions that are loaded beside the aliases.
+         *
          * @param tables those in use whose rows can be written, by their names in lower case
          * @param others the other names in use
          * @param sparePage the root of a b-tree for definitions that never read or write it
