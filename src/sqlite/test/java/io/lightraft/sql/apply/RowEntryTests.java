@@ -47,6 +47,7 @@ class RowEntryTests {
         "CREATE TABLE item(id INTEGER PRIMARY KEY, name TEXT UNIQUE, stock INT)",
         "INSERT INTO item VALUES(1, 'a', 5), (2, 'b', 5)"
     };
+    private static final String DEFERRED = "DEFERRABLE INITIALLY DEFERRED";
     private static final String ITEMS = "SELECT group_concat(id || name || stock, ' ' ORDER BY id) FROM item";
 
     @TempDir
@@ -166,30 +167,45 @@ class RowEntryTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "ON DELETE CASCADE", "DEFERRABLE INITIALLY DEFERRED"})
-    void foreignKeysMustHoldAtItsEnd(String kind) throws Exception {
-        run("CREATE TABLE part(name REFERENCES item(name) " + kind + ")", "INSERT INTO part VALUES('a')");
+    @ValueSource(strings = {"", "ON DELETE CASCADE"})
+    void isAConflictIfAStatementNowBreaksAnImmediateForeignKey(String action) throws Exception {
+        run("CREATE TABLE part(name REFERENCES item(name) " + action + ")", "INSERT INTO part VALUES('a')");
 
-        for (RowEntry broken : List.of(
-                rows().insert("part", 2, "x"),
-                rows().update("part", 1, 1, "x"),
-                rows().delete("item", 1),
-                rows().update("item", 1, 1, "x"))) {
+        for (RowEntry broken : leavingAnOrphan()) {
+            assertThat(conflictOf(broken)).contains("a foreign key that refers to \"item\"");
+        }
+
+        assertThat(nodes.value(ITEMS)).isEqualTo("1a5 2b5");
+        commit(rows().insert("part", 2, "x").withoutForeignKeys());
+    }
+
+    @Test
+    void deferredForeignKeysMustHoldAtItsEnd() throws Exception {
+        run("CREATE TABLE part(name REFERENCES item(name) " + DEFERRED + ")", "INSERT INTO part VALUES('a')");
+
+        for (RowEntry broken : leavingAnOrphan()) {
             assertThat(nodes.run(broken.update("item", 2, 2, 0).command())).containsExactly(Replay.BROKEN_FOREIGN_KEY);
         }
-        assertThat(nodes.value(ITEMS)).isEqualTo("1a5 2b5");
 
+        assertThat(nodes.value(ITEMS)).isEqualTo("1a5 2b5");
         commit(rows().insert("part", 2, "c")
                 .delete("item", 1)
                 .insert("item", 3, "c", 1)
                 .delete("part", 1));
         assertThat(nodes.value("SELECT count(*) FROM pragma_foreign_key_check")).isEqualTo(0L);
-        commit(rows().insert("part", 3, "x").withoutForeignKeys());
+    }
+
+    private List<RowEntry> leavingAnOrphan() throws Exception {
+        return List.of(
+                rows().insert("part", 2, "x"),
+                rows().update("part", 1, 1, "x"),
+                rows().delete("item", 1),
+                rows().update("item", 1, 1, "x"));
     }
 
     @Test
     void aLaterStatementMayMendAForeignKeyButCannotHideAnother() throws Exception {
-        run("CREATE TABLE part(item REFERENCES item DEFERRABLE INITIALLY DEFERRED)");
+        run("CREATE TABLE part(item REFERENCES item " + DEFERRED + ")");
         String parent = "INSERT INTO item(id) VALUES(3)";
 
         RowEntry hiding = rows().insert("part", 1, 3)
@@ -362,7 +378,7 @@ class RowEntryTests {
 
     @Test
     void aKeyRemembersTheAnswersAndABrokenForeignKeyButNoConflict() throws Exception {
-        run("CREATE TABLE part(item REFERENCES item)");
+        run("CREATE TABLE part(item REFERENCES item " + DEFERRED + ")");
         IdempotencyKey first = IdempotencyKey.of("first", List.of(Statement.of("a")), /* atomic= */ true);
         IdempotencyKey second = IdempotencyKey.of("second", List.of(Statement.of("b")), /* atomic= */ true);
         Command orphan = rows().insert("part", 1, 3).withKey(first).command();
@@ -379,7 +395,7 @@ class RowEntryTests {
     @Test
     void aBatchGivesWhatItsEntriesGiveOneByOne() throws Exception {
         String[] schema = {
-            "CREATE TABLE part(item REFERENCES item DEFERRABLE INITIALLY DEFERRED)",
+            "CREATE TABLE part(item REFERENCES item " + DEFERRED + ")",
             "CREATE VIRTUAL TABLE doc USING fts5(body)",
             "PRAGMA watch = item"
         };
