@@ -377,6 +377,22 @@ class RowLockTests {
         }
     }
 
+    /** Once it has no room for what a replay needs, it must keep the write lock, which the holder of the row needs. */
+    @Test
+    void whoCannotBeReplayedCannotWaitAndIsTheOnlyVictim() {
+        try (ScriptedLeader leader = leaderWith(1)) {
+            leader.create("CREATE TABLE other(a)");
+            Client holder = leader.client(BEGIN, "UPDATE item SET stock = 0");
+            leader.server.rowLocks().setMaxRecordBytes(1);
+            Client large = leader.client(BEGIN, "INSERT INTO other VALUES(1)", "INSERT INTO other VALUES(2)");
+            assertThat(large.holdsLock()).isTrue();
+
+            assertThat(large.askBriefly("SELECT stock FROM item FOR UPDATE")).startsWith("failed DEADLOCK");
+
+            assertThat(holder.commit()).isEqualTo(Answer.OK);
+        }
+    }
+
     @Test
     void aRepeatedWriteGetsItsFirstAnswerWhetherOrNotItChangedRows() {
         try (ScriptedLeader leader = leaderWith(3)) {
