@@ -48,6 +48,9 @@ class SchemaChangeTests {
         }
     }
 
+    /** It keeps the rows that it has read, even if the view is dropped before its COMMIT. */
+    private static final Use THROUGH_VIEW = new Use("INSERT INTO offer(price) SELECT id FROM cheap", "offer");
+
     private static final List<Use> USES = List.of(
             new Use("UPDATE item SET stock = 10 WHERE id = 1", "item"),
             new Use("INSERT INTO item(stock) VALUES(20)", "item"),
@@ -55,7 +58,7 @@ class SchemaChangeTests {
             new Use("INSERT INTO tag(item) VALUES(3)", "tag", "item"),
             new Use("UPDATE tag SET other = 'blue' WHERE id = 1", "tag"),
             new Use("INSERT INTO sale(amount) VALUES(1)", "sale", "audit"),
-            new Use("INSERT INTO offer(price) SELECT id FROM cheap", "offer"),
+            THROUGH_VIEW,
             new Use("SELECT count(*) FROM other"));
 
     /** Statements, and the tables and views that they have to wait for. */
@@ -169,8 +172,11 @@ class SchemaChangeTests {
     private List<String> oneAfterAnother(Way way, Change change, List<Use> awaited, List<Use> others) {
         try (ScriptedLeader leader = newLeader()) {
             awaited.forEach(use -> leader.client(use.sql));
+            others.stream().filter(THROUGH_VIEW::equals).forEach(use -> leader.client(use.sql));
             way.migrate(leader.client(), change);
-            others.stream().filter(use -> !use.tables.isEmpty()).forEach(use -> leader.client(use.sql));
+            others.stream()
+                    .filter(use -> !use.tables.isEmpty() && !use.equals(THROUGH_VIEW))
+                    .forEach(use -> leader.client(use.sql));
             return content(leader);
         }
     }
