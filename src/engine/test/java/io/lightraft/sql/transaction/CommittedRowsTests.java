@@ -174,11 +174,20 @@ class CommittedRowsTests {
                 "INSERT INTO pair SELECT id, 'y', n FROM item",
                 "DELETE FROM pair WHERE b = 'z' AND a IN (SELECT n FROM item)"
             })
-    void withMoreRowsWithoutRowidsThanItCanLock(String write) {
+    void withMoreRowsThanItCanLockItWaitsForTheTablesThatItReads(String write) {
         leader.client("INSERT INTO pair SELECT id, 'z', n FROM item");
         leader.server.rowLocks().setCapacity(ROWS);
+        String change = "UPDATE item SET n = 99999 WHERE id = 1";
+        String expected = contentAfter(change, write);
+        Client other = leader.client(BEGIN, change);
+        Client batch = leader.client(BEGIN);
+        CompletableFuture<String> waiting = leader.start(() -> batch.ask(write));
 
-        afterAWaitForTheTransactionThatChangesThem(write);
+        assertThat(waiting).isNotDone();
+        assertThat(insertEverywhere(other)).isEqualTo(Answer.OK);
+
+        assertThat(waiting.join()).startsWith("changed");
+        assertThat(batch.run("COMMIT").rows(CONTENT)).isEqualTo(expected);
     }
 
     @Test
@@ -189,9 +198,9 @@ class CommittedRowsTests {
         Client purge = leader.client(BEGIN, "DELETE FROM pair WHERE b = 'z' AND n > 0");
         CompletableFuture<String> waiting = leader.start(() -> purge.ask("DELETE FROM item WHERE id = 1"));
         other.run("UPDATE pair SET n = 0 WHERE a = 7 AND b = 'z'", "COMMIT");
-        waiting.join();
 
-        assertThat(purge.askBriefly("COMMIT")).startsWith("failed SQLITE_BUSY_SNAPSHOT");
+        assertThat(waiting.join()).startsWith(Answer.CONFLICT);
+        assertThat(other.rows("SELECT count(*), sum(n = 0) FROM pair WHERE b = 'z'")).isEqualTo(ROWS + ":1");
     }
 
     @Tag("thorough")
@@ -256,8 +265,8 @@ class CommittedRowsTests {
                 .toList();
     }
 
-    private String contentAfter(String write) {
-        Client alone = leader.client("BEGIN IMMEDIATE", write);
+    private String contentAfter(String... writes) {
+        Client alone = leader.client("BEGIN IMMEDIATE").run(writes);
         String content = alone.rows(CONTENT);
         alone.run("ROLLBACK");
         return content;

@@ -68,7 +68,7 @@ class LargeAutoCommitTests {
                 "DELETE FROM item WHERE id = 10100",
                 "UPDATE item SET stock = (SELECT max(stock) FROM item) WHERE id < 3"
             })
-    void itWaitsForTheLocksAndGuardsOfOthersWhoThenCommit(String held) {
+    void itWaitsForTheLocksOfOthersWhoThenCommit(String held) {
         Client holder = leader.client(BEGIN, held);
 
         CompletableFuture<String> answer = start(UPDATE);
