@@ -200,7 +200,8 @@ class CommittedRowsTests {
         other.run("UPDATE pair SET n = 0 WHERE a = 7 AND b = 'z'", "COMMIT");
 
         assertThat(waiting.join()).startsWith(Answer.CONFLICT);
-        assertThat(other.rows("SELECT count(*), sum(n = 0) FROM pair WHERE b = 'z'")).isEqualTo(ROWS + ":1");
+        assertThat(other.rows("SELECT count(*), sum(n = 0) FROM pair WHERE b = 'z'"))
+                .isEqualTo(ROWS + ":1");
     }
 
     @Tag("thorough")

@@ -28,6 +28,8 @@ class CommittedTriggerRowsTests {
     private static final String INBOX = "CREATE TABLE inbox(id INTEGER PRIMARY KEY, who, post)";
     private static final String FAN_OUT = onPost("INSERT INTO inbox(who, post) SELECT who, new.id FROM follower");
     private static final String FOLLOWERS = "(SELECT count(*) FROM follower)";
+    private static final String EXTERNAL_CONTENT = "fts5(body, content = post, content_rowid = id)";
+    private static final String DELETE_WORDS = "DELETE FROM word WHERE rowid = old.id";
 
     /** @param shown a query of all that the writes change */
     record Case(String name, List<String> schema, List<String> writes, String shown) {
@@ -158,9 +160,9 @@ class CommittedTriggerRowsTests {
                         "CREATE TABLE [in \"box](\"Order\" TEXT PRIMARY KEY, \"new\", change, \"a'b\") WITHOUT ROWID",
                         onPost(
                                 "INSERT INTO [in \"box] SELECT who, 1, 2, 3 FROM follower; UPDATE [in \"box] SET \"a'b\" = 4")),
-                withFullTextIndex("fts5(body)"),
-                withFullTextIndex("fts5(body, content = post, content_rowid = id)"),
-                withFullTextIndex("fts4(body)"),
+                withFullTextIndex("fts5(body)", DELETE_WORDS),
+                withFullTextIndex(
+                        EXTERNAL_CONTENT, "INSERT INTO word(word, rowid, body) VALUES('delete', old.id, old.body)"),
                 new Case(
                         "several writes, one of them undone",
                         List.of(INBOX, FAN_OUT),
@@ -215,7 +217,7 @@ class CommittedTriggerRowsTests {
                         inbox));
     }
 
-    private static Case withFullTextIndex(String module) {
+    private static Case withFullTextIndex(String module, String removal) {
         return new Case(
                 module,
                 List.of(
@@ -224,8 +226,7 @@ class CommittedTriggerRowsTests {
                         "INSERT INTO word(rowid, body) SELECT id, body FROM post",
                         onPost("INSERT INTO inbox(who) SELECT who FROM follower;"
                                 + " INSERT INTO word(rowid, body) VALUES(new.id, new.body)"),
-                        "CREATE TRIGGER outdated BEFORE UPDATE OF body ON post"
-                                + " BEGIN DELETE FROM word WHERE rowid = old.id; END",
+                        "CREATE TRIGGER outdated BEFORE UPDATE OF body ON post BEGIN " + removal + "; END",
                         "CREATE TRIGGER edited AFTER UPDATE OF body ON post BEGIN INSERT INTO word(rowid, body)"
                                 + " VALUES(new.id, new.body); INSERT INTO inbox(who) SELECT who FROM follower; END"),
                 List.of(POST, "UPDATE post SET body = 'old news' WHERE id = 1", POST),
@@ -268,6 +269,26 @@ class CommittedTriggerRowsTests {
         assertThat(outer.run("COMMIT").rows(writes.shown)).isEqualTo(seen);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {EXTERNAL_CONTENT, "fts4(body)"})
+    void aWriteWhoseRowsAreNotCapturedWaitsForTheTablesThatItsTriggersRead(String module) {
+        Case writes = withFullTextIndex(module, DELETE_WORDS);
+        Client other = addFollower(writes);
+        Client author = leader.client(BEGIN);
+        CompletableFuture<String> waiting =
+                leader.start(() -> author.ask("UPDATE post SET body = 'old news' WHERE id = 1"));
+
+        assertThat(waiting).isNotDone();
+        other.run("COMMIT");
+
+        assertThat(waiting.join()).startsWith("changed 1");
+        String seen = author.run(POST).rows(writes.shown);
+        assertThat(author.run("COMMIT").rows(writes.shown)).isEqualTo(seen);
+        assertThat(author.rows("SELECT rowid FROM word WHERE word MATCH 'news OR first'"))
+                .isEqualTo("1 3");
+        assertThat(author.rows("SELECT who FROM inbox")).isEqualTo("5 10 11 5 10 11");
+    }
+
     private Client addFollower(Case writes) {
         leader.client("BEGIN IMMEDIATE")
                 .run(writes.schema.toArray(String[]::new))
@@ -297,10 +318,21 @@ class CommittedTriggerRowsTests {
                 onPost("INSERT INTO inbox(who) SELECT who FROM follower; UPDATE inbox SET post = who WHERE who = 10;"
                         + " UPDATE post SET reach = " + FOLLOWERS + " WHERE id = new.id")));
 
-        leader.client("INSERT INTO inbox(who) VALUES(99)");
+        leader.client(BEGIN, "INSERT INTO inbox(who) VALUES(99)", "COMMIT");
 
         assertThat(author.run("COMMIT").rows("SELECT id, who, post FROM inbox"))
                 .isEqualTo("1:10:10 2:11:null 3:99:null");
+    }
+
+    @Test
+    void aReservedKeyThatAnotherModeTakesIsAConflict() {
+        leader.client(INBOX, FAN_OUT);
+        Client author = leader.client(BEGIN, POST);
+
+        leader.client("INSERT INTO inbox(who) VALUES(99)");
+
+        assertThat(author.ask("COMMIT")).startsWith(Answer.CONFLICT);
+        assertThat(author.rows("SELECT id, who FROM inbox")).isEqualTo("1:99");
     }
 
     @Test
@@ -427,7 +459,7 @@ class CommittedTriggerRowsTests {
 
     @Test
     void aFullTextIndexIsIntactAfterARollback() {
-        Case indexed = withFullTextIndex("fts5(body)");
+        Case indexed = withFullTextIndex("fts5(body)", DELETE_WORDS);
         Client author = afterNewFollower(indexed).run(indexed.shown, "ROLLBACK");
 
         author.run(BEGIN, POST);

@@ -39,7 +39,7 @@ class TransactionStateTests {
                         "Stale: Ended",
                         "Optimistic: Exclusive Queued Ended",
                         "Exclusive: Optimistic Committing Ended",
-                        "Queued: Optimistic Committing Ended",
+                        "Queued: Committing Ended",
                         "Committing: Ended",
                         "Ended: ");
     }
