@@ -36,10 +36,14 @@ public final class Ledger {
             "WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < " + (ACCOUNTS - 1)
                     + ") INSERT INTO account SELECT i, 0 FROM n",
             "CREATE TABLE ledger(id INTEGER PRIMARY KEY, transfer INTEGER, source INTEGER, target INTEGER,"
-                    + " amount INTEGER)");
+                    + " amount INTEGER)",
+            "CREATE TABLE posting(transfer INTEGER PRIMARY KEY, entry INTEGER REFERENCES ledger) WITHOUT ROWID",
+            "CREATE TRIGGER posted AFTER INSERT ON ledger BEGIN INSERT INTO posting VALUES(new.transfer, new.id); END");
 
-    /** A query for {@link #assertExact}. */
-    public static final String ENTRIES = "SELECT id || ' ' || transfer FROM ledger";
+    /** A query for {@link #assertExact}. An entry that the trigger has not posted exactly once shows as a wrong one. */
+    public static final String ENTRIES =
+            "SELECT coalesce(entry, -1) || ' ' || ledger.transfer FROM ledger LEFT JOIN posting USING(transfer)"
+                    + " UNION ALL SELECT '-1 ' || transfer FROM posting WHERE entry NOT IN (SELECT id FROM ledger)";
 
     /** A query for {@link #assertExact}. */
     public static final String BALANCES = "SELECT balance FROM account ORDER BY id";
@@ -129,6 +133,14 @@ public final class Ledger {
 
     List<Throwable> surprises() {
         return surprises;
+    }
+
+    /** Returns the answers to the transfers that were not reported as done. */
+    public List<String> failures() {
+        return attempts.values().stream()
+                .filter(attempt -> attempt.receipt().fate() != Fate.DONE)
+                .map(attempt -> attempt.teller() + ": " + attempt.receipt().answer())
+                .toList();
     }
 
     /** Waits until each kind of client has committed this many more transfers. */
