@@ -41,7 +41,7 @@ enum PlantedTransactionBug {
     A_READ_OF_THE_CONNECTION_NEEDS_NO_REPLAY(
             "transaction/replay/TransactionRecord.java",
             "return services.tables().analysis(settings(), text);",
-            "var real = services.tables().analysis(settings(), text); return real.reads().isAll() ? new StatementAnalysis(TableSet.NONE, real.writes(), real.cost()) : real;",
+            "var real = services.tables().analysis(settings(), text); return real.reads().isAll() ? new StatementAnalysis(TableSet.NONE, real.writes(), real.cost(), real.access()) : real;",
             "transaction.SerializabilityTests#everyAnswerAndAllContentAreThoseOfTheSerialOrder"),
     WRITES_ARE_LEFT_OUT_ON_A_LATER_STATE(
             "transaction/statement/Workspace.java",

@@ -138,7 +138,7 @@ public final class ValueCodec {
         };
     }
 
-    /** @throws CharacterCodingException for half of a surrogate pair */
+    /** Fails with a {@link CharacterCodingException} for half of a surrogate pair. */
     public static void writeText(DataOutputStream out, String text) throws IOException {
         if (!StrictUtf8.canEncode(text)) {
             throw new MalformedInputException(1);

@@ -36,7 +36,7 @@ public final class ChangeRecorder implements AutoCloseable {
 
     /** Takes the rows of a watched table that are written without setting off its triggers. */
     public interface Rows {
-        /** @param identity the rowid, which is null if the table has none, and the primary key */
+        /** Announces a row by its rowid, which is null if the table has none, and its primary key. */
         void willChange(List<@Nullable Object> identity) throws SQLException;
     }
 

@@ -38,10 +38,10 @@ public sealed interface RowChange {
      */
     record Table(String name, int checksum, int columns) implements RowChange {}
 
-    /** @param kept if an earlier record has deleted this row, the columns that still have its values */
+    /** A new row. If an earlier record has deleted it, {@code kept} has the columns that still have its values. */
     record Insert(List<@Nullable Object> values, BitSet kept) implements RowChange {}
 
-    /** @param values one for each of the columns */
+    /** New values, one for each of the columns. */
     record Update(List<@Nullable Object> key, long oldHash, BitSet columns, List<@Nullable Object> values)
             implements OfOldRow {}
 

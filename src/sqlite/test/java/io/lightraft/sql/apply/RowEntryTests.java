@@ -70,7 +70,7 @@ class RowEntryTests {
     @Test
     void writesItsRowsAndSetsOffNoTriggerOrCascade() throws Exception {
         run(
-                "CREATE TABLE part(item REFERENCES item ON DELETE CASCADE)",
+                "CREATE TABLE part(item REFERENCES item ON DELETE CASCADE DEFERRABLE INITIALLY DEFERRED)",
                 "INSERT INTO part VALUES(2)",
                 "CREATE TRIGGER audit AFTER INSERT ON item BEGIN INSERT INTO part VALUES(1); END");
 

@@ -26,7 +26,7 @@ public final class Footprint {
         INERT
     }
 
-    /** @param reads the tables whose earlier writes its replay needs */
+    /** The tables whose earlier writes its replay needs, and those that it writes. */
     public record Tables(TableSet reads, TableSet writes) {
 
         public static final Tables ALL = new Tables(TableSet.ALL, TableSet.ALL);

@@ -7,6 +7,6 @@ import java.io.InputStream;
 /** What a COMMIT appends. */
 public interface LogEntry {
 
-    /** @param base see {@link Command.Transaction} */
+    /** Returns its bytes. {@link Command.Transaction} explains the base. */
     InputStream encode(IdempotencyKey key, long base);
 }

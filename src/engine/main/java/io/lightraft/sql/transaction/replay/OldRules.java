@@ -47,7 +47,7 @@ public record OldRules(TransactionConnection connection) {
     /** Changes nothing, and answers with the counts of the statement before. */
     private static final Statement NO_OPERATION = Statement.of("SAVEPOINT _lightraft_locked");
 
-    /** @param keepsResults whether the log needs one statement for these changes, which gives their answer */
+    /** Whether these changes have an old form. With {@code keepsResults} that must be one statement, which gives their answer. */
     public boolean canLog(TransactionRecord record, RowChanges changes, boolean keepsResults) throws SQLException {
         if (record.rowBytes().size() > MAX_ROW_BYTES || changes.answer() instanceof StatementResult.Failed) {
             return false;
