@@ -92,6 +92,9 @@ enum PlantedRowLockBug {
             "new HashSet<>()",
             "triggers that search"),
 
+    A_LOOKUP_MISSES_EARLIER_UPDATES(
+            "analysis/WriteAccess.java", "probed.removeAll(examined);", "", "triggers that copy a price"),
+
     // The fallback
     A_LOGGED_STATEMENT_LOCKS_NO_TABLE(
             "transaction/statement/StatementWrite.java",

@@ -97,7 +97,7 @@ final class ProgramTables {
 
     WriteAccess access(boolean inserts) {
         WriteAccess tables = readsAll || writesAll ? WriteAccess.UNKNOWN : access.build(inserts);
-        return new WriteAccess(tables.used(), tables.searched(), tables.keyed(), json.passesJson());
+        return new WriteAccess(tables.used(), tables.searched(), tables.probed(), tables.keyed(), json.passesJson());
     }
 
     Set<String> knownReads() {
@@ -122,12 +122,14 @@ final class ProgramTables {
         access.add(instruction.getInt(ADDRESS), opcode, p1);
         json.add(instruction.getInt(ADDRESS), opcode, instruction.getInt(P2));
         switch (opcode) {
-            case "OpenRead", "ReopenIdx" ->
-                addRead(instruction.getInt(P3), instruction.getInt(P2))
-                        .ifPresent(table -> access.opened(p1, table, /* writes= */ false));
+            case "OpenRead", "ReopenIdx" -> {
+                int root = instruction.getInt(P2);
+                addRead(instruction.getInt(P3), root)
+                        .ifPresent(table -> access.opened(p1, table, /* writes= */ false, isUnique(root)));
+            }
             case "OpenWrite" ->
                 addWrite(instruction.getInt(P3), instruction.getInt(P2))
-                        .ifPresent(table -> access.opened(p1, table, /* writes= */ true));
+                        .ifPresent(table -> access.opened(p1, table, /* writes= */ true, /* isUnique= */ false));
             case "Clear" -> addWrite(instruction.getInt(P2), p1).ifPresent(access::cleared);
             case "VOpen" -> {
                 usesVirtualTables = true;
@@ -156,6 +158,12 @@ final class ProgramTables {
         Optional<String> table = trackedTable(database, rootPage);
         table.ifPresentOrElse(written::add, () -> writesAll = true);
         return table;
+    }
+
+    /** SQLite stores the first words of a definition in its own spelling. */
+    private boolean isUnique(int rootPage) {
+        SchemaObject tree = catalog.atRootPage(rootPage);
+        return tree != null && !tree.sql().startsWith("CREATE INDEX");
     }
 
     /** Returns the table that a b-tree belongs to, if it is one that only statements change. */

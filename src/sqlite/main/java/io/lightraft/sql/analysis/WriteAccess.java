@@ -11,23 +11,32 @@ import java.util.Set;
  * without, if it then succeeds and shares no row or key with them.
  *
  * @param used the tables that it opens. {@code sqlite_sequence} doesn't count if it is only opened for AUTOINCREMENT
- * @param searched those that it does more with than to add rows, apart from the keyed one
+ * @param searched those that it does more with than to add rows, apart from the probed ones and the keyed one
+ * @param probed those in which it only asks whether a unique key exists, as the check of a foreign key does
  * @param keyed the table of an UPDATE or DELETE that looks at only one row there
  * @param passesJson whether a trigger on its table could change its values. See {@link JsonFlow}
  */
-public record WriteAccess(TableSet used, TableSet searched, Optional<String> keyed, boolean passesJson) {
+public record WriteAccess(
+        TableSet used, TableSet searched, TableSet probed, Optional<String> keyed, boolean passesJson) {
 
     public static final WriteAccess UNKNOWN =
-            new WriteAccess(TableSet.ALL, TableSet.ALL, Optional.empty(), /* passesJson= */ false);
+            new WriteAccess(TableSet.ALL, TableSet.ALL, TableSet.NONE, Optional.empty(), /* passesJson= */ false);
 
     public static final String SEQUENCES = "sqlite_sequence";
 
     /** Takes the instructions of a program in their order. Those of triggers and cascades follow the statement's own. */
     static final class Builder {
 
+        /** With the seeks, these are all that read a row or walk through a b-tree. */
+        private static final Set<String> EXAMINING =
+                Set.of("Column", "IsType", "RowData", "Offset", "Rewind", "Last", "Count");
+
         private final Map<Integer, String> cursors = new HashMap<>();
         private final Set<String> used = new HashSet<>();
         private final Set<String> searched = new HashSet<>();
+
+        /** The tables in which more than the unique keys may matter. */
+        private final Set<String> examined = new HashSet<>();
 
         /** The tables that the statement's own instructions write. */
         private final Set<String> targets = new HashSet<>();
@@ -44,8 +53,12 @@ public record WriteAccess(TableSet used, TableSet searched, Optional<String> key
         private String lastOpcode = "";
         private int lastCursor;
 
-        void opened(int cursor, String table, boolean writes) {
+        /** @param isUnique whether the b-tree is the table itself or a unique index */
+        void opened(int cursor, String table, boolean writes, boolean isUnique) {
             cursors.put(cursor, table);
+            if (writes || !isUnique) {
+                examined.add(table);
+            }
             if (table.equals(SEQUENCES)) {
                 sequenceCursors++;
                 return;
@@ -60,6 +73,7 @@ public record WriteAccess(TableSet used, TableSet searched, Optional<String> key
         void cleared(String table) {
             used.add(table);
             searched.add(table);
+            examined.add(table);
             others.add(table);
         }
 
@@ -83,6 +97,9 @@ public record WriteAccess(TableSet used, TableSet searched, Optional<String> key
                     }
                 }
             }
+            if ((EXAMINING.contains(opcode) || opcode.startsWith("Seek")) && cursors.containsKey(p1)) {
+                examined.add(cursors.get(p1));
+            }
             lastOpcode = opcode;
             lastCursor = p1;
         }
@@ -102,7 +119,11 @@ public record WriteAccess(TableSet used, TableSet searched, Optional<String> key
                     .findAny()
                     .filter(table -> !inserts && !loops && targets.size() == 1 && !others.contains(table));
             keyed.ifPresent(searched::remove);
-            return new WriteAccess(TableSet.of(used), TableSet.of(searched), keyed, /* passesJson= */ false);
+            Set<String> probed = new HashSet<>(searched);
+            probed.removeAll(examined);
+            searched.removeAll(probed);
+            return new WriteAccess(
+                    TableSet.of(used), TableSet.of(searched), TableSet.of(probed), keyed, /* passesJson= */ false);
         }
     }
 }

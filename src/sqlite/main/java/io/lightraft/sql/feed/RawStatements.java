@@ -55,7 +55,8 @@ public final class RawStatements {
 
     /** Returns the SQL for one of the values that {@link #parameters} binds. A text is bound as bytes and a flag. */
     public static String parameter(int index) {
-        return "CASE WHEN ?%2$s THEN CAST(?%1$s AS TEXT) ELSE ?%1$s END".formatted(2 * index + 1, 2 * index + 2);
+        int value = 2 * index + 1;
+        return "CASE WHEN ?" + (value + 1) + " THEN CAST(?" + value + " AS TEXT) ELSE ?" + value + " END";
     }
 
     public static @Nullable Object[] parameters(List<@Nullable Object> values) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * What the leader keeps in memory of a statement's changes. Names are in lower case.
  *
  * @param tables those whose rows or counters it has changed
+ * @param withInsertions those to which it has added a row or a key
  * @param withRemovals those from which it has removed a row or a key
  * @param highestRowids of its new rows and counters, by their tables as the schema spells them
  * @param own the locks in the table that it names
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  */
 public record ChangedRows(
         Set<String> tables,
+        Set<String> withInsertions,
         Set<String> withRemovals,
         Map<String, Long> highestRowids,
         OwnLocks own,
@@ -38,7 +40,15 @@ public record ChangedRows(
     public record Draw(RowChanges changes, LockSet locks) {}
 
     static final ChangedRows NONE = new ChangedRows(
-            Set.of(), Set.of(), Map.of(), new OwnLocks(), new LockSet(), new LockSet(), false, Optional.empty());
+            Set.of(),
+            Set.of(),
+            Set.of(),
+            Map.of(),
+            new OwnLocks(),
+            new LockSet(),
+            new LockSet(),
+            false,
+            Optional.empty());
 
     /** Whether it has neither changed nor met a row. */
     public boolean isEmpty() {

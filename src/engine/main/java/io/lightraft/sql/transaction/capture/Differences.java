@@ -52,6 +52,7 @@ final class Differences implements AutoCloseable {
     private final ChangeWriter insertions;
 
     private final Set<String> tables = new TreeSet<>();
+    private final Set<String> withInsertions = new TreeSet<>();
     private final Set<String> withRemovals = new TreeSet<>();
     private final Map<String, Long> highestRowids = new HashMap<>(2);
     private final OwnLocks own = new OwnLocks();
@@ -178,6 +179,7 @@ final class Differences implements AutoCloseable {
         insertions.write(
                 table, new RowChange.Insert(row.subList(0, table.columns().size()), kept));
         tables.add(nameOf(table));
+        withInsertions.add(nameOf(table));
         hasRecords = true;
     }
 
@@ -262,7 +264,8 @@ final class Differences implements AutoCloseable {
 
     ChangedRows finish(boolean hasCounted) throws IOException {
         later.read(0, later.size()).transferTo(out);
-        return new ChangedRows(tables, withRemovals, highestRowids, own, otherRows, newKeys, hasCounted, draw());
+        return new ChangedRows(
+                tables, withInsertions, withRemovals, highestRowids, own, otherRows, newKeys, hasCounted, draw());
     }
 
     private Optional<ChangedRows.Draw> draw() {

@@ -150,4 +150,13 @@ public final class LockSet implements Iterable<LockSet.Lock> {
         }
         return false;
     }
+
+    public boolean excludesAny(List<LockSet> others) {
+        for (LockSet other : others) {
+            if (excludes(other)) {
+                return true;
+            }
+        }
+        return false;
+    }
 }

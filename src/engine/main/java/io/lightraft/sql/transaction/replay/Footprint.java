@@ -42,10 +42,14 @@ public final class Footprint {
      *
      * @param conflicts tells whether locks conflict with its own
      */
-    record Keys(Predicate<LockSet> conflicts, Set<String> withRemovals, Map<String, Long> highestRowids) {
+    record Keys(
+            Predicate<LockSet> conflicts,
+            Set<String> withInsertions,
+            Set<String> withRemovals,
+            Map<String, Long> highestRowids) {
 
         /** Any later write may depend on a statement. */
-        static final Keys UNKNOWN = new Keys(locks -> true, Set.of(), Map.of());
+        static final Keys UNKNOWN = new Keys(locks -> true, Set.of(), Set.of(), Map.of());
     }
 
     public static final Footprint INERT = new Footprint(Kind.INERT, () -> Tables.NONE, Keys.UNKNOWN);
@@ -77,19 +81,24 @@ public final class Footprint {
                 .toList());
         Tables tables = new Tables(ordered, TableSet.of(rows.tables()));
         List<LockSet> own = rows.locks();
-        Predicate<LockSet> conflicts = other -> own.stream().anyMatch(other::excludes);
-        return new Footprint(Kind.ROWS, () -> tables, new Keys(conflicts, rows.withRemovals(), rows.highestRowids()));
+        Predicate<LockSet> conflicts = other -> other.excludesAny(own);
+        return new Footprint(
+                Kind.ROWS,
+                () -> tables,
+                new Keys(conflicts, rows.withInsertions(), rows.withRemovals(), rows.highestRowids()));
     }
 
     /** @param conflicts tells whether locks conflict with any that the transaction holds */
     static Footprint ofAll(List<Footprint> parts, Predicate<LockSet> conflicts) {
         TableSet reads = TableSet.NONE;
         TableSet writes = TableSet.NONE;
+        Set<String> withInsertions = new HashSet<>();
         Set<String> withRemovals = new HashSet<>();
         Map<String, Long> highestRowids = new HashMap<>();
         for (Footprint part : parts) {
             reads = reads.union(part.reads());
             writes = writes.union(part.writes());
+            withInsertions.addAll(part.keys.withInsertions);
             withRemovals.addAll(part.keys.withRemovals);
             part.keys.highestRowids.forEach((table, rowid) -> highestRowids.merge(table, rowid, Math::max));
         }
@@ -97,7 +106,7 @@ public final class Footprint {
         return new Footprint(
                 parts.stream().anyMatch(part -> part.kind == Kind.BARRIER) ? Kind.BARRIER : Kind.ROWS,
                 () -> all,
-                new Keys(conflicts, withRemovals, highestRowids));
+                new Keys(conflicts, withInsertions, withRemovals, highestRowids));
     }
 
     TableSet reads() {

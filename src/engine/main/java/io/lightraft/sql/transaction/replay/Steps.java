@@ -124,7 +124,13 @@ public final class Steps {
             return neededFor(TableSet.ALL);
         }
         Set<String> tables = new HashSet<>(access.searched().names());
-        for (Step step : steps) { // SQLite would meet a key that is gone, or continue after it
+        for (Step step : steps) {
+            for (String table : step.footprint().keys.withInsertions()) {
+                if (access.probed().mayContain(table)) {
+                    tables.add(table);
+                }
+            }
+            // SQLite would meet a key that is gone, or continue after it.
             for (String table : step.footprint().keys.withRemovals()) {
                 if (access.used().mayContain(table) && !access.keyed().equals(Optional.of(table))) {
                     tables.add(table);
