@@ -44,12 +44,12 @@ public final class Footprint {
      */
     record Keys(
             Predicate<LockSet> conflicts,
-            Set<String> withInsertions,
-            Set<String> withRemovals,
+            List<String> withInsertions,
+            List<String> withRemovals,
             Map<String, Long> highestRowids) {
 
         /** Any later write may depend on a statement. */
-        static final Keys UNKNOWN = new Keys(locks -> true, Set.of(), Set.of(), Map.of());
+        static final Keys UNKNOWN = new Keys(locks -> true, List.of(), List.of(), Map.of());
     }
 
     public static final Footprint INERT = new Footprint(Kind.INERT, () -> Tables.NONE, Keys.UNKNOWN);
@@ -74,18 +74,27 @@ public final class Footprint {
         return new Footprint(Kind.BARRIER, analysis, Keys.UNKNOWN);
     }
 
-    /** Counters are merged by their maximum, so their order doesn't matter. */
-    public static Footprint ofChanges(ChangedRows rows) {
-        TableSet ordered = TableSet.of(rows.tables().stream()
-                .filter(table -> !table.equals(WriteAccess.SEQUENCES))
-                .toList());
-        Tables tables = new Tables(ordered, TableSet.of(rows.tables()));
+    /**
+     * Counters are merged by their maximum, so their order doesn't matter.
+     *
+     * @param writable all tables that the statement may write. Steps that share this object are compared faster
+     */
+    public static Footprint ofChanges(ChangedRows rows, TableSet writable) {
+        boolean hasWrittenAll = !writable.isAll() && writable.names().equals(rows.tables());
+        TableSet writes = hasWrittenAll ? writable : TableSet.of(rows.tables());
+        TableSet ordered = writes.mayContain(WriteAccess.SEQUENCES)
+                ? TableSet.of(rows.tables().stream()
+                        .filter(table -> !table.equals(WriteAccess.SEQUENCES))
+                        .toList())
+                : writes;
+        Tables tables = new Tables(ordered, writes);
         List<LockSet> own = rows.locks();
-        Predicate<LockSet> conflicts = other -> other.excludesAny(own);
-        return new Footprint(
-                Kind.ROWS,
-                () -> tables,
-                new Keys(conflicts, rows.withInsertions(), rows.withRemovals(), rows.highestRowids()));
+        Keys keys = new Keys(
+                other -> other.excludesAny(own),
+                List.copyOf(rows.withInsertions()),
+                List.copyOf(rows.withRemovals()),
+                rows.highestRowids());
+        return new Footprint(Kind.ROWS, () -> tables, keys);
     }
 
     /** @param conflicts tells whether locks conflict with any that the transaction holds */
@@ -106,7 +115,7 @@ public final class Footprint {
         return new Footprint(
                 parts.stream().anyMatch(part -> part.kind == Kind.BARRIER) ? Kind.BARRIER : Kind.ROWS,
                 () -> all,
-                new Keys(conflicts, withInsertions, withRemovals, highestRowids));
+                new Keys(conflicts, List.copyOf(withInsertions), List.copyOf(withRemovals), highestRowids));
     }
 
     TableSet reads() {

@@ -107,7 +107,9 @@ public final class Steps {
             if (write.kind == Footprint.Kind.BARRIER) {
                 chosen.set(i);
                 needed = TableSet.ALL;
-            } else if (write.kind == Footprint.Kind.ROWS && write.writes().intersects(needed)) {
+            } else if (write.kind == Footprint.Kind.ROWS
+                    && ((write.writes() == lastAdded && !lastAdded.isEmpty())
+                            || write.writes().intersects(needed))) {
                 chosen.set(i);
                 if (write.reads() != lastAdded) {
                     lastAdded = write.reads();

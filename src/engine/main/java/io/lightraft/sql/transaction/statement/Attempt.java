@@ -381,7 +381,11 @@ public final class Attempt {
 
     void keepRows(Execution write, RowChanges changes, ChangedRows rows) throws SQLException {
         long count = rows.locks().stream().mapToLong(LockSet::size).sum();
-        addChanges(write.recorded(), changes, Footprint.ofChanges(rows), count);
+        addChanges(
+                write.recorded(),
+                changes,
+                Footprint.ofChanges(rows, record.analysis(request.text).writes()),
+                count);
         workspace.keepWrite();
     }
 

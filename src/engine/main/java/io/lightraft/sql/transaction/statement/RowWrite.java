@@ -114,7 +114,9 @@ final class RowWrite {
     private boolean standsWithout(BitSet leftOut, Trial trial, WriteAccess access) {
         return !trial.run.hasFailed()
                 && (access.keyed().isEmpty() || trial.run.after().rowsAffected() == 1)
-                && trial.rows.locks().stream().allMatch(own -> record.steps().commute(leftOut, own));
+                && trial.rows.locks().stream()
+                        .allMatch(own ->
+                                !record.locker().excludes(own) || record.steps().commute(leftOut, own));
     }
 
     /**
