@@ -46,9 +46,10 @@ class LargeAutoCommitTests {
         return leader.start(() -> leader.client(AUTO_COMMIT).ask(write));
     }
 
-    @Test
-    void itPassesTheHoldersOfOtherRowsAndIsLoggedWithoutAListOfItsOwn() {
-        Client holder = leader.client(BEGIN, "UPDATE item SET stock = 0 WHERE id = 1");
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "(SELECT max(stock) - 5 FROM item)"})
+    void itPassesTheHoldersOfOtherRowsAndIsLoggedWithoutAListOfItsOwn(String stock) {
+        Client holder = leader.client(BEGIN, "UPDATE item SET stock = " + stock + " WHERE id = 1");
 
         assertThat(leader.client(AUTO_COMMIT).ask(UPDATE)).startsWith("changed 10090");
 
@@ -66,7 +67,7 @@ class LargeAutoCommitTests {
                 "UPDATE item SET stock = 9 WHERE id = 5000",
                 "SELECT 1 FROM item WHERE id = 5000 FOR SHARE",
                 "DELETE FROM item WHERE id = 10100",
-                "UPDATE item SET stock = (SELECT max(stock) FROM item) WHERE id < 3"
+                "UPDATE item SET stock = (SELECT max(stock) FROM item) WHERE id < 12"
             })
     void itWaitsForTheLocksOfOthersWhoThenCommit(String held) {
         Client holder = leader.client(BEGIN, held);
